@@ -66,7 +66,6 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.EndCause;
-import io.holdfast.protocol.agent.Hello;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.UplinkStatus;
@@ -96,8 +95,6 @@ import org.slf4j.LoggerFactory;
 public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundings, LibVirtConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
     private static final int DEFAULT_REPORT_MILLIS = 500;
-    /** Its start script has read it from the installation; a build that is not installed has none. */
-    private static final String VERSION = System.getProperty("holdfast.version", "0.1.0");
     /** Of qemu:///system. */
     private static final Path LIBVIRT_SOCKET = Path.of("/run/libvirt/libvirt-sock");
 
@@ -362,26 +359,7 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
     }
 
     private AgentMessage hello() {
-        EpochMemory.Heard heard = epochs.heard();
-        try {
-            return AgentMessage.newBuilder()
-                    .setHello(Hello.newBuilder()
-                            .setHostId(configuration.hostId())
-                            .setBootId(boot.bootId())
-                            .setAgentStart(boot.agentStart())
-                            .setVersion(VERSION)
-                            .setHighestEpoch(heard.epoch())
-                            .setHighestCommit(heard.commit())
-                            .setCpuCores(HostFacts.cpuCores())
-                            .setMemoryBytes(HostFacts.memory().totalBytes())
-                            .setAccelerator(kvm ? "kvm" : "tcg")
-                            .setMachine(machine.id())
-                            .setKnowsHardware(true)
-                            .setKnowsDiskWork(true))
-                    .build();
-        } catch (IOException e) {
-            throw new IllegalStateException("/proc can't be read", e);
-        }
+        return Greeting.of(configuration.hostId(), boot, machine, kvm, epochs.heard());
     }
 
     @Override

@@ -1,0 +1,39 @@
+package io.holdfast.agent;
+
+import io.holdfast.agent.state.BootRecord;
+import io.holdfast.agent.state.EpochMemory;
+import io.holdfast.agent.system.HostFacts;
+import io.holdfast.agent.system.Machine;
+import io.holdfast.protocol.agent.AgentMessage;
+import io.holdfast.protocol.agent.Hello;
+import java.io.IOException;
+
+/** What the agent says first to each manager: which host and machine this is, and what the agent can do. */
+final class Greeting {
+    /** The start script reads the version from the installation; a build that is not installed has none. */
+    private static final String VERSION = System.getProperty("holdfast.version", "0.1.0");
+
+    private Greeting() {}
+
+    static AgentMessage of(String hostId, BootRecord boot, Machine machine, boolean kvm, EpochMemory.Heard heard) {
+        try {
+            return AgentMessage.newBuilder()
+                    .setHello(Hello.newBuilder()
+                            .setHostId(hostId)
+                            .setBootId(boot.bootId())
+                            .setAgentStart(boot.agentStart())
+                            .setVersion(VERSION)
+                            .setHighestEpoch(heard.epoch())
+                            .setHighestCommit(heard.commit())
+                            .setCpuCores(HostFacts.cpuCores())
+                            .setMemoryBytes(HostFacts.memory().totalBytes())
+                            .setAccelerator(kvm ? "kvm" : "tcg")
+                            .setMachine(machine.id())
+                            .setKnowsHardware(true)
+                            .setKnowsDiskWork(true))
+                    .build();
+        } catch (IOException e) {
+            throw new IllegalStateException("/proc can't be read", e);
+        }
+    }
+}
