@@ -1,13 +1,7 @@
 package io.holdfast.manager;
 
 import io.holdfast.core.Alarm;
-import io.holdfast.core.Change;
-import io.holdfast.core.Command;
-import io.holdfast.core.Event;
 import io.holdfast.core.Now;
-import io.holdfast.core.State;
-import io.holdfast.core.inventory.Cluster;
-import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.ClusterSecret;
@@ -19,9 +13,6 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.CommandRunner;
 import io.holdfast.manager.leadership.LeadershipView;
-import io.holdfast.manager.leadership.PairLeadership;
-import io.holdfast.manager.leadership.PairRole;
-import io.holdfast.manager.leadership.SoloLeadership;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentConfigurations;
 import io.holdfast.manager.link.AgentLink;
@@ -44,14 +35,9 @@ import io.holdfast.manager.rest.ManagerIdentity;
 import io.holdfast.manager.rest.RestServer;
 import io.holdfast.manager.rest.Route;
 import io.holdfast.manager.rest.SetupProgram;
-import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.LeadershipStore;
 import io.holdfast.manager.store.Ledger;
-import io.holdfast.manager.store.OperationRecord;
 import io.holdfast.manager.store.SecretBox;
-import io.holdfast.manager.store.StorageException;
-import io.holdfast.manager.store.TimelineRecord;
-import io.holdfast.manager.store.Transaction;
 import io.holdfast.manager.view.DatabaseWatch;
 import io.holdfast.manager.view.EventHub;
 import io.holdfast.manager.view.InventoryView;
@@ -68,12 +54,8 @@ import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -93,15 +75,7 @@ public final class Manager implements AutoCloseable {
     private static final long TICK_MILLIS = 100;
     private static final long POWER_SECONDS = 30;
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(10);
-    /** After a pause of the whole process, what came in meanwhile is taken in before time is said to have passed. */
-    private static final long STALL_MILLIS = 400;
 
-    /** How often a standby looks whether the leader has written. */
-    private static final long FOLLOW_MILLIS = 250;
-    /** So long at most a planned switch-over waits for what was taken in before. */
-    private static final long HAND_OVER_MILLIS = 250;
-
-    private final ManagerSettings settings;
     private final World world;
     private final Ledger ledger;
     private final Clusters clusters = new Clusters();
@@ -123,11 +97,8 @@ public final class Manager implements AutoCloseable {
     private final RestServer rest;
     private final People people;
     private final @Nullable WebCertificate certificate;
+    private final Leading leading;
     private final LeadershipView leadership;
-    private final @Nullable PairLeadership pairLeadership;
-    private final @Nullable PairRole role;
-    private long lastTickNanos = System.nanoTime();
-    private volatile long epoch;
 
     /**
      * What a manager takes from outside; tests give other ones.
@@ -195,7 +166,6 @@ public final class Manager implements AutoCloseable {
 
     /** Starts everything: when it returns, it answers, and a single manager leads. */
     public Manager(ManagerSettings settings, World world) throws IOException, GeneralSecurityException {
-        this.settings = settings;
         this.world = world;
         this.ledger = world.ledger();
         arbiters = new ArbiterSights(this::wallMillis);
@@ -241,19 +211,9 @@ public final class Manager implements AutoCloseable {
         Pair pair = world.pair();
         Supplier<SupervisorWatch.Sight> supervisor = pair == null ? () -> SupervisorWatch.NONE : pair.supervisor();
         SetupProgram setup = new SetupProgram(settings.supervisorProgram(), settings.supervisorState());
-        if (pair == null) {
-            role = null;
-            pairLeadership = null;
-            leadership = new SoloLeadership(settings.managerId(), () -> epoch);
-            epoch = ledger.takeLeadership(holder());
-            lead();
-        } else {
-            String process = UUID.randomUUID().toString().substring(0, 13).replace("-", "");
-            role = new PairRole(roleParts(pair, settings.managerId() + "/" + process));
-            pairLeadership =
-                    new PairLeadership(settings.managerId(), process, pair.terms(), pair.store(), pair.clock(), role);
-            leadership = pairLeadership;
-        }
+        leading = new Leading(
+                settings.managerId(), world, clusters, runner, hub, live, state -> configurations.sendAll(state, link));
+        leadership = leading.view();
         arbiter = new ArbiterPlacer(new ArbiterPlacer.Parts(
                 leadership,
                 ledger,
@@ -262,9 +222,9 @@ public final class Manager implements AutoCloseable {
                 supervisor,
                 setup::running,
                 world.clock(),
-                () -> clusters.states().forEach(this::tellAgents),
+                () -> clusters.states().forEach(leading::tellAgents),
                 (state, lines) -> live.stepped(state, List.of(), lines),
-                this::inDoubt));
+                leading::inDoubt));
         notifier = new Notifier(ledger, leadership, this::wallMillis, Outbox.Pace.USUAL, this::tellOfReceiver);
         agents = world.agentLink()
                 .open(authority, ManagerNames.of(settings.agents(), settings.advertise()), settings.agents(), router);
@@ -301,11 +261,11 @@ public final class Manager implements AutoCloseable {
                         authority,
                         renewal,
                         identity,
-                        this::createCluster,
+                        leading::createCluster,
                         leadership,
                         supervisor,
-                        () -> role != null && role.handingOver(),
-                        this::handOver,
+                        leading::handingOver,
+                        leading::handOver,
                         arbiter,
                         setup,
                         notifier,
@@ -317,131 +277,26 @@ public final class Manager implements AutoCloseable {
         live.start();
         arbiter.start();
         renewal.start();
-        lastTickNanos = System.nanoTime();
-        timers.scheduleAtFixedRate(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        timers.scheduleAtFixedRate(database::look, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        timers.scheduleAtFixedRate(monitor::round, 1, POWER_SECONDS, TimeUnit.SECONDS);
+        leading.startTicks(timers, TICK_MILLIS);
+        var _ = timers.scheduleAtFixedRate(database::look, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timers.scheduleAtFixedRate(monitor::round, 1, POWER_SECONDS, TimeUnit.SECONDS);
         readiness.start();
         LOG.info(
                 "{}: REST on port {}, agents on port {}, {} hosts",
-                pair == null ? "Leads in epoch " + epoch : "One of a pair",
+                pair == null ? "Leads in epoch " + epoch() : "One of a pair",
                 rest.port(),
                 agentPort,
                 hosts());
         if (settings.signIn() && pair == null && people.accounts().all().isEmpty()) {
             LOG.info("Nobody can sign in yet. As root, on this machine: \"holdfast account link admin\" prints a link");
         }
-        if (pairLeadership != null) {
-            pairLeadership.start(FOLLOW_MILLIS);
-        }
-    }
-
-    private String holder() {
-        return settings.managerId() + "/"
-                + UUID.randomUUID().toString().substring(0, 13).replace("-", "");
-    }
-
-    private PairRole.Parts roleParts(Pair pair, String holder) {
-        return new PairRole.Parts(
-                settings.managerId(),
-                holder,
-                ledger,
-                clusters,
-                this::loop,
-                this::createFirst,
-                pair.migrate(),
-                hub,
-                this::wallMillis);
-    }
-
-    private ClusterLoop loop(State state) {
-        return new ClusterLoop(state, ledger, world.clock(), new LoopShell());
-    }
-
-    /** Gives the leadership up once everything that was taken in has been dealt with. */
-    private void handOver(@Nullable OperationRecord answer) throws DeposedException {
-        PairLeadership pair = Objects.requireNonNull(pairLeadership, "a single manager has nobody to hand over to");
-        long present = pair.epoch();
-        if (answer != null) {
-            ClusterId any = ledger.clusters().getFirst();
-            try {
-                ledger.commit(new Transaction(any, "SwitchOver", List.of(), Map.of(), answer, present));
-            } catch (StorageException unknown) {
-                pair.outcomeInDoubt(present);
-                throw unknown;
-            }
-        }
-        LOG.info("Hands the leadership over");
-        Objects.requireNonNull(role).handOver();
-        CompletableFuture<Void> unused = takenInIsDealtWith().whenComplete((done, late) -> pair.stepDown());
-    }
-
-    private CompletableFuture<Void> takenInIsDealtWith() {
-        CompletableFuture<?>[] marks =
-                clusters.all().stream().map(ClusterLoop::mark).toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(marks).orTimeout(HAND_OVER_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    /** First of all at an orderly end: the other node leads while this one still closes. */
-    private void giveUpLeadership(PairLeadership pair) {
-        if (pair.leads() && role != null) {
-            role.handOver();
-            takenInIsDealtWith().exceptionally(late -> null).join();
-        }
-        pair.close();
+        leading.compete();
     }
 
     private int hosts() {
         return clusters.states().stream()
                 .mapToInt(state -> state.hosts().size())
                 .sum();
-    }
-
-    private void lead() {
-        if (ledger.clusters().isEmpty()) {
-            createFirst();
-        }
-        for (ClusterId cluster : ledger.clusters()) {
-            ClusterLoop loop = loop(State.restore(ledger.load(cluster)));
-            clusters.add(loop);
-            loop.lead(epoch);
-        }
-    }
-
-    private void createFirst() {
-        create(new ClusterId(UUID.randomUUID().toString()), "default");
-    }
-
-    private void create(ClusterId id, String name) {
-        try {
-            ledger.commit(Transaction.of(id, "CreateCluster", List.of(new Change.PutCluster(Cluster.of(id, name)))));
-        } catch (DeposedException lost) {
-            throw new StorageException("Another manager leads: cluster " + name + " was not stored", lost);
-        }
-    }
-
-    private ClusterLoop createCluster(ClusterId id, String name) {
-        create(id, name);
-        ClusterLoop loop = loop(State.restore(ledger.load(id)));
-        clusters.add(loop);
-        if (pairLeadership == null) {
-            loop.lead(epoch);
-        } else {
-            loop.start();
-            loop.takeOver(pairLeadership.epoch(), null);
-        }
-        return loop;
-    }
-
-    private void tick() {
-        long now = System.nanoTime();
-        boolean stalled = now - lastTickNanos > TimeUnit.MILLISECONDS.toNanos(STALL_MILLIS);
-        lastTickNanos = now;
-        if (stalled) {
-            LOG.warn("This process stood still for more than {} ms", STALL_MILLIS);
-            return; // The next tick comes after the network's threads have had their turn.
-        }
-        clusters.all().forEach(ClusterLoop::tick);
     }
 
     private void tellOfReceiver(Alarm alarm, boolean active) {
@@ -492,9 +347,7 @@ public final class Manager implements AutoCloseable {
 
     @Override
     public void close() {
-        if (pairLeadership != null) {
-            giveUpLeadership(pairLeadership);
-        }
+        leading.giveUpLeadership();
         timers.shutdownNow();
         notifier.close();
         close(arbiter, "arbiter's placer");
@@ -523,70 +376,5 @@ public final class Manager implements AutoCloseable {
     private @Nullable Arbiter arbiterOf(long asked) {
         ArbiterPlacer placer = arbiter;
         return placer == null ? null : placer.told(asked);
-    }
-
-    /** Sends each host of a cluster its Welcome. */
-    private void tellAgents(State state) {
-        if (leadership.mayAct(state.epoch())) {
-            configurations.sendAll(state, link);
-        }
-    }
-
-    /** A commit of this epoch outside the loops may or may not have taken effect. A single manager reads it again. */
-    private void inDoubt(long doubtful) {
-        if (pairLeadership != null) {
-            pairLeadership.outcomeInDoubt(doubtful);
-        }
-    }
-
-    /** Between the loops and everything else. */
-    private final class LoopShell implements ClusterLoop.Shell {
-        @Override
-        public void carryOut(ClusterLoop loop, Command command) {
-            runner.carryOut(loop, command);
-        }
-
-        @Override
-        public void stepped(ClusterLoop loop, State state, List<Change> changes, List<TimelineRecord> lines) {
-            if (changes.stream().anyMatch(AgentConfigurations::concernsAgents)) {
-                tellAgents(state);
-            }
-            live.stepped(state, changes, lines);
-        }
-
-        @Override
-        public boolean mayAct(long asked) {
-            return leadership.mayAct(asked);
-        }
-
-        @Override
-        public OptionalLong retakeLeadership(ClusterLoop asking, long doubtful) {
-            if (pairLeadership != null) {
-                pairLeadership.outcomeInDoubt(doubtful);
-                return OptionalLong.empty();
-            }
-            synchronized (clusters) {
-                long taken = ledger.takeLeadership(holder());
-                epoch = taken;
-                // The others lead by the former epoch, which no commit would accept any more.
-                clusters.all().stream()
-                        .filter(other -> other != asking)
-                        .forEach(other -> other.learn(now -> new Event.BecameLeader(now, taken)));
-                return OptionalLong.of(taken);
-            }
-        }
-
-        @Override
-        public void deposed(long lost, DeposedException cause) {
-            if (pairLeadership != null) {
-                pairLeadership.foundDeposed(lost);
-                return;
-            }
-            if (lost != epoch) {
-                return; // By this very process: the new epoch waits in the loop's queue.
-            }
-            clusters.all().forEach(loop -> loop.learn(Event.LostLeadership::new));
-            world.end().accept(End.DEPOSED);
-        }
     }
 }

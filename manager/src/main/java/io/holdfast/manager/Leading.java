@@ -1,0 +1,291 @@
+package io.holdfast.manager;
+
+import io.holdfast.core.Change;
+import io.holdfast.core.Command;
+import io.holdfast.core.Event;
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.Cluster;
+import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.engine.CommandRunner;
+import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.leadership.PairLeadership;
+import io.holdfast.manager.leadership.PairRole;
+import io.holdfast.manager.leadership.SoloLeadership;
+import io.holdfast.manager.link.AgentConfigurations;
+import io.holdfast.manager.store.DeposedException;
+import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.store.OperationRecord;
+import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.store.TimelineRecord;
+import io.holdfast.manager.store.Transaction;
+import io.holdfast.manager.view.EventHub;
+import io.holdfast.manager.view.LiveView;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the loop of each cluster under this manager's leadership: alone at once, or as one of a pair in its turn. */
+final class Leading {
+    private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
+    /** After a pause of the whole process, what came in meanwhile is taken in before time is said to have passed. */
+    private static final long STALL_MILLIS = 400;
+
+    /** How often a standby looks whether the leader has written. */
+    private static final long FOLLOW_MILLIS = 250;
+    /** So long at most a planned switch-over waits for what was taken in before. */
+    private static final long HAND_OVER_MILLIS = 250;
+
+    private final String managerId;
+    private final Manager.World world;
+    private final Ledger ledger;
+    private final Clusters clusters;
+    private final CommandRunner runner;
+    private final EventHub hub;
+    private final LiveView live;
+    private final Consumer<State> welcome;
+    private final LeadershipView leadership;
+    private final @Nullable PairLeadership pairLeadership;
+    private final @Nullable PairRole role;
+    private long lastTickNanos = System.nanoTime();
+    private volatile long epoch;
+
+    /**
+     * A single manager leads when this returns.
+     *
+     * @param welcome sends each host of a cluster its Welcome
+     */
+    Leading(
+            String managerId,
+            Manager.World world,
+            Clusters clusters,
+            CommandRunner runner,
+            EventHub hub,
+            LiveView live,
+            Consumer<State> welcome) {
+        this.managerId = managerId;
+        this.world = world;
+        this.clusters = clusters;
+        this.runner = runner;
+        this.hub = hub;
+        this.live = live;
+        this.welcome = welcome;
+        ledger = world.ledger();
+        Manager.Pair pair = world.pair();
+        if (pair == null) {
+            role = null;
+            pairLeadership = null;
+            leadership = new SoloLeadership(managerId, () -> epoch);
+            epoch = ledger.takeLeadership(holder());
+            lead();
+        } else {
+            String process = UUID.randomUUID().toString().substring(0, 13).replace("-", "");
+            role = new PairRole(roleParts(pair, managerId + "/" + process));
+            pairLeadership = new PairLeadership(managerId, process, pair.terms(), pair.store(), pair.clock(), role);
+            leadership = pairLeadership;
+        }
+    }
+
+    /** Starts the ticks. */
+    void startTicks(ScheduledExecutorService timers, long everyMillis) {
+        lastTickNanos = System.nanoTime();
+        var _ = timers.scheduleAtFixedRate(this::tick, everyMillis, everyMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /** One of a pair begins to watch the leadership, and to take it when it is free. */
+    void compete() {
+        if (pairLeadership != null) {
+            pairLeadership.start(FOLLOW_MILLIS);
+        }
+    }
+
+    LeadershipView view() {
+        return leadership;
+    }
+
+    boolean handingOver() {
+        return role != null && role.handingOver();
+    }
+
+    private String holder() {
+        return managerId + "/" + UUID.randomUUID().toString().substring(0, 13).replace("-", "");
+    }
+
+    private PairRole.Parts roleParts(Manager.Pair pair, String holder) {
+        return new PairRole.Parts(
+                managerId,
+                holder,
+                ledger,
+                clusters,
+                this::loop,
+                this::createFirst,
+                pair.migrate(),
+                hub,
+                () -> world.clock().get().wallMillis());
+    }
+
+    private ClusterLoop loop(State state) {
+        return new ClusterLoop(state, ledger, world.clock(), new LoopShell());
+    }
+
+    /** Gives the leadership up once everything that was taken in has been dealt with. */
+    void handOver(@Nullable OperationRecord answer) throws DeposedException {
+        PairLeadership pair = Objects.requireNonNull(pairLeadership, "a single manager has nobody to hand over to");
+        long present = pair.epoch();
+        if (answer != null) {
+            ClusterId any = ledger.clusters().getFirst();
+            try {
+                ledger.commit(new Transaction(any, "SwitchOver", List.of(), Map.of(), answer, present));
+            } catch (StorageException unknown) {
+                pair.outcomeInDoubt(present);
+                throw unknown;
+            }
+        }
+        LOG.info("Hands the leadership over");
+        Objects.requireNonNull(role).handOver();
+        var _ = takenInIsDealtWith().whenComplete((done, late) -> pair.stepDown());
+    }
+
+    private CompletableFuture<Void> takenInIsDealtWith() {
+        CompletableFuture<?>[] marks =
+                clusters.all().stream().map(ClusterLoop::mark).toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(marks).orTimeout(HAND_OVER_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** First of all at an orderly end: the other node leads while this one still closes. */
+    void giveUpLeadership() {
+        PairLeadership pair = pairLeadership;
+        if (pair == null) {
+            return;
+        }
+        if (pair.leads() && role != null) {
+            role.handOver();
+            takenInIsDealtWith().exceptionally(late -> null).join();
+        }
+        pair.close();
+    }
+
+    private void lead() {
+        if (ledger.clusters().isEmpty()) {
+            createFirst();
+        }
+        for (ClusterId cluster : ledger.clusters()) {
+            ClusterLoop loop = loop(State.restore(ledger.load(cluster)));
+            clusters.add(loop);
+            loop.lead(epoch);
+        }
+    }
+
+    private void createFirst() {
+        create(new ClusterId(UUID.randomUUID().toString()), "default");
+    }
+
+    private void create(ClusterId id, String name) {
+        try {
+            ledger.commit(Transaction.of(id, "CreateCluster", List.of(new Change.PutCluster(Cluster.of(id, name)))));
+        } catch (DeposedException lost) {
+            throw new StorageException("Another manager leads: cluster " + name + " was not stored", lost);
+        }
+    }
+
+    /** Stores a new cluster and starts its loop. */
+    ClusterLoop createCluster(ClusterId id, String name) {
+        create(id, name);
+        ClusterLoop loop = loop(State.restore(ledger.load(id)));
+        clusters.add(loop);
+        if (pairLeadership == null) {
+            loop.lead(epoch);
+        } else {
+            loop.start();
+            loop.takeOver(pairLeadership.epoch(), null);
+        }
+        return loop;
+    }
+
+    /** Tells every loop that time has passed. */
+    private void tick() {
+        long now = System.nanoTime();
+        boolean stalled = now - lastTickNanos > TimeUnit.MILLISECONDS.toNanos(STALL_MILLIS);
+        lastTickNanos = now;
+        if (stalled) {
+            LOG.warn("This process stood still for more than {} ms", STALL_MILLIS);
+            return; // The next tick comes after the network's threads have had their turn.
+        }
+        clusters.all().forEach(ClusterLoop::tick);
+    }
+
+    /** Sends each host of a cluster its Welcome. */
+    void tellAgents(State state) {
+        if (leadership.mayAct(state.epoch())) {
+            welcome.accept(state);
+        }
+    }
+
+    /** A commit of this epoch outside the loops may or may not have taken effect. A single manager reads it again. */
+    void inDoubt(long doubtful) {
+        if (pairLeadership != null) {
+            pairLeadership.outcomeInDoubt(doubtful);
+        }
+    }
+
+    /** Between the loops and everything else. */
+    private final class LoopShell implements ClusterLoop.Shell {
+        @Override
+        public void carryOut(ClusterLoop loop, Command command) {
+            runner.carryOut(loop, command);
+        }
+
+        @Override
+        public void stepped(ClusterLoop loop, State state, List<Change> changes, List<TimelineRecord> lines) {
+            if (changes.stream().anyMatch(AgentConfigurations::concernsAgents)) {
+                tellAgents(state);
+            }
+            live.stepped(state, changes, lines);
+        }
+
+        @Override
+        public boolean mayAct(long asked) {
+            return leadership.mayAct(asked);
+        }
+
+        @Override
+        public OptionalLong retakeLeadership(ClusterLoop asking, long doubtful) {
+            if (pairLeadership != null) {
+                pairLeadership.outcomeInDoubt(doubtful);
+                return OptionalLong.empty();
+            }
+            synchronized (clusters) {
+                long taken = ledger.takeLeadership(holder());
+                epoch = taken;
+                // The others lead by the former epoch, which no commit would accept any more.
+                clusters.all().stream()
+                        .filter(other -> other != asking)
+                        .forEach(other -> other.learn(now -> new Event.BecameLeader(now, taken)));
+                return OptionalLong.of(taken);
+            }
+        }
+
+        @Override
+        public void deposed(long lost, DeposedException cause) {
+            if (pairLeadership != null) {
+                pairLeadership.foundDeposed(lost);
+                return;
+            }
+            if (lost != epoch) {
+                return; // By this very process: the new epoch waits in the loop's queue.
+            }
+            clusters.all().forEach(loop -> loop.learn(Event.LostLeadership::new));
+            world.end().accept(Manager.End.DEPOSED);
+        }
+    }
+}
