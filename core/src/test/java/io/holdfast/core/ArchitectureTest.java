@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.holdfast.core.decision.Core;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Severity;
 import io.holdfast.core.text.Text;
@@ -148,7 +149,8 @@ class ArchitectureTest {
     }
 
     private static Stream<Text> texts() {
-        return Stream.concat(Stream.of(Message.values()), Stream.of(Refusal.values()));
+        return Stream.<Text[]>of(Message.values(), Phrase.values(), Refusal.values())
+                .flatMap(Stream::of);
     }
 
     @Test
@@ -184,6 +186,11 @@ class ArchitectureTest {
                         !name.startsWith("MANAGER_") && !name.startsWith("ARBITER_") && !ofManager.contains(name))
                 .as("messages that only the manager says are left out")
                 .isSubsetOf(said);
+    }
+
+    @Test
+    void noTwoTextsHaveOneName() {
+        assertThat(texts().map(Text::name)).doesNotHaveDuplicates();
     }
 
     /** People see an alarm as a warning or an error; there is no third kind. */

@@ -9,6 +9,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Failover;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the timeline and the failovers of one cluster, and keeps only what says whether a VM ran. */
 public final class AvailabilityMeter {
     private static final Set<String> GIVING_UP = Set.of(
-            Message.DID_STOP_VM.asArgument(), Message.DID_DISABLE_VM.asArgument(), Message.DID_IGNORE_VM.asArgument());
-    private static final String REMOVAL = Message.DID_REMOVE_VM.asArgument();
+            Phrase.DID_STOP_VM.asArgument(), Phrase.DID_DISABLE_VM.asArgument(), Phrase.DID_IGNORE_VM.asArgument());
+    private static final String REMOVAL = Phrase.DID_REMOVE_VM.asArgument();
 
     private final State state;
     private final Map<VmId, List<VmHistory.Moment>> moments = new HashMap<>();

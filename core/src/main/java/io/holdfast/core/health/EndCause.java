@@ -1,39 +1,39 @@
 package io.holdfast.core.health;
 
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 
 /** Why a run ended. */
 public enum EndCause {
-    NONE(Message.END_NONE),
+    NONE(Phrase.END_NONE),
     /** Stopped by the manager's command. */
-    COMMANDED(Message.END_COMMANDED),
+    COMMANDED(Phrase.END_COMMANDED),
     /** Shut down from inside the guest. */
-    GUEST_SHUTDOWN(Message.END_GUEST_SHUTDOWN),
+    GUEST_SHUTDOWN(Phrase.END_GUEST_SHUTDOWN),
     /** QEMU died or was killed by something else. */
-    CRASHED(Message.END_CRASHED),
+    CRASHED(Phrase.END_CRASHED),
     /** Killed by the agent on loss of a lease. */
-    SELF_FENCED(Message.END_SELF_FENCED),
+    SELF_FENCED(Phrase.END_SELF_FENCED),
     /** Killed by the agent, because the ownership record showed a later start. */
-    SUPERSEDED(Message.END_SUPERSEDED),
+    SUPERSEDED(Phrase.END_SUPERSEDED),
     /** The host has been booted since. */
-    NEW_BOOT(Message.END_NEW_BOOT),
+    NEW_BOOT(Phrase.END_NEW_BOOT),
     /** Its guest never ran here. */
-    START_FAILED(Message.END_START_FAILED),
+    START_FAILED(Phrase.END_START_FAILED),
     /** Handed over to another host completely, and reaped: the guest did not run here after the hand-over. */
-    MIGRATED(Message.END_MIGRATED),
+    MIGRATED(Phrase.END_MIGRATED),
     /** A run that was to work on the disks only has done so. */
-    DISKS_DONE(Message.END_DISKS_DONE),
+    DISKS_DONE(Phrase.END_DISKS_DONE),
     /** A run that was to work on the disks only could not. */
-    DISKS_FAILED(Message.END_DISKS_FAILED);
+    DISKS_FAILED(Phrase.END_DISKS_FAILED);
 
-    private final Message message;
+    private final Phrase message;
 
-    EndCause(Message message) {
+    EndCause(Phrase message) {
         this.message = message;
     }
 
     /** As people are told. */
-    public Message message() {
+    public Phrase message() {
         return message;
     }
 }

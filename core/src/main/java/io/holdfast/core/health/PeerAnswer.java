@@ -1,28 +1,28 @@
 package io.holdfast.core.health;
 
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 
 /** What a peer found at a host's probe port over the management network. */
 public enum PeerAnswer {
     /** The peer could not ask. */
-    NOT_ASKED(Message.PEER_NOT_ASKED),
+    NOT_ASKED(Phrase.PEER_NOT_ASKED),
     /** The agent replied. */
-    AGENT_ANSWERS(Message.PEER_AGENT_ANSWERS),
+    AGENT_ANSWERS(Phrase.PEER_AGENT_ANSWERS),
     /** The connection was accepted, but no reply: the agent hangs, the host lives. */
-    AGENT_SILENT(Message.PEER_AGENT_SILENT),
+    AGENT_SILENT(Phrase.PEER_AGENT_SILENT),
     /** The host's kernel refused: the host lives, its agent does not. */
-    REFUSED(Message.PEER_REFUSED),
+    REFUSED(Phrase.PEER_REFUSED),
     /** Nothing. */
-    SILENT(Message.PEER_SILENT);
+    SILENT(Phrase.PEER_SILENT);
 
-    private final Message message;
+    private final Phrase message;
 
-    PeerAnswer(Message message) {
+    PeerAnswer(Phrase message) {
         this.message = message;
     }
 
     /** As people are told. */
-    public Message message() {
+    public Phrase message() {
         return message;
     }
 

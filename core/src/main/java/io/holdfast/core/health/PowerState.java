@@ -1,26 +1,26 @@
 package io.holdfast.core.health;
 
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 
 /** What a read of the host's power through its BMC gave. */
 public enum PowerState {
-    ON(Message.POWER_ON),
-    OFF(Message.POWER_OFF),
+    ON(Phrase.POWER_ON),
+    OFF(Phrase.POWER_OFF),
     /** No answer within the driver's time limit. */
-    UNREACHABLE(Message.POWER_UNREACHABLE),
+    UNREACHABLE(Phrase.POWER_UNREACHABLE),
     /** It answered, and refused the user or password. */
-    WRONG_PASSWORD(Message.POWER_WRONG_PASSWORD),
+    WRONG_PASSWORD(Phrase.POWER_WRONG_PASSWORD),
     /** It answered with something else. */
-    ERROR(Message.POWER_ERROR);
+    ERROR(Phrase.POWER_ERROR);
 
-    private final Message message;
+    private final Phrase message;
 
-    PowerState(Message message) {
+    PowerState(Phrase message) {
         this.message = message;
     }
 
     /** As people are told. */
-    public Message message() {
+    public Phrase message() {
         return message;
     }
 }

@@ -1,26 +1,26 @@
 package io.holdfast.core.inventory;
 
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 
 /** What happens to the VMs of a host that is shut down or rebooted in an orderly way. */
 public enum ShutdownPolicy {
     /** Shut down: as FAILOVER; reboot: as FREEZE. */
-    CONDITIONAL(Message.SHUTDOWN_CONDITIONAL),
+    CONDITIONAL(Phrase.SHUTDOWN_CONDITIONAL),
     /** Restart them elsewhere. */
-    FAILOVER(Message.SHUTDOWN_FAILOVER),
+    FAILOVER(Phrase.SHUTDOWN_FAILOVER),
     /** Leave them until the host is back. */
-    FREEZE(Message.SHUTDOWN_FREEZE),
+    FREEZE(Phrase.SHUTDOWN_FREEZE),
     /** Move them away first, back afterwards. */
-    MIGRATE(Message.SHUTDOWN_MIGRATE);
+    MIGRATE(Phrase.SHUTDOWN_MIGRATE);
 
-    private final Message message;
+    private final Phrase message;
 
-    ShutdownPolicy(Message message) {
+    ShutdownPolicy(Phrase message) {
         this.message = message;
     }
 
     /** As people are told. */
-    public Message message() {
+    public Phrase message() {
         return message;
     }
 }

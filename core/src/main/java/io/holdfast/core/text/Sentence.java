@@ -2,20 +2,32 @@ package io.holdfast.core.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A message with its arguments. Arguments are stored and sent as strings, so a sentence that stands inside another one
  * has a form as a string: {@code ⟨CODE¦argument¦argument⟩}.
  */
-public record Sentence(Message message, List<String> arguments) {
+public record Sentence(Wording message, List<String> arguments) {
     private static final char OPEN = '⟨';
     private static final char CLOSE = '⟩';
     private static final char NEXT = '¦';
+    private static final Map<String, Wording> BY_NAME = byName();
 
     public Sentence {
         arguments = List.copyOf(arguments);
+    }
+
+    private static Map<String, Wording> byName() {
+        Map<String, Wording> all = new TreeMap<>();
+        Stream.<Wording[]>of(Message.values(), Phrase.values())
+                .flatMap(Stream::of)
+                .forEach(each -> all.put(each.name(), each));
+        return all;
     }
 
     /** The sentence that an argument holds, or null if the argument is plain text. */
@@ -39,11 +51,8 @@ public record Sentence(Message message, List<String> arguments) {
             }
         }
         parts.add(argument.substring(begin, last));
-        try {
-            return depth == 0 ? new Sentence(Message.valueOf(parts.getFirst()), parts.subList(1, parts.size())) : null;
-        } catch (IllegalArgumentException unknown) {
-            return null;
-        }
+        Wording named = BY_NAME.get(parts.getFirst());
+        return depth == 0 && named != null ? new Sentence(named, parts.subList(1, parts.size())) : null;
     }
 
     /** The form in which it stands among the arguments of another message. */

@@ -3,7 +3,7 @@ package io.holdfast.core.text;
 import java.util.List;
 
 /** A sentence for people in English and Chinese. {@code {0}} is the place of its first argument. */
-public sealed interface Text permits Message, Refusal {
+public sealed interface Text permits Wording, Refusal {
     /** Never changes: it is stored, and other programs know it. */
     String name();
 

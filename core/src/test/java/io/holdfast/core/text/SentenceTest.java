@@ -20,7 +20,8 @@ class SentenceTest {
             Pattern.compile("\\b[A-Z][a-z]+[A-Z][A-Za-z]+\\b|Exception\\b|\\bio\\.holdfast\\b");
 
     private static List<Text> texts() {
-        return Stream.<Text>concat(Stream.of(Message.values()), Stream.of(Refusal.values()))
+        return Stream.<Text[]>of(Message.values(), Phrase.values(), Refusal.values())
+                .flatMap(Stream::of)
                 .toList();
     }
 

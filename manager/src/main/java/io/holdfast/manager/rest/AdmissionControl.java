@@ -6,7 +6,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.decision.readiness.ReserveCheck;
 import io.holdfast.core.inventory.ReservePolicy;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -63,6 +63,6 @@ public final class AdmissionControl {
         Sentence why = desk.objection(state, request);
         return why == null || Rights.present().sees(state, List.of())
                 ? why
-                : new Sentence(Message.GAP_WITHHELD, List.of());
+                : new Sentence(Phrase.GAP_WITHHELD, List.of());
     }
 }

@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
@@ -140,7 +141,7 @@ public final class PowerMonitor {
             case WRONG_PASSWORD -> Message.RUNG_POWER_WRONG_PASSWORD.asArgument();
             case ERROR -> Message.RUNG_POWER_ERROR.asArgument(reading.detail());
             case UNREACHABLE ->
-                reading.detail().startsWith("no answer") ? Message.POWER_UNREACHABLE.asArgument() : reading.detail();
+                reading.detail().startsWith("no answer") ? Phrase.POWER_UNREACHABLE.asArgument() : reading.detail();
             case ON, OFF -> reading.detail();
         };
     }

@@ -86,7 +86,7 @@ public final class ReadinessView {
         ArrayNode list = into.putArray("arguments");
         for (String argument : arguments) {
             Sentence inner = Sentence.read(argument);
-            list.add(inner == null ? argument : Texts.code(inner.message()));
+            list.add(inner == null ? argument : Texts.code(inner.message().name()));
         }
         into.putObject("text").put("en", finding.english(arguments)).put("zh", finding.chinese(arguments));
         return into;

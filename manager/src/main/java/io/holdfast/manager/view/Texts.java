@@ -2,8 +2,8 @@ package io.holdfast.manager.view;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Sentence;
+import io.holdfast.core.text.Wording;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -21,23 +21,27 @@ public final class Texts {
 
     /** A constant's name as it stands in the interface: lower case with dashes. */
     public static String code(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return code(constant.name());
+    }
+
+    static String code(String name) {
+        return name.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Puts code, arguments and text into an object. An argument that is a sentence itself is given by its code. */
-    static ObjectNode put(ObjectNode into, Message message, List<String> arguments) {
-        into.put("code", code(message));
+    static ObjectNode put(ObjectNode into, Wording message, List<String> arguments) {
+        into.put("code", code(message.name()));
         var list = into.putArray("arguments");
         for (String argument : arguments) {
             Sentence inner = Sentence.read(argument);
-            list.add(inner == null ? argument : code(inner.message()));
+            list.add(inner == null ? argument : code(inner.message().name()));
         }
         into.putObject("text").put("en", message.english(arguments)).put("zh", message.chinese(arguments));
         return into;
     }
 
     /** A Text of the interface. */
-    static ObjectNode text(Message message, List<String> arguments) {
+    static ObjectNode text(Wording message, List<String> arguments) {
         return put(JsonNodeFactory.instance.objectNode(), message, arguments);
     }
 

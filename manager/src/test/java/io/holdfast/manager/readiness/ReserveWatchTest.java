@@ -9,7 +9,7 @@ import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Topic;
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Sentence;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class ReserveWatchTest {
     private final ReserveWatch watch = new ReserveWatch();
 
     private void note(Finding finding, long wallMillis) {
-        Sentence gap = new Sentence(Message.GAP_CERTAIN, List.of("host1", "vm1", "full"));
+        Sentence gap = new Sentence(Phrase.GAP_CERTAIN, List.of("host1", "vm1", "full"));
         watch.note(
                 Cluster.of(new ClusterId("c"), "lab"),
                 List.of(new Check(Topic.RESERVE, null, Mark.PROBLEM, finding, List.of(), List.of(gap))),

@@ -21,7 +21,7 @@ import io.holdfast.core.readiness.Reserve;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,16 +116,16 @@ public final class ReserveCheck {
     private static String goal(StepDraft turn) {
         ReservePolicy policy = turn.settings().reserve();
         String hosts = policy.hosts() == 1
-                ? Message.RESERVE_ONE_HOST.asArgument()
-                : Message.RESERVE_HOSTS.asArgument(Integer.toString(policy.hosts()));
+                ? Phrase.RESERVE_ONE_HOST.asArgument()
+                : Phrase.RESERVE_HOSTS.asArgument(Integer.toString(policy.hosts()));
         if (!policy.rack()) {
             return hosts;
         }
-        return policy.hosts() == 0 ? Message.RESERVE_RACK.asArgument() : Message.RESERVE_OR_RACK.asArgument(hosts);
+        return policy.hosts() == 0 ? Phrase.RESERVE_RACK.asArgument() : Phrase.RESERVE_OR_RACK.asArgument(hosts);
     }
 
     private static Sentence unfinished(Reserve reserve) {
-        return new Sentence(Message.GAP_SEARCH_ENDED, List.of(Integer.toString(reserve.checked())));
+        return new Sentence(Phrase.GAP_SEARCH_ENDED, List.of(Integer.toString(reserve.checked())));
     }
 
     private static Sentence sentence(StepDraft turn, Reserve.Gap gap) {
@@ -135,27 +135,27 @@ public final class ReserveCheck {
                 .findFirst()
                 .orElse(null);
         if (first == null) {
-            return new Sentence(Message.GAP_UNPROVEN, List.of(hosts));
+            return new Sentence(Phrase.GAP_UNPROVEN, List.of(hosts));
         }
         Waiting why = RestartPlanning.whyNotStarted(turn, first.getKey(), first.getValue());
         String reason = why.reason().message().asArgument(why.arguments());
         String vms = names(gap.down().keySet().stream().map(turn::name));
         return gap.hosts().isEmpty()
-                ? new Sentence(Message.GAP_NOW, List.of(vms, reason))
-                : new Sentence(gap.certain() ? Message.GAP_CERTAIN : Message.GAP_POSSIBLE, List.of(hosts, vms, reason));
+                ? new Sentence(Phrase.GAP_NOW, List.of(vms, reason))
+                : new Sentence(gap.certain() ? Phrase.GAP_CERTAIN : Phrase.GAP_POSSIBLE, List.of(hosts, vms, reason));
     }
 
     private static Sentence sentence(StepDraft turn, Reserve.Remedy remedy) {
         return switch (remedy) {
             case Reserve.Remedy.MoveVms move ->
                 new Sentence(
-                        Message.REMEDY_MOVE, List.of(names(move.vms().stream().map(turn::name)), turn.name(move.to())));
+                        Phrase.REMEDY_MOVE, List.of(names(move.vms().stream().map(turn::name)), turn.name(move.to())));
             case Reserve.Remedy.RelaxRule relax ->
-                new Sentence(Message.REMEDY_RULE, List.of(relax.rule().value()));
+                new Sentence(Phrase.REMEDY_RULE, List.of(relax.rule().value()));
             case Reserve.Remedy.AddMemory add ->
-                new Sentence(Message.REMEDY_MEMORY, List.of(Integer.toString(add.gibibytes())));
+                new Sentence(Phrase.REMEDY_MEMORY, List.of(Integer.toString(add.gibibytes())));
             case Reserve.Remedy.AddHosts add ->
-                new Sentence(Message.REMEDY_HOSTS, List.of(Integer.toString(add.count()), turn.name(add.like())));
+                new Sentence(Phrase.REMEDY_HOSTS, List.of(Integer.toString(add.count()), turn.name(add.like())));
         };
     }
 

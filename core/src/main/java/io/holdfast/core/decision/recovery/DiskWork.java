@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,7 @@ public final class DiskWork {
         if (vm.requested() == RequestedState.STARTED) {
             turn.put(vm.withRequested(RequestedState.STOPPED));
         }
-        RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Message.STATE_STOPPED.asArgument());
+        RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_STOPPED.asArgument());
         return true;
     }
 

@@ -16,6 +16,7 @@ import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,7 @@ public final class RunEnds {
         }
         turn.put(vm.withRequested(RequestedState.STOPPED));
         turn.tell(Message.VM_GUEST_SHUTDOWN, About.of(placement.host(), vm.id()), vm.name());
-        drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Message.STATE_STOPPED.asArgument());
+        drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_STOPPED.asArgument());
         return true;
     }
 

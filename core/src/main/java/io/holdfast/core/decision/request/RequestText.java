@@ -3,70 +3,70 @@ package io.holdfast.core.decision.request;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 
 /**
  * What an operator has done, for the timeline.
  *
  * @param subject name of what it was done to; an id where the thing is gone
  */
-record RequestText(Message what, String subject) {
+record RequestText(Phrase what, String subject) {
     static RequestText of(StepDraft turn, Request request) {
         String cluster = turn.cluster().name();
         return switch (request) {
-            case Request.ChangeSettings ignored -> new RequestText(Message.DID_CHANGE_SETTINGS, cluster);
-            case Request.RenameCluster ignored -> new RequestText(Message.DID_RENAME_CLUSTER, cluster);
-            case Request.ChangeNetworks ignored -> new RequestText(Message.DID_CHANGE_NETWORKS, cluster);
+            case Request.ChangeSettings ignored -> new RequestText(Phrase.DID_CHANGE_SETTINGS, cluster);
+            case Request.RenameCluster ignored -> new RequestText(Phrase.DID_RENAME_CLUSTER, cluster);
+            case Request.ChangeNetworks ignored -> new RequestText(Phrase.DID_CHANGE_NETWORKS, cluster);
             case Request.AddHost add ->
-                new RequestText(Message.DID_ADD_HOST, add.host().name());
+                new RequestText(Phrase.DID_ADD_HOST, add.host().name());
             case Request.ChangeHost change ->
-                new RequestText(Message.DID_CHANGE_HOST, change.host().name());
+                new RequestText(Phrase.DID_CHANGE_HOST, change.host().name());
             case Request.RemoveHost remove ->
-                new RequestText(Message.DID_REMOVE_HOST, remove.host().value());
-            case Request.SetBmc set -> new RequestText(Message.DID_SET_BMC, turn.name(set.host()));
+                new RequestText(Phrase.DID_REMOVE_HOST, remove.host().value());
+            case Request.SetBmc set -> new RequestText(Phrase.DID_SET_BMC, turn.name(set.host()));
             case Request.SetAdminState set -> new RequestText(admin(set), turn.name(set.host()));
             case Request.ShutDownHost down ->
                 new RequestText(
-                        down.reboot() ? Message.DID_ANNOUNCE_REBOOT : Message.DID_ANNOUNCE_SHUTDOWN,
+                        down.reboot() ? Phrase.DID_ANNOUNCE_REBOOT : Phrase.DID_ANNOUNCE_SHUTDOWN,
                         turn.name(down.host()));
             case Request.AddDatastore add ->
-                new RequestText(Message.DID_ADD_DATASTORE, add.datastore().name());
+                new RequestText(Phrase.DID_ADD_DATASTORE, add.datastore().name());
             case Request.ChangeDatastore change ->
-                new RequestText(Message.DID_CHANGE_DATASTORE, change.datastore().name());
+                new RequestText(Phrase.DID_CHANGE_DATASTORE, change.datastore().name());
             case Request.RemoveDatastore remove ->
-                new RequestText(Message.DID_REMOVE_DATASTORE, remove.datastore().value());
+                new RequestText(Phrase.DID_REMOVE_DATASTORE, remove.datastore().value());
             case Request.AddVolume add ->
-                new RequestText(Message.DID_ADD_VOLUME, add.volume().name());
+                new RequestText(Phrase.DID_ADD_VOLUME, add.volume().name());
             case Request.FinishVolume finish ->
-                new RequestText(Message.DID_FINISH_VOLUME, VolumeRequests.name(turn, finish.volume()));
+                new RequestText(Phrase.DID_FINISH_VOLUME, VolumeRequests.name(turn, finish.volume()));
             case Request.ResizeVolume resize ->
-                new RequestText(Message.DID_RESIZE_VOLUME, VolumeRequests.name(turn, resize.volume()));
+                new RequestText(Phrase.DID_RESIZE_VOLUME, VolumeRequests.name(turn, resize.volume()));
             case Request.DeleteVolume delete ->
-                new RequestText(Message.DID_DELETE_VOLUME, VolumeRequests.name(turn, delete.volume()));
+                new RequestText(Phrase.DID_DELETE_VOLUME, VolumeRequests.name(turn, delete.volume()));
             case Request.ForgetVolume forget ->
-                new RequestText(Message.DID_FORGET_VOLUME, forget.volume().value());
+                new RequestText(Phrase.DID_FORGET_VOLUME, forget.volume().value());
             case Request.AddSnapshot add ->
-                new RequestText(Message.DID_ADD_SNAPSHOT, SnapshotRequests.name(turn, add.id()));
+                new RequestText(Phrase.DID_ADD_SNAPSHOT, SnapshotRequests.name(turn, add.id()));
             case Request.FinishSnapshot finish ->
-                new RequestText(Message.DID_FINISH_SNAPSHOT, SnapshotRequests.name(turn, finish.snapshot()));
+                new RequestText(Phrase.DID_FINISH_SNAPSHOT, SnapshotRequests.name(turn, finish.snapshot()));
             case Request.SnapshotBrokeOff broken ->
-                new RequestText(Message.DID_BREAK_SNAPSHOT, SnapshotRequests.name(turn, broken.snapshot()));
+                new RequestText(Phrase.DID_BREAK_SNAPSHOT, SnapshotRequests.name(turn, broken.snapshot()));
             case Request.DeleteSnapshot delete ->
-                new RequestText(Message.DID_DELETE_SNAPSHOT, SnapshotRequests.name(turn, delete.snapshot()));
+                new RequestText(Phrase.DID_DELETE_SNAPSHOT, SnapshotRequests.name(turn, delete.snapshot()));
             case Request.ForgetSnapshot forget ->
-                new RequestText(Message.DID_FORGET_SNAPSHOT, forget.snapshot().value());
+                new RequestText(Phrase.DID_FORGET_SNAPSHOT, forget.snapshot().value());
             case Request.RevertToSnapshot revert ->
-                new RequestText(Message.DID_REVERT, SnapshotRequests.name(turn, revert.snapshot()));
+                new RequestText(Phrase.DID_REVERT, SnapshotRequests.name(turn, revert.snapshot()));
             case Request.PutSnapshotPlan put ->
-                new RequestText(Message.DID_PLAN_SNAPSHOTS, turn.name(put.plan().vm()));
+                new RequestText(Phrase.DID_PLAN_SNAPSHOTS, turn.name(put.plan().vm()));
             case Request.RemoveSnapshotPlan remove ->
-                new RequestText(Message.DID_UNPLAN_SNAPSHOTS, turn.name(remove.vm()));
+                new RequestText(Phrase.DID_UNPLAN_SNAPSHOTS, turn.name(remove.vm()));
             case Request.SnapshotPlanFailed failed ->
-                new RequestText(Message.DID_CHECK_SNAPSHOTS, turn.name(failed.vm()));
+                new RequestText(Phrase.DID_CHECK_SNAPSHOTS, turn.name(failed.vm()));
             case Request.AddVm add ->
-                new RequestText(Message.DID_ADD_VM, add.vm().name());
+                new RequestText(Phrase.DID_ADD_VM, add.vm().name());
             case Request.ChangeVm change ->
-                new RequestText(Message.DID_CHANGE_VM, change.vm().name());
+                new RequestText(Phrase.DID_CHANGE_VM, change.vm().name());
             case Request.PlugDisk plug ->
                 device(turn, plug.vm(), " + ", plug.disk().id());
             case Request.UnplugDisk unplug -> device(turn, unplug.vm(), " − ", unplug.disk());
@@ -74,55 +74,55 @@ record RequestText(Message what, String subject) {
                 device(turn, plug.vm(), " + ", plug.nic().mac());
             case Request.UnplugNic unplug -> device(turn, unplug.vm(), " − ", unplug.mac());
             case Request.RemoveVm remove ->
-                new RequestText(Message.DID_REMOVE_VM, remove.vm().value());
-            case Request.StartVm start -> new RequestText(Message.DID_START_VM, turn.name(start.vm()));
-            case Request.FollowSchedule follow -> new RequestText(Message.DID_FOLLOW_SCHEDULE, turn.name(follow.vm()));
-            case Request.StopVm stop -> new RequestText(Message.DID_STOP_VM, turn.name(stop.vm()));
+                new RequestText(Phrase.DID_REMOVE_VM, remove.vm().value());
+            case Request.StartVm start -> new RequestText(Phrase.DID_START_VM, turn.name(start.vm()));
+            case Request.FollowSchedule follow -> new RequestText(Phrase.DID_FOLLOW_SCHEDULE, turn.name(follow.vm()));
+            case Request.StopVm stop -> new RequestText(Phrase.DID_STOP_VM, turn.name(stop.vm()));
             case Request.SetRequestedState set -> new RequestText(requested(set), turn.name(set.vm()));
             case Request.MoveVm move ->
-                new RequestText(Message.DID_MOVE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
+                new RequestText(Phrase.DID_MOVE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
             case Request.BalanceVm move ->
-                new RequestText(Message.DID_BALANCE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
+                new RequestText(Phrase.DID_BALANCE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
             case Request.PutRule put ->
-                new RequestText(Message.DID_PUT_RULE, put.rule().id().value());
+                new RequestText(Phrase.DID_PUT_RULE, put.rule().id().value());
             case Request.RemoveRule remove ->
-                new RequestText(Message.DID_REMOVE_RULE, remove.rule().value());
+                new RequestText(Phrase.DID_REMOVE_RULE, remove.rule().value());
             case Request.ConfirmIsolation confirm ->
-                new RequestText(Message.DID_CONFIRM_ISOLATION, turn.name(confirm.host()));
-            case Request.ReleaseBrake ignored -> new RequestText(Message.DID_RELEASE_BRAKE, cluster);
-            case Request.LiftHold lift -> new RequestText(Message.DID_LIFT_HOLD, turn.name(lift.host()));
+                new RequestText(Phrase.DID_CONFIRM_ISOLATION, turn.name(confirm.host()));
+            case Request.ReleaseBrake ignored -> new RequestText(Phrase.DID_RELEASE_BRAKE, cluster);
+            case Request.LiftHold lift -> new RequestText(Phrase.DID_LIFT_HOLD, turn.name(lift.host()));
             case Request.SetHaMode set -> new RequestText(mode(set), cluster);
-            case Request.EnrolHost enrol -> new RequestText(Message.DID_ENROL_HOST, turn.name(enrol.host()));
-            case Request.AdoptRuns ignored -> new RequestText(Message.DID_ADOPT, cluster);
+            case Request.EnrolHost enrol -> new RequestText(Phrase.DID_ENROL_HOST, turn.name(enrol.host()));
+            case Request.AdoptRuns ignored -> new RequestText(Phrase.DID_ADOPT, cluster);
         };
     }
 
     private static RequestText device(StepDraft turn, VmId vm, String sign, String device) {
-        return new RequestText(Message.DID_CHANGE_VM, turn.name(vm) + sign + device);
+        return new RequestText(Phrase.DID_CHANGE_VM, turn.name(vm) + sign + device);
     }
 
-    private static Message admin(Request.SetAdminState set) {
+    private static Phrase admin(Request.SetAdminState set) {
         return switch (set.admin()) {
-            case ENABLED -> Message.DID_ENABLE_HOST;
-            case DISABLED -> Message.DID_DISABLE_HOST;
-            case MAINTENANCE -> Message.DID_BEGIN_MAINTENANCE;
+            case ENABLED -> Phrase.DID_ENABLE_HOST;
+            case DISABLED -> Phrase.DID_DISABLE_HOST;
+            case MAINTENANCE -> Phrase.DID_BEGIN_MAINTENANCE;
         };
     }
 
-    private static Message requested(Request.SetRequestedState set) {
+    private static Phrase requested(Request.SetRequestedState set) {
         return switch (set.state()) {
-            case STARTED -> Message.DID_START_VM;
-            case STOPPED -> Message.DID_STOP_VM;
-            case DISABLED -> Message.DID_DISABLE_VM;
-            case IGNORED -> Message.DID_IGNORE_VM;
+            case STARTED -> Phrase.DID_START_VM;
+            case STOPPED -> Phrase.DID_STOP_VM;
+            case DISABLED -> Phrase.DID_DISABLE_VM;
+            case IGNORED -> Phrase.DID_IGNORE_VM;
         };
     }
 
-    private static Message mode(Request.SetHaMode set) {
+    private static Phrase mode(Request.SetHaMode set) {
         return switch (set.mode()) {
-            case ACTIVE -> Message.DID_RESUME_HA;
-            case FREEZE -> Message.DID_FREEZE_HA;
-            case IGNORE -> Message.DID_IGNORE_HA;
+            case ACTIVE -> Phrase.DID_RESUME_HA;
+            case FREEZE -> Phrase.DID_FREEZE_HA;
+            case IGNORE -> Phrase.DID_IGNORE_HA;
         };
     }
 }

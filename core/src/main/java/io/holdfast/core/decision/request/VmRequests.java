@@ -19,6 +19,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -223,7 +224,7 @@ final class VmRequests {
                     halt(turn, vm, false, 60_000);
                 }
             }
-            case IGNORED -> RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Message.STATE_IGNORED.asArgument());
+            case IGNORED -> RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_IGNORED.asArgument());
         }
     }
 

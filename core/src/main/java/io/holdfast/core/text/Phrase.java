@@ -1,0 +1,130 @@
+package io.holdfast.core.text;
+
+/** Words that stand inside a {@link Message} or an answer. They are never an alarm or a line of the timeline. */
+public enum Phrase implements Wording {
+    // What a peer found
+    PEER_NOT_ASKED("the peer could not ask", "未能探测"),
+    PEER_AGENT_ANSWERS("the agent answers", "代理有应答"),
+    PEER_AGENT_SILENT("the host answers, the agent does not", "主机有应答，代理无应答"),
+    PEER_REFUSED("the host refuses the connection, so the agent does not run", "主机拒绝连接，代理未运行"),
+    PEER_SILENT("no answer", "无应答"),
+
+    // What a BMC says
+    POWER_ON("the power is on", "电源已开启"),
+    POWER_OFF("the power is off", "电源已关闭"),
+    POWER_UNREACHABLE("no answer", "无应答"),
+    POWER_WRONG_PASSWORD("user or password refused", "用户名或密码被拒绝"),
+    POWER_ERROR("an error", "返回错误"),
+
+    // Why a run ended
+    END_NONE("the cause is not known", "原因未知"),
+    END_COMMANDED("stopped by command", "按命令停止"),
+    END_GUEST_SHUTDOWN("shut down from inside the guest", "客户机内部关机"),
+    END_CRASHED("the process died", "进程异常退出"),
+    END_SELF_FENCED("stopped by its host, which had lost the lease", "主机失去租约后自行停止"),
+    END_SUPERSEDED("stopped by its host, because another host had started it", "其他主机已启动该虚拟机，原主机将其停止"),
+    END_NEW_BOOT("the host was booted anew", "主机已重新启动"),
+    END_START_FAILED("the start failed", "启动失败"),
+    END_MIGRATED("handed over to another host", "已移交到另一台主机"),
+    END_DISKS_DONE("the work on its disks is done", "磁盘操作已完成"),
+    END_DISKS_FAILED("the work on its disks failed", "磁盘操作失败"),
+
+    // Shutdown policies
+    SHUTDOWN_CONDITIONAL("as the cluster's policy says", "按集群策略处理"),
+    SHUTDOWN_FAILOVER("restart elsewhere", "在其他主机上重启"),
+    SHUTDOWN_FREEZE("stop, and start again when the host is back", "停止，待主机恢复后再启动"),
+    SHUTDOWN_MIGRATE("move away, and move back afterwards", "先迁出，之后迁回"),
+
+    // Requested states
+    STATE_STARTED("started", "运行"),
+    STATE_STOPPED("stopped", "停止"),
+    STATE_DISABLED("disabled", "停用"),
+    STATE_IGNORED("ignored", "不管理"),
+
+    // The reserve
+    RESERVE_ONE_HOST("any one host", "任意一台主机"),
+    RESERVE_HOSTS("any {0} hosts", "任意 {0} 台主机"),
+    RESERVE_RACK("any one rack", "任意一个机架"),
+    RESERVE_OR_RACK("{0} or one rack", "{0}或一个机架"),
+    GAP_NOW("Even now there is no place for {0}: {1}.", "{0} 目前就无处运行：{1}。"),
+    GAP_CERTAIN("After a failure of {0}, {1} would stay down: {2}.", "{0} 故障后，{1} 将无法恢复：{2}。"),
+    GAP_POSSIBLE("After a failure of {0}, {1} might stay down: {2}.", "{0} 故障后，{1} 可能无法恢复：{2}。"),
+    GAP_UNPROVEN("After a failure of {0}, all would fit, but perhaps not in every order.", "{0} 故障后容量足够，但未必适用于每种重启顺序。"),
+    GAP_SEARCH_ENDED("The search ended after {0} cases. Other cases may fail.", "仅验证了 {0} 种情形，其余情形可能无法通过。"),
+    GAP_WITHHELD(
+            "After a failure, some virtual machines might stay down. An operator of the cluster can see which.",
+            "发生故障后，部分虚拟机可能无法恢复。详情请咨询集群运维人员。"),
+    REMEDY_MOVE("One remedy: move {0} to {1}.", "可选方案：将 {0} 迁移到 {1}。"),
+    REMEDY_RULE("One remedy: make the rule {0} a soft rule.", "可选方案：将规则 {0} 改为非严格规则。"),
+    REMEDY_MEMORY("One remedy: add {0} GiB of memory to each host.", "可选方案：为每台主机增加 {0} GiB 内存。"),
+    REMEDY_HOSTS("One remedy: add hosts like {1}; {0} would do.", "可选方案：增加 {0} 台与 {1} 配置相同的主机。"),
+
+    // What an operator did; the name of the thing follows
+    DID_CHANGE_SETTINGS("changed the settings of cluster", "更改集群设置："),
+    DID_RENAME_CLUSTER("renamed the cluster to", "将集群改名为"),
+    DID_CHANGE_NETWORKS("changed the networks of cluster", "更改集群网络："),
+    DID_ENROL_HOST("enrolled host", "注册主机"),
+    DID_ADOPT("adopted what runs in cluster", "接管正在运行的虚拟机：集群"),
+    DID_ADD_HOST("added host", "添加主机"),
+    DID_CHANGE_HOST("changed host", "修改主机"),
+    DID_REMOVE_HOST("removed host", "移除主机"),
+    DID_SET_BMC("changed the BMC of host", "更改 BMC：主机"),
+    DID_ENABLE_HOST("enabled host", "启用主机"),
+    DID_DISABLE_HOST("disabled host", "停用主机"),
+    DID_BEGIN_MAINTENANCE("began the maintenance of host", "开始维护主机"),
+    DID_ANNOUNCE_SHUTDOWN("announced the shutdown of host", "准备关闭主机"),
+    DID_ANNOUNCE_REBOOT("announced the reboot of host", "准备重启主机"),
+    DID_ADD_DATASTORE("added datastore", "添加数据存储"),
+    DID_CHANGE_DATASTORE("changed datastore", "修改数据存储"),
+    DID_REMOVE_DATASTORE("removed datastore", "移除数据存储"),
+    DID_ADD_VOLUME("began to make volume", "开始创建卷"),
+    DID_FINISH_VOLUME("made volume", "已创建卷"),
+    DID_RESIZE_VOLUME("enlarged volume", "扩容卷"),
+    DID_DELETE_VOLUME("gave up volume", "弃用卷"),
+    DID_FORGET_VOLUME("deleted volume", "已删除卷"),
+    DID_ADD_SNAPSHOT("began to take snapshot", "开始创建快照"),
+    DID_FINISH_SNAPSHOT("took snapshot", "已创建快照"),
+    DID_BREAK_SNAPSHOT("could not finish snapshot", "未能完成快照操作"),
+    DID_DELETE_SNAPSHOT("gave up snapshot", "弃用快照"),
+    DID_FORGET_SNAPSHOT("deleted snapshot", "已删除快照"),
+    DID_FOLLOW_SCHEDULE("followed the schedule of", "执行定时开关机"),
+    DID_PLAN_SNAPSHOTS("planned regular snapshots of", "设置定期快照"),
+    DID_UNPLAN_SNAPSHOTS("ended regular snapshots of", "取消定期快照"),
+    DID_CHECK_SNAPSHOTS("checked regular snapshots of", "检查定期快照"),
+    DID_REVERT("took back to snapshot", "恢复到快照"),
+    DID_ADD_VM("added virtual machine", "添加虚拟机"),
+    DID_CHANGE_VM("changed virtual machine", "修改虚拟机"),
+    DID_REMOVE_VM("removed virtual machine", "移除虚拟机"),
+    DID_START_VM("started virtual machine", "启动虚拟机"),
+    DID_STOP_VM("stopped virtual machine", "停止虚拟机"),
+    DID_DISABLE_VM("disabled virtual machine", "停用虚拟机"),
+    DID_IGNORE_VM("ended the management of virtual machine", "不再管理虚拟机"),
+    DID_MOVE_VM("moved virtual machine", "迁移虚拟机"),
+    DID_BALANCE_VM("began a move to balance the load:", "为均衡负载发起迁移"),
+    DID_PUT_RULE("stored rule", "保存规则"),
+    DID_REMOVE_RULE("removed rule", "删除规则"),
+    DID_CONFIRM_ISOLATION("confirmed the isolation of host", "确认已隔离主机"),
+    DID_RELEASE_BRAKE("released the brake of cluster", "解除熔断：集群"),
+    DID_LIFT_HOLD("lifted the hold of host", "恢复接收虚拟机：主机"),
+    DID_RESUME_HA("resumed HA in cluster", "恢复高可用：集群"),
+    DID_FREEZE_HA("paused HA (freeze) in cluster", "暂停高可用（freeze）：集群"),
+    DID_IGNORE_HA("paused HA (ignore) in cluster", "暂停高可用（ignore）：集群");
+
+    private final String english;
+    private final String chinese;
+
+    Phrase(String english, String chinese) {
+        this.english = english;
+        this.chinese = chinese;
+    }
+
+    @Override
+    public String english() {
+        return english;
+    }
+
+    @Override
+    public String chinese() {
+        return chinese;
+    }
+}
