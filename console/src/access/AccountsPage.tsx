@@ -174,7 +174,7 @@ function Accounts() {
               {t("access.unlock")}
             </Button>
           ) : null}
-          {account.secondFactor || account.passkeys ? (
+          {(account.secondFactor ? account.name !== identity?.name : account.passkeys) ? (
             <Popconfirm title={t("access.factor.resetAsk")} onConfirm={() => reset.mutate(account.name)}>
               <Button size="small">{t("access.factor.reset")}</Button>
             </Popconfirm>

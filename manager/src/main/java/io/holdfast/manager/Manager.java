@@ -35,6 +35,7 @@ import io.holdfast.manager.rest.ManagerIdentity;
 import io.holdfast.manager.rest.RestServer;
 import io.holdfast.manager.rest.Route;
 import io.holdfast.manager.rest.SetupProgram;
+import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.LeadershipStore;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
@@ -306,6 +307,11 @@ public final class Manager implements AutoCloseable {
     /** Every operation of the management interface. */
     public List<Route> routes() {
         return rest.routes();
+    }
+
+    /** See {@link People#firstLink}. */
+    Optional<String> firstLink() throws DeposedException {
+        return people.firstLink(wallMillis());
     }
 
     /** Port of REST. */

@@ -9,10 +9,12 @@ import io.holdfast.manager.link.AgentLinkServer;
 import io.holdfast.manager.power.IpmitoolPower;
 import io.holdfast.manager.rest.RestServer;
 import io.holdfast.manager.store.Database;
+import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLeadershipStore;
 import io.holdfast.manager.store.SqlLedger;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -23,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +74,28 @@ public final class ManagerMain {
             Manager manager = start(settings, why -> Runtime.getRuntime().halt(why.exitCode()));
             Runtime.getRuntime().addShutdownHook(new Thread(manager::close, "shutdown"));
             log.info("State in {}", settings.state().toAbsolutePath());
-        } catch (IOException | GeneralSecurityException | RuntimeException failure) {
+            invite(settings, manager);
+        } catch (IOException | GeneralSecurityException | DeposedException | RuntimeException failure) {
             log.error("The manager can't start: {}", failure.getMessage(), failure);
             System.exit(1);
         }
+    }
+
+    /** The link lets anybody in, so it goes only to a person at a terminal, and never into a journal. */
+    private static void invite(ManagerSettings settings, Manager manager) throws DeposedException {
+        Optional<Console> terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        if (terminal.isEmpty() || !settings.signIn() || manager.leadership().pair()) {
+            return;
+        }
+        String bound = settings.listen().getAddress().isAnyLocalAddress()
+                ? settings.names().stream().findFirst().orElse("localhost")
+                : settings.listen().getHostString();
+        String host = bound.contains(":") ? "[" + bound + "]" : bound;
+        manager.firstLink()
+                .ifPresent(path -> terminal.get()
+                        .printf(
+                                "Sign in as admin, once and within a day: %s://%s:%d%s%n",
+                                settings.https() ? "https" : "http", host, manager.restPort(), path));
     }
 
     private static int trained() {

@@ -134,7 +134,7 @@ final class ManagerRoutes {
                 parts.people().signIn(),
                 parts.identity().wallMillis(),
                 (alarm, active) -> tell(parts, alarm, active)));
-        Writes writes = new Writes(parts.ledger(), second);
+        Writes writes = new Writes(parts.ledger(), second, parts.people().secret());
         StoryRoutes story = new StoryRoutes(
                 parts.clusters(),
                 directory,

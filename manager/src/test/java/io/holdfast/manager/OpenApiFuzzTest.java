@@ -28,11 +28,8 @@ class OpenApiFuzzTest {
     /** Another one finds other things: {@code -Dholdfast.fuzz.seed=…}. */
     private static final long SEED = Long.getLong("holdfast.fuzz.seed", 1);
 
-    private static final List<String> LEFT_OUT = List.of(
-            "GET /events/stream", // Never ends.
-            "POST /vms/{vm}/screen", // The twins of agents have none, and each is waited for.
-            "POST /vms/{vm}/console", // The same.
-            "POST /session"); // Each costs a tenth of a second of a processor.
+    /** Sent by one client only: a sign-in costs a tenth of a second, and a manager serves few streams at a time. */
+    private static final List<String> COSTLY = List.of("GET /events/stream", "POST /session");
 
     private static final ApiDocument DOCUMENT = new ApiDocument();
 
@@ -117,7 +114,7 @@ class OpenApiFuzzTest {
 
         Client run(int count) {
             List<ApiDocument.Operation> operations = DOCUMENT.operations().stream()
-                    .filter(operation -> !LEFT_OUT.contains(operation.name()))
+                    .filter(operation -> start == 0 || !COSTLY.contains(operation.name()))
                     .toList();
             while (sent < count) {
                 // A new connection before the server closes one that has long been idle, and when it has refused an

@@ -3,10 +3,17 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.manager.store.OperationRecord;
+import io.holdfast.manager.store.Transaction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +57,33 @@ class RepeatedWriteTest {
                 assertThat(next.post("/clusters", "{\"name\": \"second\"}").code())
                         .isEqualTo("name-taken");
             }
+        }
+    }
+
+    @Test
+    void noPlainHashOfABodyIsStoredButThatOfAnOlderVersionCounts() throws Exception {
+        String body = "{\"shutdownPolicy\": \"freeze\"}";
+        String plain = HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256")
+                        .digest(("PATCH /api/v1/clusters/default\n" + body).getBytes(StandardCharsets.UTF_8)));
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = start(agents, new TestManager.Panel())) {
+            manager.send("PATCH", "/clusters/default", body, KEY);
+            assertThat(manager.ledger.operation("once").orElseThrow().fingerprint())
+                    .isNotEqualTo(plain);
+            manager.ledger.commit(new Transaction(
+                    manager.ledger.clusters().getFirst(),
+                    "Older",
+                    List.of(),
+                    Map.of(),
+                    new OperationRecord("older", plain, 202, "{}"),
+                    manager.manager.epoch()));
+            assertThat(manager.send("PATCH", "/clusters/default", body, KEY[0], "older")
+                            .status())
+                    .isEqualTo(202);
+            assertThat(manager.send("PATCH", "/clusters/default", "{}", KEY[0], "older")
+                            .status())
+                    .isEqualTo(422);
         }
     }
 

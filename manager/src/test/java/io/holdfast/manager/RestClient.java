@@ -3,20 +3,25 @@ package io.holdfast.manager;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client of the management interface on loopback. */
 class RestClient implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
+    /** A request that hangs fails with its name. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final int port;
@@ -90,8 +95,14 @@ class RestClient implements AutoCloseable {
             if (headers.length > 0) {
                 builder.headers(headers);
             }
-            HttpResponse<String> response = client.send(builder.build(), HttpResponse.BodyHandlers.ofString());
-            String text = response.body();
+            HttpResponse<InputStream> response =
+                    client.send(builder.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofInputStream());
+            String text;
+            try (InputStream content = response.body()) {
+                boolean endless =
+                        response.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream");
+                text = endless ? "" : new String(content.readAllBytes(), StandardCharsets.UTF_8);
+            }
             return new Answer(
                     response.statusCode(),
                     text.startsWith("{")

@@ -244,6 +244,38 @@ class SignInTest {
         }
     }
 
+    @Test
+    void aSecurityOfficerCannotResetTheirOwnSecondFactor() throws Exception {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager root = TestManager.start(directory, agents, new TestManager.Panel());
+                RestClient anybody = new RestClient(root.manager.restPort(), "")) {
+            create(root, "li.na", "security-officer");
+            try (RestClient officer = new RestClient(root.manager.restPort(), key(signIn(anybody, "li.na", GOOD)))) {
+                String secret = officer.post("/session/second-factor", "")
+                        .body()
+                        .path("secret")
+                        .asText();
+                String code = OneTimePassword.hotp(Base32.decode(secret), System.currentTimeMillis() / 30_000);
+                officer.send("PUT", "/session/second-factor", confirming(code, GOOD));
+                assertThat(officer.send("DELETE", "/accounts/li.na/second-factor", null)
+                                .code())
+                        .isEqualTo("own-second-factor");
+                assertThat(signIn(anybody, "li.na", GOOD).code()).isEqualTo("code-needed");
+            }
+        }
+    }
+
+    @Test
+    void onlyAManagerWithoutAccountsMakesALinkAtItsStart() throws Exception {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager root = TestManager.start(directory, agents, new TestManager.Panel());
+                RestClient anybody = new RestClient(root.manager.restPort(), "")) {
+            String path = root.manager.firstLink().orElseThrow();
+            assertThat(root.manager.firstLink()).isEmpty();
+            key(anybody.post("/session", "{\"link\": \"" + path.substring(path.indexOf('#') + 1) + "\"}"));
+        }
+    }
+
     private static void aPasskeyTakesACode(RestClient person, String right) {
         assertThat(addPasskey(person, "")).isEqualTo("code-wrong");
         assertThat(addPasskey(person, right)).as("only the device is missing").isEqualTo("passkey-unusable");

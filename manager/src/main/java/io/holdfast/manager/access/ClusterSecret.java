@@ -40,6 +40,11 @@ public final class ClusterSecret {
         return Base64.getUrlDecoder().decode(sign("mailbox", ""));
     }
 
+    /** A request's SHA-256 under a key: a copy of the database must not let anybody try passwords against it. */
+    public String fingerprint(String hash) {
+        return sign("request", hash);
+    }
+
     /** A signature of this text for one purpose; nobody else can make it. */
     String sign(String purpose, String text) {
         return hmac(secret, purpose + "\n" + text);

@@ -1,8 +1,10 @@
 package io.holdfast.manager.access;
 
 import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** All that lets people and programs in, put together. */
@@ -13,7 +15,8 @@ public record People(
         OpenIdSignIn openId,
         SecondFactors factors,
         Passkeys passkeys,
-        AuditForwarder forwarder)
+        AuditForwarder forwarder,
+        ClusterSecret secret)
         implements AutoCloseable {
     /**
      * Puts them together, and begins to look after the people of the directory.
@@ -39,7 +42,20 @@ public record People(
                 new OpenIdSignIn(accounts, box, secret, wallMillis),
                 factors,
                 new Passkeys(accounts, secret, wallMillis),
-                new AuditForwarder(accounts, ledger, leadership, wallMillis));
+                new AuditForwarder(accounts, ledger, leadership, wallMillis),
+                secret);
+    }
+
+    /**
+     * Makes the account {@code admin}, as {@code holdfast account link admin} does at first.
+     *
+     * @return the path of its one-time link; empty: there are accounts already, and nothing is changed
+     */
+    public Optional<String> firstLink(long wallMillis) throws DeposedException {
+        if (!accounts.all().isEmpty() || !accounts.add(Account.create("admin", signIn.firstRoles(), wallMillis))) {
+            return Optional.empty();
+        }
+        return Optional.of("/sign-in#" + signIn.link("admin"));
     }
 
     @Override

@@ -342,6 +342,11 @@ public final class SignIn {
         return code;
     }
 
+    /** The roles of the first account: all, unless duties are kept apart. */
+    public List<Grant> firstRoles() {
+        return clash(Grant.ALL) ? List.of(Grant.global(Role.SECURITY_OFFICER)) : Grant.ALL;
+    }
+
     /** The account, or root, that answers for a caller: of a token, who made it. */
     public String owner(Caller caller) {
         return caller.kind() != Caller.Kind.TOKEN

@@ -10,7 +10,6 @@ import io.holdfast.manager.access.ApiToken;
 import io.holdfast.manager.access.Caller;
 import io.holdfast.manager.access.Grant;
 import io.holdfast.manager.access.Reminder;
-import io.holdfast.manager.access.Role;
 import io.holdfast.manager.access.SignIn;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.DeposedException;
@@ -207,10 +206,7 @@ public final class AccountRoutes {
         if (accounts.all().isEmpty()) {
             // The first one. Nobody but root on a management node can have asked.
             String name = requireName(context.pathParam("account"));
-            accounts.add(Account.create(
-                    name,
-                    signIn.clash(Grant.ALL) ? List.of(Grant.global(Role.SECURITY_OFFICER)) : Grant.ALL,
-                    wallMillis.getAsLong()));
+            accounts.add(Account.create(name, signIn.firstRoles(), wallMillis.getAsLong()));
         }
         Account account = found(context);
         SessionRoutes.requireLocal(account);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.manager.access.Account;
 import io.holdfast.manager.access.Accounts;
+import io.holdfast.manager.access.Caller;
 import io.holdfast.manager.access.People;
 import io.holdfast.manager.access.SecondFactors;
 import io.holdfast.manager.access.SignIn;
@@ -74,6 +75,12 @@ public final class SecondFactorRoutes {
         String name = AccountRoutes.name(context.pathParam("account"));
         if (accounts.find(name).isEmpty()) {
             throw ProblemException.of(ProblemText.NOT_FOUND, "account", name);
+        }
+        Caller caller = Doorkeeper.caller(context).orElseThrow();
+        if (factors.isOn(name)
+                && caller.kind() != Caller.Kind.ROOT
+                && signIn.owner(caller).equals(name)) {
+            throw ProblemException.of(ProblemText.OWN_SECOND_FACTOR, name);
         }
         factors.remove(name);
         context.status(204);

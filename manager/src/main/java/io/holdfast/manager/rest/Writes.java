@@ -1,6 +1,7 @@
 package io.holdfast.manager.rest;
 
 import io.holdfast.core.Request;
+import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.BusyException;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -38,8 +39,10 @@ public final class Writes {
 
     private final Ledger ledger;
     private final SecondPerson second;
+    private final ClusterSecret secret;
 
-    public Writes(Ledger ledger, SecondPerson second) {
+    public Writes(Ledger ledger, SecondPerson second, ClusterSecret secret) {
+        this.secret = secret;
         this.ledger = ledger;
         this.second = second;
     }
@@ -65,7 +68,8 @@ public final class Writes {
         if (earlier == null) {
             return false;
         }
-        if (!earlier.fingerprint().equals(fingerprint(context))) {
+        // Older versions stored the hash itself, and a client may repeat its request across an upgrade.
+        if (!List.of(fingerprint(context), hash(context)).contains(earlier.fingerprint())) {
             throw ProblemException.about("Idempotency-Key", ProblemText.KEY_REUSED, key);
         }
         answer(context, new Answer(earlier.status(), earlier.body()));
@@ -97,7 +101,15 @@ public final class Writes {
                 key(context),
                 fingerprint(context),
                 request == null ? null : request.done());
-        answer(context, await(loop.ask(submission), submission));
+        CompletableFuture<Answer> asked = loop.ask(submission);
+        try {
+            answer(context, await(asked, submission));
+        } catch (ProblemException refused) {
+            boolean known = asked.isCompletedExceptionally() && asked.exceptionNow() instanceof KeyReusedException;
+            if (!known || !replayed(context)) {
+                throw refused;
+            }
+        }
     }
 
     /**
@@ -174,7 +186,11 @@ public final class Writes {
         return Rights.present().global() ? "" : Doorkeeper.name(context) + "\n";
     }
 
-    private static String fingerprint(Context context) {
+    private String fingerprint(Context context) {
+        return secret.fingerprint(hash(context));
+    }
+
+    private static String hash(Context context) {
         MessageDigest digest = sha256();
         digest.update(
                 (sender(context) + context.method() + " " + context.path() + "\n").getBytes(StandardCharsets.UTF_8));

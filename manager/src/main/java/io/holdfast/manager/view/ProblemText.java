@@ -131,6 +131,10 @@ public enum ProblemText {
             409,
             "Nothing was done yet: \"{0}\" takes two people here. It is carried out when another administrator asks for the same within an hour.",
             "尚未执行：\"{0}\" 在此需要两人确认。另一位管理员在一小时内提出同样的请求后即会执行。"),
+    OWN_SECOND_FACTOR(
+            403,
+            "You cannot reset the second factor of your own account, {0}. Ask another security officer, or root on a management node.",
+            "不能重置自己账号（{0}）的双因素认证。请让其他安全管理员或管理节点上的 root 操作。"),
     OWN_ROLES(
             403,
             "Nobody changes the roles of the own account, here {0}. Ask another security officer, or root on a management node.",
