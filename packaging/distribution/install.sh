@@ -24,7 +24,7 @@ refuse() {
 
 units() {
   local unit
-  for unit in holdfast-manager.service holdfast-agent.service holdfast-agentd.service holdfast-agent.path holdfast-backup.service holdfast-backup.timer holdfast-supervisor.service; do
+  for unit in holdfast-manager.service holdfast-agent.service holdfast-agentd.service holdfast-keeper.service holdfast-agent.path holdfast-backup.service holdfast-backup.timer holdfast-supervisor.service; do
     # The supervisor's is written by ha enable: only a node of a pair has it.
     [ "$unit" != holdfast-supervisor.service ] || [ -e "$units/$unit" ] || continue
     cmp -s "$here/systemd/$unit" "$units/$unit" && continue
@@ -78,7 +78,7 @@ if [ -e /etc/holdfast/supervisor.properties ] && [ -n "$in_use" ] && [ "$in_use"
   echo "Version $version lies ready; $how"
   exit 0
 fi
-# An agent that runs is asked for before anything changes: one that this version doesn't let come back costs the host its virtual machines.
+# An agent that runs is asked for before anything changes: nobody can manage a host whose agent this version doesn't let come back.
 agent=''
 settings=/etc/holdfast/agent.properties
 accepted=/var/lib/holdfast/agent.properties
@@ -104,7 +104,7 @@ if [ ! -e /etc/holdfast/manager.properties ]; then
   printf 'manager.id=%s\nstate=/var/lib/holdfast-manager\nconsole=/usr/lib/holdfast/console\nlisten=0.0.0.0:7480\nhttps=on\nsign-in=required\n' "$(uname -n)" >/etc/holdfast/manager.properties
 fi
 units
-# Those that run go on with it. The agent has only seconds until its leases are lost, so it gets the processor for itself until it answers again.
+# Those that run go on with it. A host that had no lease keeper yet has only seconds, so the agent gets the processor for itself until it answers again.
 if [ -n "$agent" ]; then
   [ "$agent" != holdfast-agent.service ] || touch /run/holdfast-settings-checked
   systemctl restart "$agent"
@@ -116,8 +116,9 @@ fi
 # A node of a pair has its manager on this version already: holdfast ha upgrade has done that.
 [ ! -d /run/systemd/system ] || [ -e /etc/holdfast/supervisor.properties ] || systemctl try-restart holdfast-manager.service
 if [ -n "$package" ]; then
-  # The former one stays, for the way back.
-  find "$base" -mindepth 1 -maxdepth 1 -type d ! -name "$version" ! -name "${in_use:-$version}" ! -name '.*' -exec rm -rf {} +
+  # The former one stays, for the way back. So does the lease keeper's, which no update restarts under virtual machines.
+  keeper=$(readlink "/proc/$(systemctl show --value -p MainPID holdfast-keeper.service 2>/dev/null || true)/exe" || true)
+  find "$base" -mindepth 1 -maxdepth 1 -type d ! -name "$version" ! -name "${in_use:-$version}" ! -path "${keeper%/java/bin/java*}" ! -name '.*' -exec rm -rf {} +
 else
   echo "Version $version is installed. Packages that it needs: $here/debian-packages.txt"
   echo "Management node: systemctl enable --now holdfast-manager.  Host: systemctl enable --now libvirtd holdfast-agent."

@@ -48,7 +48,7 @@ lab_key() {
   done
 }
 
-# train MODULE: the start-up cache of agent, manager or command line, made once after each build: an agent that died must be back before its watchdog
+# train MODULE: the start-up cache of agent, manager or command line, made once after each build: a lease keeper that died must be back before its watchdog
 # runs out, a standby that has to lead must not first read its classes, and nobody likes to wait for a command.
 train() {
   local module=$1 script=holdfast-$1 cache

@@ -2,13 +2,12 @@ package io.holdfast.agent;
 
 import io.grpc.ChannelCredentials;
 import io.holdfast.agent.arbiter.ArbiterKeeper;
-import io.holdfast.agent.fence.FormerIdentity;
+import io.holdfast.agent.fence.AgentStatusWriter;
+import io.holdfast.agent.fence.LostRuns;
 import io.holdfast.agent.fence.Mailbox;
-import io.holdfast.agent.fence.OwnedRuns;
-import io.holdfast.agent.fence.SelfFence;
-import io.holdfast.agent.fence.WatchdogFeeder;
+import io.holdfast.agent.lease.DatastoreLease;
+import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseAreas;
-import io.holdfast.agent.lease.LeaseKeeper;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.libvirt.LibVirtConnection;
 import io.holdfast.agent.link.CommandDesk;
@@ -33,6 +32,7 @@ import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.agent.state.ManagerMemory;
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.state.StatusBoard;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.system.HostProcesses;
@@ -41,7 +41,6 @@ import io.holdfast.agent.system.Links;
 import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.ServiceManager;
-import io.holdfast.agent.system.WatchdogDevice;
 import io.holdfast.agent.vm.Adoption;
 import io.holdfast.agent.vm.Devices;
 import io.holdfast.agent.vm.DomainXml;
@@ -52,7 +51,6 @@ import io.holdfast.agent.vm.Hypervisor.GuestState;
 import io.holdfast.agent.vm.Inventory;
 import io.holdfast.agent.vm.IoErrors;
 import io.holdfast.agent.vm.LiveSnapshots;
-import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
 import io.holdfast.agent.vm.MigrationSource;
 import io.holdfast.agent.vm.MigrationTarget;
@@ -69,16 +67,15 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.UplinkStatus;
-import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.InitiatorName;
+import io.holdfast.protocol.lease.MailboxRecord;
 import io.holdfast.protocol.lease.PlaneView;
-import io.holdfast.protocol.lease.SlotRun;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
@@ -88,11 +85,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The parts of the agent put together. Order of the start: what is remembered, the processes that live, then leases,
- * self-fence and watchdog, then everything that talks; so a restarted agent renews and feeds before it does anything
- * else.
+ * The parts of the agent put together. Order of the start: what is remembered, the processes that live, the lease
+ * keeper, then everything that talks. The keeper is a process of its own, so VMs run on without the agent.
  */
-public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundings, LibVirtConnection.Listener {
+public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVirtConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
     private static final int DEFAULT_REPORT_MILLIS = 500;
     /** Of qemu:///system. */
@@ -133,9 +129,8 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
     private final MigrationTarget target;
     private final MigrationSource source;
     private final Mailbox mailbox;
-    private final SelfFence fence;
-    private final WatchdogDevice watchdog;
-    private final WatchdogFeeder feeder;
+    private final KeeperView keeper;
+    private final AgentStatusWriter status;
     private final DatastoreCommands datastores;
     private final DiskInspection disks;
     private final Screens screens;
@@ -151,7 +146,7 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
     private @Nullable PeerProbe probe;
     private final OwnCertificate certificate;
     private volatile @Nullable ManagerChannels channels;
-    private @Nullable Thread feeding;
+
     private volatile @Nullable PeerTunnels tunnels;
 
     public Agent(AgentConfiguration configuration) throws IOException {
@@ -161,6 +156,9 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
         Files.createDirectories(configuration.stateDirectory());
         Files.createDirectories(configuration.runDirectory());
         boot = BootRecord.read(configuration.bootIdFile(), configuration.runDirectory());
+        StatusBoard board = new StatusBoard(configuration.runDirectory(), configuration.hostId(), boot.bootId());
+        board.claimForAgent();
+        keeper = new KeeperView(board, LibC::bootNanos);
         epochs = new EpochMemory(configuration.stateDirectory());
         welcomes = new WelcomeMemory(configuration.stateDirectory());
         journal = new RunJournal(configuration.stateDirectory());
@@ -169,20 +167,11 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
                 configuration.managers(), new ManagerMemory(configuration.stateDirectory()), this::link);
         reporter = new Reporter(this::report, links.all(), this::reportMillis);
         HostProcesses processes = new HostProcesses(configuration.hostId());
-        ends = new RunEnds(processes, localRuns, journal, watch, endWorkers, welcomes::storagePort, this::changed);
+        ends = new RunEnds(
+                processes, localRuns, journal, watch, endWorkers, welcomes::storagePort, keeper, this::changed);
         adoption = new Adoption(processes, localRuns, journal, ends, boot.bootId());
-        leases = new Leases(
-                new Leases.Host(
-                        configuration.hostId(),
-                        machine.mark(),
-                        boot.bootId(),
-                        configuration.stateDirectory(),
-                        configuration.runDirectory(),
-                        LibC::bootNanos),
-                areas,
-                this,
-                new OwnedRuns(localRuns, journal, ends),
-                (keeper, letter) -> mailbox().received(keeper, letter));
+        leases = new Leases(configuration.hostId(), machine.mark(), areas, keeper, this);
+        status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases);
         hypervisor = new LibVirtConnection(configuration.libvirtUri(), this);
         ioErrors = new IoErrors(localRuns, hypervisor, leases::held, Workers.bounded("io-error", 4), this::changed);
         inventory = new Inventory(processes, localRuns, adoption, ends, hypervisor, ioErrors, this::changed);
@@ -212,21 +201,7 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
                 migrationWorkers,
                 kvm || configuration.migrationLiveEmulated(),
                 snapshots::freezing);
-        mailbox = new Mailbox(
-                epochs,
-                welcomes,
-                this::memory,
-                vms,
-                storageWorkers,
-                id -> leases.find(id).ifPresent(lease -> lease.renewNow()));
-        fence = new SelfFence(leases, localRuns, this::selfFenced, this::changed, LibC::bootNanos);
-        watchdog = new WatchdogDevice(configuration.watchdogPath(), configuration.watchdogTimeoutMillis());
-        FormerIdentity former = new FormerIdentity(processes, watchdog);
-        feeder = new WatchdogFeeder(
-                watchdog,
-                () -> former.fenced() && fence.allCovered(),
-                () -> welcomes.last().getLease().getWatchdogMillis(),
-                LibC::bootNanos);
+        mailbox = new Mailbox(epochs, welcomes, this::memory, vms, storageWorkers, this::changed);
         datastores = new DatastoreCommands(leases, areas, welcomes::last);
         disks = new DiskInspection(configuration.hostId());
         volumes = new VolumeFiles(disks, () -> welcomes.last().getDatastoresList());
@@ -245,10 +220,6 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
         desk = new CommandDesk(epochs, this::work);
     }
 
-    private Mailbox mailbox() {
-        return mailbox;
-    }
-
     private LeaseMemory memory(String datastoreId) {
         return new LeaseMemory(
                 configuration.stateDirectory(), configuration.runDirectory(), datastoreId, boot.bootId());
@@ -263,12 +234,12 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
     void start(@Nullable ChannelCredentials credentials) throws IOException, InterruptedException {
         daemon("vm-watch", watch);
         adoption.scan();
-        leases.configure(welcomes.last());
-        daemon("self-fence", fence);
-        if (!configuration.watchdogPath().isEmpty()) {
-            feeding = daemon("watchdog", feeder);
-        }
         adoption.settleJournal();
+        // Not before: the keeper would forget a run that the former agent was just starting.
+        tellKeeper();
+        keeper.awaitStart(Duration.ofMillis(welcomes.last().getLease().getLossMillis()));
+        leases.configure(welcomes.last());
+        daemon("lost-runs", new LostRuns(keeper, localRuns, ends, this::changed));
         probe = new PeerProbe(configuration.probeAddress(), configuration.hostId(), boot.bootId());
         daemon("probe", probe);
         ChannelCredentials own = credentials != null ? credentials : certificate.ofClient();
@@ -325,9 +296,8 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
     }
 
     /**
-     * Orderly stop: no VM is touched, and the watchdog stays armed while one lives. At the machine's own end they are
-     * shut down before: the watchdog would reset it in the middle, and a guest that somebody else shuts down looks as
-     * if it had wished for it, and would stay down.
+     * Orderly stop: no VM is touched. At the machine's own end they are shut down before: the watchdog would reset it
+     * in the middle, and a guest that somebody else shuts down looks as if it had wished for it, and would stay down.
      */
     public void stop() {
         if (!localRuns.all().isEmpty() && ServiceManager.stopping()) {
@@ -336,22 +306,10 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
         } else {
             LOG.info("stopping; VMs go on");
         }
-        feeder.stop();
         reporter.stop();
         links.close();
-        awaitFeeder();
-        if (localRuns.all().isEmpty()) {
-            watchdog.disarm();
-        }
         leases.close();
-    }
-
-    private void awaitFeeder() {
-        Thread thread = feeding;
         try {
-            if (thread != null) {
-                thread.join(1000);
-            }
             links.awaitClosed();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -400,6 +358,7 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
             kept.setArbiter(welcomes.last().getArbiter());
         }
         if (welcomes.store(kept.build())) {
+            tellKeeper();
             leases.configure(welcomes.last());
         }
         if (later) {
@@ -469,29 +428,19 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
         };
     }
 
-    private void selfFenced(LocalRun localRun) {
-        ends.kill(localRun, EndCause.END_CAUSE_SELF_FENCED, "killed on loss of a lease");
-    }
-
     @Override
     public boolean vmsAlive(String datastoreId) {
         return localRuns.anyAliveOn(datastoreId);
     }
 
     @Override
-    public LeaseKeeper.Contents contents() {
-        List<SlotRun> runs = new ArrayList<>();
-        localRuns.all().stream()
-                .filter(r -> r.phase() != LocalRun.Phase.REAPED)
-                .forEach(r -> runs.add(new SlotRun(r.vmId(), r.run(), false)));
-        journal.unacknowledgedEnds().forEach(e -> runs.add(new SlotRun(e.vmId(), e.run(), true)));
-        boolean linked = links.connected();
-        return new LeaseKeeper.Contents(linked ? PlaneView.OK : PlaneView.FAULT, ReportContent.business(uplinks), runs);
+    public void mail(DatastoreLease lease, MailboxRecord letter) {
+        mailbox.received(lease, letter);
     }
 
     @Override
-    public boolean admitted() {
-        return admitted;
+    public void tellKeeper() {
+        status.post(admitted, links.connected() ? PlaneView.OK : PlaneView.FAULT, ReportContent.business(uplinks));
     }
 
     @Override
@@ -541,6 +490,7 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
 
     private Report report() {
         uplinks = ReportContent.uplinks(welcomes.last(), networkLinks);
+        tellKeeper();
         EpochMemory.Heard heard = epochs.heard();
         Report.Builder report = Report.newBuilder()
                 .addAllUplinks(uplinks)
@@ -551,11 +501,7 @@ public final class Agent implements ManagerLink.Receiver, LeaseKeeper.Surroundin
                 .setInventoryComplete(hypervisor.inventoryComplete())
                 .setHighestEpoch(heard.epoch())
                 .setHighestCommit(heard.commit())
-                .setWatchdog(Watchdog.newBuilder()
-                        .setArmed(watchdog.armed())
-                        .setPath(configuration.watchdogPath())
-                        .setTimeoutMillis(watchdog.timeoutMillis())
-                        .setIdentity(watchdog.identity()))
+                .setWatchdog(keeper.board().keeper().getWatchdog())
                 .setWallMillis(System.currentTimeMillis());
         report.setArbiter(arbiter.status()).setAuthorities(certificate.authorities());
         vms.addHardware(report);

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks for everything in {@code agent.properties} that would keep an agent from starting, or from finding what the
- * present one has left, without touching anything. An agent that doesn't come back costs its host the virtual machines,
- * so this is asked before the present one ends.
+ * present one has left, without touching anything. Nobody can manage a host whose agent doesn't come back, so this is
+ * asked before the present one ends.
  */
 final class ConfigurationCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationCheck.class);

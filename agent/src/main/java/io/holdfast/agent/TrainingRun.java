@@ -48,8 +48,10 @@ final class TrainingRun {
         properties.setProperty("watchdog.path", "");
         properties.setProperty("state.dir", state.toString());
         properties.setProperty("run.dir", directory.resolve("run").toString());
-        Agent agent =
-                new Agent(AgentConfiguration.of(new ConfigurationKeys(properties, directory, "the training run")));
+        AgentConfiguration settings =
+                AgentConfiguration.of(new ConfigurationKeys(properties, directory, "the training run"));
+        KeeperMain.start(settings);
+        Agent agent = new Agent(settings);
         agent.start(TlsChannelCredentials.create());
         Thread.sleep(MILLIS);
     }

@@ -49,7 +49,13 @@ class AgentScriptsTest {
         write("new/VERSION", "2\n");
         write("new/SHA256SUMS", "");
         for (String unit : List.of(
-                "manager.service", "agent.service", "agentd.service", "agent.path", "backup.service", "backup.timer")) {
+                "manager.service",
+                "agent.service",
+                "agentd.service",
+                "keeper.service",
+                "agent.path",
+                "backup.service",
+                "backup.timer")) {
             write("new/systemd/holdfast-" + unit, "");
         }
     }

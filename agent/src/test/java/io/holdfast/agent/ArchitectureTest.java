@@ -43,22 +43,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void leasesAndSelfFenceNeverCallLibvirt() {
+    void theLeaseKeeperNeedsNeitherLibvirtNorGrpc() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..agent.lease", "..agent.rule", "..agent.system", "..agent.state")
+                .resideInAnyPackage(
+                        "..agent.keeper", "..agent.lease", "..agent.rule", "..agent.system", "..agent.state")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("..agent.libvirt", "..agent.link", "..agent.vm")
-                .check(PRODUCT);
-        noClasses()
-                .that()
-                .haveSimpleName("SelfFence")
-                .or()
-                .haveSimpleName("WatchdogFeeder")
-                .should()
-                .dependOnClassesThat()
-                .haveSimpleName("Hypervisor")
+                .resideInAnyPackage("..agent.libvirt", "..agent.link", "..agent.vm", "..agent.fence", "io.grpc..")
                 .check(PRODUCT);
     }
 

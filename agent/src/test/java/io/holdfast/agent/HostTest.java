@@ -229,29 +229,18 @@ class HostTest {
 
     @Test
     @Order(3)
-    void aKilledAgentIsBackSoonAdoptsTheRunAndKeepsItsLease() throws Exception {
+    void aVmAndItsLeaseOutliveAnAgentThatIsAwayForLong() throws Exception {
         List<Long> before = host.qemu();
-        // A start on a busy machine takes seconds: what is tested here is that an agent back in time keeps its lease,
-        // not how fast it is.
-        manager.welcome(welcome().toBuilder()
-                .setLease(welcome().getLease().toBuilder().setLossMillis(20_000).setExpiryMillis(40_000))
-                .build());
-        manager.ask(
-                Command.newBuilder()
-                        .setProbeDatastore(ProbeDatastore.newBuilder().setDatastore(datastore())),
-                SOON);
         agent.kill();
         manager.forgetReport();
-        long begun = System.nanoTime();
+        Thread.sleep(LOSS_MILLIS);
         agent.start();
         Report report = manager.awaitReport("adopted", SOON, r -> r.getVmsCount() == 1 && held(r));
-        System.out.println("agent back after " + (System.nanoTime() - begun) / 1_000_000 + " ms");
         assertThat(report.getLeases(0).getGeneration()).isEqualTo(generation);
         assertThat(report.getVms(0).getRun()).isEqualTo(1);
         assertThat(report.getVms(0).getState()).isEqualTo(VmState.VM_RUNNING);
         assertThat(host.qemu()).isEqualTo(before);
         host.awaitGuestWrites(SOON);
-        manager.welcome(welcome());
     }
 
     @Test
@@ -363,10 +352,6 @@ class HostTest {
         acknowledgeAndGoOn();
         assertThat(manager.ask(startCommand(1, generation), SOON).getReasonCode())
                 .isEqualTo("run-ended");
-        // The agent may have been away for longer than F.
-        generation = manager.awaitReport("lease held", SOON, HostTest::held)
-                .getLeases(0)
-                .getGeneration();
     }
 
     @Test
@@ -511,6 +496,8 @@ class HostTest {
     @Order(9)
     void aHostCutOffFromStorageKillsItsVmInTimeAndNoQueuedWriteLandsLater() throws Exception {
         startRun();
+        agent.kill(); // The keeper alone must do it.
+        manager.forgetReport();
         host.command("cut");
         long cut = System.nanoTime();
         await("killed")
@@ -521,6 +508,7 @@ class HostTest {
         System.out.println("self-fenced " + took + " ms after the cable was cut, F is " + LOSS_MILLIS);
         // F + K + W: where the safety argument ends; on a quiet machine it's F and some 30 ms.
         assertThat(took).isLessThan(LOSS_MILLIS + 500L + 3000L);
+        agent.start();
         VirtualMachine ended = awaitState(VmState.VM_ENDED);
         assertThat(ended.getEndCause()).isEqualTo(EndCause.END_CAUSE_SELF_FENCED);
         int count = host.guestCount();
@@ -542,6 +530,7 @@ class HostTest {
         agent.stop();
         assertThat(host.qemu()).hasSize(1);
         host.run("kill", "-KILL", Long.toString(host.qemu().getFirst()));
+        agent.killKeeper();
         agent.boot("boot-2");
         manager.forgetReport();
         agent.start();
@@ -558,7 +547,7 @@ class HostTest {
                 .getGeneration();
         manager.awaitReport("inventory read", SOON, Report::getInventoryComplete);
         startRun();
-        agent.stop();
+        agent.close();
         agent.with("host.id", "host-9")
                 .with(
                         "watchdog.path",
@@ -569,7 +558,7 @@ class HostTest {
         await().atMost(SOON)
                 .until(() -> agent.log().contains("started it as another host")
                         && host.qemu().isEmpty());
-        agent.stop();
+        agent.close();
         manager.forgetReport();
         agent.with("host.id", "host-1").with("watchdog.path", "").start();
         awaitState(VmState.VM_ENDED);

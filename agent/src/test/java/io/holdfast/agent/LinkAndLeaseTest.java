@@ -120,12 +120,13 @@ class LinkAndLeaseTest {
     }
 
     @Test
-    void theAgentHoldsItsLeaseAcrossItsOwnDeathAndLosesItWhenItWasAwayTooLong() throws Exception {
+    void theKeeperHoldsItsLeaseAcrossItsOwnDeathAndLosesItWhenItWasAwayTooLong() throws Exception {
         manager.awaitReport("a lease that can't be held yet", SOON, r -> r.getLeasesCount() == 1);
         assertThat(probe(ByteString.copyFromUtf8("token"), true).getOutcome()).isEqualTo(Outcome.DONE);
         assertThat(probe(ByteString.EMPTY, false).getToken().toStringUtf8()).isEqualTo("token");
         manager.awaitReport("generation 1 held", SOON, r -> held(r, 1));
 
+        agent.killKeeper();
         agent.kill();
         manager.forgetReport();
         agent.start();
@@ -135,12 +136,16 @@ class LinkAndLeaseTest {
                 .satisfies(h -> assertThat(h.getAgentStart()).isEqualTo(2));
 
         manager.welcome(welcome.toBuilder().setLease(losing(IMPATIENT_MILLIS)).build());
+        manager.awaitReport("the new times", SOON, r -> r.getLeaseProfile().equals(losing(IMPATIENT_MILLIS)));
+        agent.killKeeper();
+        manager.awaitReport(
+                "the loss and its cause",
+                SOON,
+                r -> !r.getLeases(0).getHeld() && r.getLeases(0).getError().contains("lease keeper"));
+        manager.welcome(welcome);
         assertThat(probe(ByteString.EMPTY, false).getOutcome())
-                .as("the new times have arrived: messages are handled in order")
+                .as("longer times have arrived, and must not revive the lease")
                 .isEqualTo(Outcome.DONE);
-        agent.kill();
-        Thread.sleep(IMPATIENT_MILLIS + 200);
-        manager.forgetReport();
         agent.start();
         manager.awaitReport("a new generation after more than the loss time", SOON, r -> held(r, 2));
     }

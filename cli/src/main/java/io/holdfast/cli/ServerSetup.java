@@ -230,9 +230,10 @@ final class ServerSetup {
             }
             JsonNode enrolment = admission.admit(host);
             admitted = true;
-            changes.note("systemctl stop holdfast-agent.service holdfast-agentd.service 2>/dev/null\nrm -f "
-                    + FILES.stream().map(file -> FOLDER + "/" + file).collect(Collectors.joining(" "))
-                    + " /var/lib/holdfast/agent.properties");
+            changes.note(
+                    "systemctl stop holdfast-agent.service holdfast-agentd.service holdfast-keeper.service 2>/dev/null\nrm -f "
+                            + FILES.stream().map(file -> FOLDER + "/" + file).collect(Collectors.joining(" "))
+                            + " /var/lib/holdfast/agent.properties");
             folder.write(enrolment);
             awaitConnected(name, admission);
         } catch (IOException | RuntimeException failure) {

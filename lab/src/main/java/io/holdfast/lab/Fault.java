@@ -20,6 +20,8 @@ public enum Fault {
     CABLE_IN(Target.HOST, true, "the machine's cable of that network is put in again"),
     AGENT_KILL(Target.HOST, false, "SIGKILL to the host's agent (its init starts it again)"),
     AGENT_STOP(Target.HOST, false, "SIGSTOP to the host's agent: it hangs"),
+    KEEPER_KILL(Target.HOST, false, "SIGKILL to the host's lease keeper (its init starts it again)"),
+    KEEPER_STOP(Target.HOST, false, "SIGSTOP to the host's lease keeper: it hangs, and the watchdog resets the host"),
     LIBVIRTD_KILL(Target.HOST, false, "SIGKILL to the host's libvirtd (its init starts it again)"),
     QEMU_KILL(Target.HOST, false, "SIGKILL to the QEMU process of one VM on the host"),
     STORAGE_STOP(Target.LAB, false, "the storage server loses its power"),

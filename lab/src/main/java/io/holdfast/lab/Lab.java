@@ -182,6 +182,8 @@ public final class Lab {
             case CABLE_IN -> then(now, () -> host(call).insert(network(call)));
             case AGENT_KILL -> host(call).signal(host(call).agent(), "the agent", "KILL");
             case AGENT_STOP -> host(call).signal(host(call).agent(), "the agent", "STOP");
+            case KEEPER_KILL -> host(call).signal(host(call).keeper(), "the lease keeper", "KILL");
+            case KEEPER_STOP -> host(call).signal(host(call).keeper(), "the lease keeper", "STOP");
             case LIBVIRTD_KILL -> host(call).signal(host(call).libvirtd(), "libvirtd", "KILL");
             case QEMU_KILL -> killAnyQemu(host(call));
             case STORAGE_STOP -> storage.stop();
@@ -263,6 +265,7 @@ public final class Lab {
         for (LabHost host : hosts) {
             if (host.poweredOn()) {
                 host.insert(Network.values());
+                host.agent().ifPresent(agent -> ProcessTable.signal(agent.pid(), "CONT"));
             }
             host.powerOn();
             bmc(host).comeBack();

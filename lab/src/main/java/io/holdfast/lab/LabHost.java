@@ -131,6 +131,11 @@ public final class LabHost {
         return process(AGENT);
     }
 
+    /** The lease keeper's process, unless it is down just now. */
+    Optional<ProcessTable.Entry> keeper() {
+        return process("io.holdfast.agent.KeeperMain");
+    }
+
     /** The management nodes' arbiter, unless it is elsewhere or down just now. */
     Optional<ProcessTable.Entry> arbiter() {
         return process("/usr/bin/garbd");

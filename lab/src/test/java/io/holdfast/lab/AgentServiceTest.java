@@ -25,6 +25,7 @@ final class AgentServiceTest {
                     + " 'name=opt/io.holdfast/placement,string=host-1 vm1 1' </dev/null >/dev/null 2>&1 &";
 
     private static String agent = "";
+    private static String keeper = "";
 
     @BeforeAll
     static void enrolled() {
@@ -43,6 +44,7 @@ final class AgentServiceTest {
                 """.formatted(key, key));
         HOST.run("sh", "-c", VM);
         awaitAdoptions(1);
+        keeper = keeper();
         agent = process();
     }
 
@@ -56,8 +58,13 @@ final class AgentServiceTest {
                 .strip();
     }
 
+    private static String keeper() {
+        return Installed.ask(HOST, "systemctl show --value -p MainPID holdfast-keeper")
+                .strip();
+    }
+
     private static String log() {
-        return Installed.ask(HOST, "journalctl -u 'holdfast-agent*' --no-pager");
+        return Installed.ask(HOST, "journalctl -u 'holdfast-agent*' -u holdfast-keeper --no-pager");
     }
 
     /** So many agents have found the virtual machine. */
@@ -103,18 +110,18 @@ final class AgentServiceTest {
 
     @Test
     @Order(4)
-    void aStopIsRefusedWhileVirtualMachinesRunAndSaysWhatToDo() {
-        assertThat(typed("systemctl stop holdfast-agent")).isNotEqualTo("0");
-        assertThat(process()).isEqualTo(agent);
-        assertThat(log()).contains("host maintenance");
-        Waiting.until(
-                () -> typed("systemctl is-active holdfast-agent").equals("0"),
-                100,
-                LIMIT_MILLIS,
-                AgentServiceTest::log);
+    void theLeaseKeeperOutlivesEveryAgentUntilNoVirtualMachineRuns() {
+        assertThat(typed("systemctl stop holdfast-agent")).isEqualTo("0");
+
+        assertThat(process()).isEqualTo("0");
+        assertThat(keeper()).isEqualTo(keeper).isNotEqualTo("0");
+        assertThat(log()).contains("lease keeper runs");
+        assertThat(typed("pgrep -f 'guest=vm[1]'")).isEqualTo("0");
+
+        assertThat(typed("systemctl start holdfast-agent")).isEqualTo("0");
         HOST.run("touch", "/run/vm-ends");
         Waiting.until(() -> typed("pgrep -f 'guest=vm[1]'").equals("1"), 100, LIMIT_MILLIS, AgentServiceTest::log);
         assertThat(typed("systemctl stop holdfast-agent")).isEqualTo("0");
-        assertThat(process()).isEqualTo("0");
+        assertThat(keeper()).isEqualTo("0");
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What happens to a host as a whole: power, BMC, a hung agent (safety argument, sections 3 to 5). */
+/** What happens to a host as a whole: power, BMC, a hung lease keeper (safety argument, sections 3 to 5). */
 @ExtendWith(SharedLab.class)
 final class HostFaultTest {
 
@@ -35,10 +35,13 @@ final class HostFaultTest {
     }
 
     @Test
-    void hungAgentIsResetByTheWatchdogAndItsVmsComeBack() {
+    void hungLeaseKeeperIsResetByTheWatchdogAndItsVmsComeBack() {
         LabHost host = SharedLab.busiest();
         int before = host.watchdog().fired();
-        TrialResult result = SharedLab.after(SharedLab.call(Fault.AGENT_STOP, host));
+        TrialResult result = SharedLab.after(
+                SharedLab.call(Fault.KEEPER_STOP, host),
+                // A working agent would end the VMs before the watchdog does.
+                () -> SharedLab.lab().apply(SharedLab.call(Fault.AGENT_STOP, host)));
 
         assertThat(result.affected()).isNotEmpty();
         Expect.allWell(result);

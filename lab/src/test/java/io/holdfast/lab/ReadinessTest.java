@@ -71,7 +71,7 @@ final class ReadinessTest {
         assertThat(vmsAreProtected()).as("the lease is a proof, too").isTrue();
         SharedLab.lab().apply(SharedLab.call(Fault.BMC_BACK, host));
 
-        // Looked at while the failover runs: the next test must find everything as it was.
+        // Looked at while the agent hangs: the next test must find everything as it was.
         CompletableFuture<Void> seen = CompletableFuture.runAsync(() -> {
             Waiting.until(
                     () -> state(host.name(), "agent").equals("problem"),
@@ -80,7 +80,7 @@ final class ReadinessTest {
                     () -> "the hung agent is not seen: " + readiness());
             assertThat(vmsAreProtected()).isFalse();
         });
-        Expect.allWell(SharedLab.after(SharedLab.call(Fault.AGENT_STOP, host)));
+        Expect.nothingStopped(SharedLab.after(SharedLab.call(Fault.AGENT_STOP, host)));
         seen.join();
     }
 }

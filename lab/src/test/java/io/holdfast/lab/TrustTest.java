@@ -107,6 +107,20 @@ final class TrustTest {
         assertThat(allBoots()).as("no other guest has booted").isEqualTo(boots + 1);
     }
 
+    @Test
+    void vmThatDiesWhileTheAgentHangsComesBackElsewhereAndTheOthersRunOn() {
+        LabHost host = SharedLab.busiest();
+        int boots = allBoots();
+
+        SharedLab.lab().apply(SharedLab.call(Fault.AGENT_STOP, host));
+        SharedLab.lab().apply(SharedLab.call(Fault.QEMU_KILL, host));
+
+        Waiting.until(() -> allBoots() > boots, 500, 55_000, () -> "the VM stays down");
+        SharedLab.lab().apply(SharedLab.call(Fault.AGENT_KILL, host));
+        awaitWriting();
+        assertThat(allBoots()).as("no other guest has booted").isEqualTo(boots + 1);
+    }
+
     private static int allBoots() {
         return SharedLab.boots().stream().mapToInt(Integer::intValue).sum();
     }

@@ -1,6 +1,6 @@
 package io.holdfast.agent.fence;
 
-import io.holdfast.agent.lease.LeaseKeeper;
+import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.agent.state.WelcomeMemory;
@@ -9,7 +9,6 @@ import io.holdfast.protocol.lease.MailboxCommand;
 import io.holdfast.protocol.lease.MailboxRecord;
 import java.io.IOException;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,43 +26,45 @@ public final class Mailbox {
     private final Function<String, LeaseMemory> memories;
     private final VmCommands vms;
     private final Executor executor;
-    private final Consumer<String> renewNow;
+    private final Runnable changed;
 
-    /** {@code memories} and {@code renewNow} go by datastore. */
+    /** {@code memories} goes by datastore; {@code changed} is run after a command has been carried out. */
     public Mailbox(
             EpochMemory epochs,
             WelcomeMemory welcomes,
             Function<String, LeaseMemory> memories,
             VmCommands vms,
             Executor executor,
-            Consumer<String> renewNow) {
+            Runnable changed) {
         this.epochs = epochs;
         this.welcomes = welcomes;
         this.memories = memories;
         this.vms = vms;
         this.executor = executor;
-        this.renewNow = renewNow;
+        this.changed = changed;
     }
 
     /** Returns at once. */
-    public void received(LeaseKeeper keeper, MailboxRecord letter) {
-        executor.execute(() -> obey(keeper, letter));
+    public void received(DatastoreLease lease, MailboxRecord letter) {
+        executor.execute(() -> obey(lease, letter));
     }
 
-    private void obey(LeaseKeeper keeper, MailboxRecord letter) {
-        String datastore = keeper.identity().datastoreId();
+    private void obey(DatastoreLease lease, MailboxRecord letter) {
+        String datastore = lease.identity().datastoreId();
         LeaseMemory memory = memories.apply(datastore);
         try {
             LeaseMemory.Obeyed now = new LeaseMemory.Obeyed(letter.epoch(), letter.commandId());
             LeaseMemory.Obeyed last = memory.obeyed();
+            // A former agent may have died before the keeper heard of it.
+            lease.acknowledgeMailbox(last.commandId());
             if (now.equals(last) || letter.epoch() < Math.max(last.epoch(), epochs.highest())) {
                 return;
             }
             // Before the epoch is taken: a forged high one would shut the real manager out for good.
             byte[] key = welcomes.last().getMailboxKey().toByteArray();
-            if (key.length > 0 && !letter.signedBy(key, keeper.identity().hostId())) {
+            if (key.length > 0 && !letter.signedBy(key, lease.identity().hostId())) {
                 LOG.error("{}: a mailbox command that no manager has signed is ignored", datastore);
-                keeper.mailForged();
+                lease.mailForged();
                 return;
             }
             if (!epochs.accept(letter.epoch())) {
@@ -73,8 +74,8 @@ public final class Mailbox {
             LOG.info("{}: mailbox command {}: {}", datastore, letter.commandId(), letter.command());
             if (carriedOut(letter.command())) {
                 memory.obeys(now);
-                keeper.acknowledgeMailbox(letter.commandId());
-                renewNow.accept(datastore);
+                lease.acknowledgeMailbox(letter.commandId());
+                changed.run();
             }
         } catch (IOException e) {
             LOG.error("{}: mailbox command {} can't be obeyed: {}", datastore, letter.commandId(), e.getMessage());

@@ -1,6 +1,6 @@
 /**
- * Self-fence and watchdog: what keeps the promise of the lease when everything else hangs. Never waits for storage,
- * disk or libvirt.
+ * The agent's part in fencing: it obeys the mailbox, tells the lease keeper of its runs, and ends runs that lost their
+ * lease.
  */
 @NullMarked
 package io.holdfast.agent.fence;

@@ -1,6 +1,5 @@
 package io.holdfast.agent.lease;
 
-import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.ObserverRule;
 import io.holdfast.protocol.lease.Decoded;
@@ -47,7 +46,7 @@ public final class LeaseObserver {
         }
     }
 
-    private final LeaseKeeper keeper;
+    private final OwnLease keeper;
     private final LeaseArea area;
     private final LongSupplier monotonicNanos;
     private final Consumer<MailboxRecord> mailbox;
@@ -64,7 +63,7 @@ public final class LeaseObserver {
      * may wait for it.
      */
     public LeaseObserver(
-            LeaseKeeper keeper,
+            OwnLease keeper,
             LeaseArea area,
             LongSupplier monotonicNanos,
             Consumer<MailboxRecord> mailbox,
@@ -164,7 +163,7 @@ public final class LeaseObserver {
         long start = monotonicNanos.getAsLong();
         byte[] bytes = area.read(LeaseAreaLayout.slotOffset(first), count * LeaseAreaLayout.SECTOR_BYTES);
         long end = monotonicNanos.getAsLong();
-        boolean held = keeper.rule().phase() == LeaseRule.Phase.HELD;
+        boolean held = keeper.held();
         for (Subject subject : group) {
             byte[] sector = new byte[LeaseAreaLayout.SECTOR_BYTES];
             System.arraycopy(bytes, (subject.slot() - first) * LeaseAreaLayout.SECTOR_BYTES, sector, 0, sector.length);

@@ -1,169 +1,103 @@
 package io.holdfast.agent.lease;
 
-import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseTimes;
-import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.KeeperStatus;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.MailboxRecord;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The leases of this host, one per datastore of the last Welcome. */
+/**
+ * The leases of this host as the agent sees them, one per datastore of the last Welcome. The lease keeper renews them.
+ */
 public final class Leases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Leases.class);
 
-    /** What all leases of this host share. */
-    public record Host(
-            String hostId,
-            long machine,
-            String bootId,
-            Path stateDirectory,
-            Path runDirectory,
-            LongSupplier bootNanos) {}
+    /** The rest of the agent. All methods return at once. */
+    public interface Listener {
+        /** A VM process with a disk on this datastore lives, or may live. */
+        boolean vmsAlive(String datastoreId);
 
-    /** What a lease was made from: when it changes, the lease is made anew and goes on from its memory. */
-    private record Origin(String clusterId, Datastore datastore, LeaseTimes times, int slot) {}
+        /** This host's mailbox there holds something new. */
+        void mail(DatastoreLease lease, MailboxRecord letter);
 
-    private record Held(Origin origin, DatastoreLease lease) {}
+        /** Something changed that a decision may wait for. */
+        void changed();
 
-    private final Host host;
+        /** Posts the agent's status for the keeper. */
+        void tellKeeper();
+    }
+
+    private final String hostId;
+    private final long machine;
     private final LeaseAreas areas;
-    private final LeaseKeeper.Surroundings surroundings;
-    private final OwnersLook.Runs runs;
-    private final BiConsumer<LeaseKeeper, MailboxRecord> mailbox;
-    private final Map<String, Held> held = new ConcurrentHashMap<>();
-    private volatile Optional<LeaseProfile> profile = Optional.empty();
-    private @Nullable Welcome postponed;
+    private final KeeperView keeper;
+    private final Listener listener;
+    private final Map<String, DatastoreLease> byDatastore = new ConcurrentHashMap<>();
 
-    public Leases(
-            Host host,
-            LeaseAreas areas,
-            LeaseKeeper.Surroundings surroundings,
-            OwnersLook.Runs runs,
-            BiConsumer<LeaseKeeper, MailboxRecord> mailbox) {
-        this.host = host;
+    public Leases(String hostId, long machine, LeaseAreas areas, KeeperView keeper, Listener listener) {
+        this.hostId = hostId;
+        this.machine = machine;
         this.areas = areas;
-        this.surroundings = surroundings;
-        this.runs = runs;
-        this.mailbox = mailbox;
+        this.keeper = keeper;
+        this.listener = listener;
     }
 
-    /**
-     * Makes, changes and ends leases so that they fit. A datastore that the manager names no more keeps its lease as
-     * long as a VM lives on it.
-     */
+    /** Follows a Welcome. A datastore that the manager names no more stays as long as a VM lives on it. */
     public synchronized void configure(Welcome welcome) {
-        LeaseTimes times = times(welcome.getLease());
-        postponed = null;
+        Set<String> unwanted = new HashSet<>(byDatastore.keySet());
         for (Datastore datastore : welcome.getDatastoresList()) {
-            Origin origin = new Origin(welcome.getClusterId(), datastore, times, welcome.getLeaseSlot());
-            Held present = held.get(datastore.getDatastoreId());
-            if (present != null && tooOldFor(present, times)) {
-                postponed = welcome;
-            } else if (present == null || !present.origin().equals(origin)) {
-                replace(present, origin);
+            unwanted.remove(datastore.getDatastoreId());
+            open(welcome, datastore);
+        }
+        for (String id : unwanted) {
+            if (!listener.vmsAlive(id)) {
+                Objects.requireNonNull(byDatastore.remove(id)).close();
             }
         }
-        List<String> wanted = welcome.getDatastoresList().stream()
-                .map(Datastore::getDatastoreId)
-                .toList();
-        for (String id : List.copyOf(held.keySet())) {
-            if (!wanted.contains(id) && !surroundings.vmsAlive(id)) {
-                Held over = held.remove(id);
-                if (over != null) {
-                    over.lease().close();
-                }
-            }
-        }
-        if (postponed != null) {
-            CompletableFuture.delayedExecutor(times.renewNanos(), TimeUnit.NANOSECONDS)
-                    .execute(this::retry);
-        }
-        watchPeers(welcome);
-        profile = welcome.hasLease()
-                        && held.values().stream()
-                                .allMatch(h -> h.origin().times().equals(times))
-                ? Optional.of(welcome.getLease())
-                : Optional.empty();
-    }
-
-    /** The times by which every lease is kept; empty while some lease is kept by others. */
-    public Optional<LeaseProfile> profile() {
-        return profile;
-    }
-
-    /** Shorter times in the middle of a pause of the storage would end VMs that the present times let live. */
-    private boolean tooOldFor(Held present, LeaseTimes next) {
-        LeaseRule rule = present.lease().keeper().rule();
-        return rule.phase() == LeaseRule.Phase.HELD
-                && next.lossNanos() < rule.times().lossNanos()
-                && memory(present.origin())
-                        .renewed()
-                        .filter(last -> host.bootNanos().getAsLong() - last.lastStartNanos() <= next.lossNanos() / 2)
-                        .isEmpty();
-    }
-
-    private LeaseMemory memory(Origin origin) {
-        return new LeaseMemory(
-                host.stateDirectory(), host.runDirectory(), origin.datastore().getDatastoreId(), host.bootId());
-    }
-
-    private synchronized void retry() {
-        if (postponed != null) {
-            configure(postponed);
-        }
-    }
-
-    private void replace(@Nullable Held present, Origin origin) {
-        String id = origin.datastore().getDatastoreId();
-        try {
-            LeaseMemory memory = memory(origin);
-            if (present != null && !held(id)) {
-                // Longer times must not revive a lost generation: the manager may have counted it as expired.
-                memory.forgetRenewal();
-            }
-            DatastoreLease lease = new DatastoreLease(
-                    new LeaseKeeper.Identity(origin.clusterId(), id, host.hostId(), origin.slot(), host.machine()),
-                    origin.datastore(),
-                    origin.times(),
-                    areas,
-                    memory,
-                    surroundings,
-                    runs,
-                    mailbox,
-                    host.bootNanos());
-            // Not before the new one can be kept: else its virtual machines would be ended for nothing.
-            if (present != null) {
-                present.lease().close();
-            }
-            held.put(id, new Held(origin, lease));
-            lease.start();
-        } catch (IOException | IllegalArgumentException e) {
-            LOG.error("datastore {}: no lease can be kept: {}", id, e.getMessage());
-        }
-    }
-
-    private void watchPeers(Welcome welcome) {
         List<LeaseObserver.Subject> peers = welcome.getPeersList().stream()
-                .filter(peer -> !peer.getHostId().equals(host.hostId()))
+                .filter(peer -> !peer.getHostId().equals(hostId))
                 .map(peer -> new LeaseObserver.Subject(peer.getHostId(), peer.getLeaseSlot()))
                 .toList();
-        held.values().forEach(h -> h.lease().observer().watch(peers));
+        byDatastore.values().forEach(lease -> lease.observer().watch(peers));
+    }
+
+    private void open(Welcome welcome, Datastore datastore) {
+        String id = datastore.getDatastoreId();
+        OwnLease.Identity identity =
+                new OwnLease.Identity(welcome.getClusterId(), id, hostId, welcome.getLeaseSlot(), machine);
+        LeaseTimes times = times(welcome.getLease());
+        DatastoreLease present = byDatastore.get(id);
+        if (present != null && present.madeOf(identity, datastore, times)) {
+            return;
+        }
+        try {
+            DatastoreLease lease = new DatastoreLease(identity, datastore, times, areas, keeper, listener);
+            byDatastore.put(id, lease);
+            lease.start();
+            if (present != null) {
+                present.close();
+            }
+        } catch (IllegalArgumentException e) {
+            LOG.error("datastore {}: its lease area can't be opened: {}", id, e.getMessage());
+        }
+    }
+
+    /** The times by which the keeper keeps every lease; empty while it keeps some lease by others. */
+    public Optional<LeaseProfile> profile() {
+        return Optional.of(keeper.board().keeper())
+                .filter(KeeperStatus::hasProfile)
+                .map(KeeperStatus::getProfile);
     }
 
     public static LeaseTimes times(LeaseProfile p) {
@@ -178,24 +112,31 @@ public final class Leases implements AutoCloseable {
     }
 
     public Optional<DatastoreLease> find(String datastoreId) {
-        return Optional.ofNullable(held.get(datastoreId)).map(Held::lease);
+        return Optional.ofNullable(byDatastore.get(datastoreId));
     }
 
     public Collection<DatastoreLease> all() {
-        List<DatastoreLease> all = new ArrayList<>();
-        held.values().forEach(h -> all.add(h.lease()));
-        return all;
+        return List.copyOf(byDatastore.values());
     }
 
     /** VMs may run there now. */
     public boolean held(String datastoreId) {
-        Held h = held.get(datastoreId);
-        return h != null && h.lease().keeper().rule().phase() == LeaseRule.Phase.HELD;
+        return keeper.held(datastoreId);
+    }
+
+    /**
+     * Puts all local runs under the keeper's guard. A lease that is found held <em>after</em> this call cannot be lost
+     * without the keeper knowing of these runs.
+     *
+     * @return false when the keeper is stopping, and guards nothing new
+     */
+    public boolean guardRuns() {
+        listener.tellKeeper();
+        return !keeper.board().keeper().getStopping();
     }
 
     @Override
     public synchronized void close() {
-        postponed = null;
-        held.values().forEach(h -> h.lease().close());
+        byDatastore.values().forEach(DatastoreLease::close);
     }
 }

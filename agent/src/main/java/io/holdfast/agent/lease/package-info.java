@@ -1,6 +1,6 @@
 /**
- * The host's leases: lease areas on storage, renewal, observation of other hosts, mailbox, and the memory-backed record
- * of this boot.
+ * Lease areas on storage, and leases as the agent sees them: its own through the lease keeper, and those of other
+ * hosts.
  */
 @NullMarked
 package io.holdfast.agent.lease;

@@ -1,13 +1,10 @@
 package io.holdfast.agent.link;
 
 import io.holdfast.agent.lease.DatastoreLease;
-import io.holdfast.agent.lease.LeaseKeeper;
 import io.holdfast.agent.lease.LeaseObserver.Observation;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.rule.Heartbeat;
-import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.state.RunJournal;
-import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.Links;
 import io.holdfast.agent.system.Uplinks;
 import io.holdfast.agent.vm.GuestHeartbeats;
@@ -18,7 +15,6 @@ import io.holdfast.protocol.agent.LeaseObservation;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.LinkTrouble;
 import io.holdfast.protocol.agent.Network;
-import io.holdfast.protocol.agent.PlaneState;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.SlotVm;
 import io.holdfast.protocol.agent.UplinkStatus;
@@ -54,28 +50,13 @@ public final class ReportContent {
         space.look();
         leases.profile().ifPresent(report::setLeaseProfile);
         for (DatastoreLease lease : leases.all()) {
-            LeaseStatus.Builder status = status(lease.keeper());
+            LeaseStatus.Builder status = lease.status();
             space.addTo(status);
             report.addLeases(status);
             for (Observation observation : lease.observer().observations()) {
-                report.addObservations(observation(lease.keeper().identity().datastoreId(), observation));
+                report.addObservations(observation(lease.identity().datastoreId(), observation));
             }
         }
-    }
-
-    private static LeaseStatus.Builder status(LeaseKeeper keeper) {
-        LeaseRule rule = keeper.rule();
-        long age = rule.ageNanos(LibC.bootNanos());
-        return LeaseStatus.newBuilder()
-                .setDatastoreId(keeper.identity().datastoreId())
-                .setGeneration(rule.generation())
-                .setSequence(keeper.sequence())
-                .setAgeMillis(age < 0 ? -1 : age / NANOS_PER_MILLI)
-                .setHeld(rule.phase() == LeaseRule.Phase.HELD)
-                .setError(keeper.error())
-                .setLastWriteMillis(keeper.lastWriteMillis())
-                .setSlow(keeper.slow())
-                .setForgedMail(keeper.forgedMail());
     }
 
     private static LeaseObservation observation(String datastoreId, Observation seen) {
@@ -92,23 +73,14 @@ public final class ReportContent {
         observation
                 .setGeneration(slot.generation())
                 .setSequence(slot.sequence())
-                .setManagement(plane(slot.management()))
-                .setBusiness(plane(slot.business()))
+                .setManagement(slot.management().state())
+                .setBusiness(slot.business().state())
                 .setMailboxAcknowledged(slot.mailboxAcknowledged());
         slot.runs()
                 .forEach(run -> observation.addVms(SlotVm.newBuilder()
                         .setVmId(run.vmId())
                         .setRun(run.run())
                         .setEnded(run.ended())));
-    }
-
-    private static PlaneState plane(PlaneView view) {
-        return switch (view) {
-            case UNKNOWN -> PlaneState.PLANE_UNKNOWN;
-            case OK -> PlaneState.PLANE_OK;
-            case DEGRADED -> PlaneState.PLANE_DEGRADED;
-            case FAULT -> PlaneState.PLANE_FAULT;
-        };
     }
 
     public static void addVms(

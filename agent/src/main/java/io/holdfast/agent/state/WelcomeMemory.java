@@ -42,7 +42,12 @@ public final class WelcomeMemory {
 
     /** The TCP port of a datastore that QEMU itself reaches over the network; empty for others. */
     public Optional<Integer> storagePort(String datastoreId) {
-        return last.getDatastoresList().stream()
+        return storagePort(last, datastoreId);
+    }
+
+    /** The same by any Welcome. */
+    public static Optional<Integer> storagePort(Welcome welcome, String datastoreId) {
+        return welcome.getDatastoresList().stream()
                 .filter(d -> d.getDatastoreId().equals(datastoreId) && d.hasIscsi())
                 .map(d -> d.getIscsi().getPortal())
                 .map(portal -> Integer.parseInt(portal.substring(portal.lastIndexOf(':') + 1)))

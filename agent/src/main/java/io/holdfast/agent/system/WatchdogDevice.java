@@ -144,6 +144,11 @@ public final class WatchdogDevice {
         armed = false;
     }
 
+    /** Empty: the host has no watchdog. */
+    public String path() {
+        return path;
+    }
+
     public boolean armed() {
         return armed;
     }

@@ -2,10 +2,10 @@ package io.holdfast.agent.vm;
 
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
-import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.LeaseGeneration;
+import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -112,6 +112,9 @@ final class Admission {
         if (epoch < parts.epochs().highest()) {
             throw new Refusal("epoch-old", "a manager of a higher epoch leads now");
         }
+        if (!parts.leases().guardRuns()) {
+            throw new Refusal("host-stops", "the lease keeper of this host has been stopped");
+        }
         for (String datastore : datastores) {
             List<LeaseGeneration> meant = generations.stream()
                     .filter(g -> g.getDatastoreId().equals(datastore))
@@ -121,14 +124,13 @@ final class Admission {
                 throw new Refusal(
                         "generation", "the command or this host has no lease generation for datastore " + datastore);
             }
-            LeaseRule rule = lease.get().keeper().rule();
-            if (rule.phase() != LeaseRule.Phase.HELD
-                    || rule.generation() != meant.getFirst().getGeneration()) {
+            LeaseStatus own = lease.get().status().build();
+            if (!own.getHeld() || own.getGeneration() != meant.getFirst().getGeneration()) {
                 throw new Refusal(
                         "generation",
                         "the command is meant for lease generation "
-                                + meant.getFirst().getGeneration() + " on datastore " + datastore + ", this host is "
-                                + rule.phase() + " in generation " + rule.generation());
+                                + meant.getFirst().getGeneration() + " on datastore " + datastore + ", this host "
+                                + (own.getHeld() ? "holds" : "does not hold") + " generation " + own.getGeneration());
             }
         }
     }

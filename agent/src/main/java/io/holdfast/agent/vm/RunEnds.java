@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.OrphanedConnections;
@@ -38,6 +39,7 @@ public final class RunEnds {
     private final ProcessWatch watch;
     private final Executor executor;
     private final Function<String, Optional<Integer>> storagePort;
+    private final KeeperView keeper;
     private final Runnable changed;
     private final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
     private volatile Consumer<LocalRun> beforeReport = localRun -> {};
@@ -50,7 +52,9 @@ public final class RunEnds {
             ProcessWatch watch,
             Executor executor,
             Function<String, Optional<Integer>> storagePort,
+            KeeperView keeper,
             Runnable changed) {
+        this.keeper = keeper;
         this.processes = processes;
         this.localRuns = localRuns;
         this.journal = journal;
@@ -109,6 +113,7 @@ public final class RunEnds {
 
     private void processEnded(LocalRun localRun) {
         try {
+            noteKeepersKill(localRun);
             awaitQueuedWrites(localRun);
             awaitHandOver(localRun);
             if (!localRuns.reap(localRun.vmId(), localRun.run())) {
@@ -120,6 +125,17 @@ public final class RunEnds {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** To libvirt, and to an agent that was away, the keeper's kill looks like a crash. */
+    private void noteKeepersKill(LocalRun localRun) {
+        keeper.killed(localRun.vmId(), localRun.run())
+                .ifPresent(end -> localRuns.change(
+                        localRun.vmId(),
+                        localRun.run(),
+                        r -> r.intended() == EndCause.END_CAUSE_NONE || r.intended() == EndCause.END_CAUSE_CRASHED
+                                ? r.ending(end.getEndCause(), end.getDetail())
+                                : r));
     }
 
     /** The end is written down and reported. */

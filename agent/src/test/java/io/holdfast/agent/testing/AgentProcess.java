@@ -1,5 +1,6 @@
 package io.holdfast.agent.testing;
 
+import io.holdfast.agent.state.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The real agent as a process of its own, started by its start script. */
+/** The real agent and its lease keeper as processes of their own, started by their start script. */
 public final class AgentProcess implements AutoCloseable {
     private final Path directory;
     private final Map<String, String> properties = new TreeMap<>();
     private final List<String> prefix;
     private @Nullable Process process;
+    private @Nullable Process keeper;
 
     /** {@code prefix}: command that enters a host's namespaces, or empty. */
     public AgentProcess(Path directory, TestAuthority authority, String hostId, int managerPort, List<String> prefix)
@@ -48,14 +50,25 @@ public final class AgentProcess implements AutoCloseable {
         Files.writeString(directory.resolve("boot-id"), bootId + "\n");
     }
 
+    /** Starts what does not run: the keeper, the agent, or both. */
     public AgentProcess start() throws IOException {
         Path file = directory.resolve("agent.properties");
         List<String> lines = new ArrayList<>();
         properties.forEach((key, value) -> lines.add(key + "=" + value));
-        Files.write(file, lines);
+        DurableFile.replace(file, String.join("\n", lines) + "\n");
+        if (keeper == null || !keeper.isAlive()) {
+            keeper = launch("--keeper", file.toString());
+        }
+        if (process == null || !process.isAlive()) {
+            process = launch(file.toString());
+        }
+        return this;
+    }
+
+    private Process launch(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(prefix);
         command.add(Path.of("src/main/dist/holdfast-agent").toAbsolutePath().toString());
-        command.add(file.toString());
+        command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("HOLDFAST_AGENT_LIB", classPath());
@@ -63,8 +76,7 @@ public final class AgentProcess implements AutoCloseable {
         builder.environment().merge("PATH", directory.resolve("bin").toString(), (path, first) -> first + ":" + path);
         Path log = directory.resolve("agent.log");
         builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        process = builder.start();
-        return this;
+        return builder.start();
     }
 
     /** The agent's own in production, without the tests' libraries: written by the build before the tests. */
@@ -83,7 +95,19 @@ public final class AgentProcess implements AutoCloseable {
 
     /** The agent's own process: below nsenter when it runs in a host's namespaces. */
     public ProcessHandle agent() {
-        ProcessHandle started = process().toHandle();
+        return inside(process());
+    }
+
+    /** SIGKILL to the lease keeper, and waits. */
+    public void killKeeper() throws InterruptedException {
+        if (keeper != null && keeper.isAlive()) {
+            inside(keeper).destroyForcibly();
+            keeper.waitFor(10, TimeUnit.SECONDS);
+        }
+    }
+
+    private ProcessHandle inside(Process launched) {
+        ProcessHandle started = launched.toHandle();
         return prefix.isEmpty() ? started : started.children().findFirst().orElseThrow();
     }
 
@@ -142,6 +166,7 @@ public final class AgentProcess implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
+        killKeeper();
         if (process != null && process.isAlive()) {
             kill();
         }

@@ -71,5 +71,6 @@ cat >/etc/inittab <<X
 ::respawn:/usr/sbin/virtlogd
 ::respawn:/bin/bash /run/lab/bin/keep-alive.sh libvirtd
 ::respawn:/bin/bash /run/lab/bin/keep-alive.sh agent
+::respawn:/bin/bash /run/lab/bin/keep-alive.sh keeper
 X
 exec -a init /bin/busybox init

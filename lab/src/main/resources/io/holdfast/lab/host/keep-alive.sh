@@ -1,5 +1,5 @@
 #!/bin/bash
-# keep-alive.sh libvirtd|agent: starts the program again as soon as it ends, as systemd does with Restart=always (busybox's
+# keep-alive.sh libvirtd|agent|keeper: starts the program again as soon as it ends, as systemd does with Restart=always (busybox's
 # own respawn waits a second).
 case $1 in
   libvirtd)
@@ -11,20 +11,26 @@ case $1 in
       sleep 0.2
     done
     ;;
-  agent)
-    # The agent renews leases and feeds the watchdog against the clock: no guest may keep it waiting.
+  agent | keeper)
+    # Both work against the clock: no guest may keep them waiting.
     renice -n -15 -p $$ >/dev/null 2>&1
     bundle=/run/lab/hosts/$(hostname)/enrolment
     while [ ! -e "$bundle/complete" ]; do sleep 0.05; done
-    cp "$bundle"/* /etc/holdfast/
+    if [ "$1" = agent ]; then
+      cp "$bundle"/* /etc/holdfast/
+      touch /run/enrolled
+    fi
+    while [ ! -e /run/enrolled ]; do sleep 0.05; done
     # shellcheck source=/dev/null
     . /run/lab/bin/programs
+    # The last word names the settings.
+    [ "$1" = agent ] || AGENT=("${AGENT[@]:0:${#AGENT[@]}-1}" --keeper "${AGENT[-1]}")
     # The bundle names its files without a folder.
     cd /etc/holdfast || exit
     log=/run/lab/hosts/$(hostname)/agent.log
     while :; do
       "${AGENT[@]}" >>"$log" 2>&1
-      echo "agent ended with exit code $?" >>"$log"
+      echo "$1 ended with exit code $?" >>"$log"
       sleep 0.2
     done
     ;;

@@ -1,10 +1,14 @@
-package io.holdfast.agent.lease;
+package io.holdfast.agent.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.agent.lease.LeaseArea;
+import io.holdfast.agent.lease.LeaseAreas;
+import io.holdfast.agent.lease.MemoryLeaseArea;
 import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.Welcome;
@@ -18,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LeasesTest {
+class KeptLeasesTest {
     private static final Datastore SOUND = Datastore.newBuilder()
             .setDatastoreId("d1")
             .setSharedPath(SharedPath.newBuilder().setPath("/vms"))
@@ -26,12 +30,12 @@ class LeasesTest {
 
     private static final OwnersLook.Runs NO_RUNS = new OwnersLook.Runs() {
         @Override
-        public List<OwnersLook.Run> on(String datastoreId) {
+        public List<GuardedRun> on(String datastoreId) {
             return List.of();
         }
 
         @Override
-        public void superseded(OwnersLook.Run run, OwnershipRecord by) {}
+        public void superseded(GuardedRun run, OwnershipRecord by) {}
     };
 
     @TempDir
@@ -41,15 +45,15 @@ class LeasesTest {
 
     private volatile boolean vmsAlive;
 
-    private final LeaseKeeper.Surroundings surroundings = new LeaseKeeper.Surroundings() {
+    private final LeaseRenewal.Surroundings surroundings = new LeaseRenewal.Surroundings() {
         @Override
         public boolean vmsAlive(String datastoreId) {
             return vmsAlive;
         }
 
         @Override
-        public LeaseKeeper.Contents contents() {
-            return new LeaseKeeper.Contents(PlaneView.OK, PlaneView.OK, List.of());
+        public LeaseRenewal.Contents contents() {
+            return new LeaseRenewal.Contents(PlaneView.OK, PlaneView.OK, List.of());
         }
 
         @Override
@@ -91,13 +95,13 @@ class LeasesTest {
             }
             return new MemoryLeaseArea(disk);
         };
-        Leases.Host host = new Leases.Host("h1", 77, "boot", directory, directory, System::nanoTime);
-        try (Leases leases = new Leases(host, areas, surroundings, NO_RUNS, (keeper, letter) -> {})) {
+        KeptLeases.Host host = new KeptLeases.Host("h1", 77, "boot", directory, directory, System::nanoTime);
+        try (KeptLeases leases = new KeptLeases(host, areas, surroundings, NO_RUNS)) {
             leases.configure(welcome(SOUND));
             await().until(() -> leases.held("d1"));
             vmsAlive = true;
             leases.configure(welcome(SOUND.toBuilder().clearSharedPath().build()));
-            LeaseKeeper keeper = leases.find("d1").orElseThrow().keeper();
+            LeaseRenewal keeper = leases.find("d1").orElseThrow();
             long then = keeper.sequence();
             await("it is renewed").until(() -> keeper.sequence() > then + 2);
             assertThat(leases.held("d1")).isTrue();
@@ -107,9 +111,9 @@ class LeasesTest {
     @Test
     void longerTimesDoNotReviveALostLease() throws IOException {
         new LeaseMemory(directory, directory, "d1", "boot").renewed(new LeaseMemory.Renewed(1, 1, 0));
-        Leases.Host host = new Leases.Host("h1", 77, "boot", directory, directory, () -> 20_000_000_000L);
-        try (Leases leases = new Leases(
-                host, (datastore, times) -> new MemoryLeaseArea(disk), surroundings, NO_RUNS, (keeper, letter) -> {})) {
+        KeptLeases.Host host = new KeptLeases.Host("h1", 77, "boot", directory, directory, () -> 20_000_000_000L);
+        try (KeptLeases leases =
+                new KeptLeases(host, (datastore, times) -> new MemoryLeaseArea(disk), surroundings, NO_RUNS)) {
             leases.configure(welcome(SOUND));
             LeaseProfile longer = welcome(SOUND).getLease().toBuilder()
                     .setLossMillis(40_000)
@@ -128,9 +132,8 @@ class LeasesTest {
         new LeaseMemory(directory, directory, "d1", "boot").renewed(new LeaseMemory.Renewed(1, 1, 0));
         MemoryLeaseArea area = new MemoryLeaseArea(disk);
         area.cut(true);
-        Leases.Host host = new Leases.Host("h1", 77, "boot", directory, directory, () -> 20_000_000_000L);
-        try (Leases leases =
-                new Leases(host, (datastore, times) -> area, surroundings, NO_RUNS, (keeper, letter) -> {})) {
+        KeptLeases.Host host = new KeptLeases.Host("h1", 77, "boot", directory, directory, () -> 20_000_000_000L);
+        try (KeptLeases leases = new KeptLeases(host, (datastore, times) -> area, surroundings, NO_RUNS)) {
             leases.configure(welcome(SOUND).toBuilder()
                     .setLease(welcome(SOUND).getLease().toBuilder().setLossMillis(40_000))
                     .build());

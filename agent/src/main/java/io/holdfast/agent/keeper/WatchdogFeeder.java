@@ -1,4 +1,4 @@
-package io.holdfast.agent.fence;
+package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.system.WatchdogDevice;
 import java.util.concurrent.locks.LockSupport;
@@ -37,18 +37,21 @@ public final class WatchdogFeeder implements Runnable {
     @Override
     public void run() {
         while (!stopped) {
+            feed();
             int timeout = timeoutMillis.getAsInt();
-            if (timeout > 0) {
-                tick(timeout);
-            }
             LockSupport.parkNanos(
                     timeout == 0
-                            ? LONGEST_PERIOD_NANOS / 5
+                            ? LONGEST_PERIOD_NANOS / 2
                             : Math.min(LONGEST_PERIOD_NANOS, timeout * 1_000_000L / FEEDS_PER_TIMEOUT));
         }
     }
 
-    private void tick(int timeout) {
+    /** Feeds once, if that is allowed. */
+    synchronized void feed() {
+        int timeout = timeoutMillis.getAsInt();
+        if (stopped || timeout == 0) {
+            return;
+        }
         long decided;
         do {
             decided = bootNanos.getAsLong();
@@ -66,7 +69,7 @@ public final class WatchdogFeeder implements Runnable {
     }
 
     /** Stops feeding; the watchdog stays armed. */
-    public void stop() {
+    public synchronized void stop() {
         stopped = true;
     }
 }

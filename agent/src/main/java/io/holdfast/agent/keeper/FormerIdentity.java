@@ -1,4 +1,4 @@
-package io.holdfast.agent.fence;
+package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.QemuProcess;
@@ -11,10 +11,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Kills the VMs that this machine started before it was enrolled under another id. Nobody renews their lease, so the
- * manager counts on the watchdog to end them. The agent that feeds the watchdog must end them instead.
+ * manager counts on the watchdog to end them. The keeper that feeds the watchdog must end them instead.
  *
- * <p>Only the holder of the watchdog kills. The kernel gives the device to one process, so a second agent that somebody
- * starts by mistake harms nothing. Used by one thread.
+ * <p>Only the holder of the watchdog kills. The kernel gives the device to one process, so a second keeper that
+ * somebody starts by mistake harms nothing. Used by one thread.
  */
 public final class FormerIdentity {
     private static final Logger LOG = LoggerFactory.getLogger(FormerIdentity.class);

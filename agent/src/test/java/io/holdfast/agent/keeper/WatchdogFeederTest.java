@@ -1,4 +1,4 @@
-package io.holdfast.agent.fence;
+package io.holdfast.agent.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,7 +1,11 @@
-package io.holdfast.agent.lease;
+package io.holdfast.agent.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.agent.lease.LeaseArea;
+import io.holdfast.agent.lease.LeaseObserver;
+import io.holdfast.agent.lease.MemoryLeaseArea;
+import io.holdfast.agent.lease.OwnLease;
 import io.holdfast.agent.rule.LeaseRule.Phase;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.state.LeaseMemory;
@@ -23,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keeper and observer step by step on a disk in memory, with a clock that the test moves. */
-class LeaseKeeperTest {
+class LeaseRenewalTest {
     private static final long S = 1_000_000_000L;
     private static final LeaseTimes TIMES = LeaseTimes.standard();
 
@@ -36,15 +40,15 @@ class LeaseKeeperTest {
     private boolean vmsAlive;
     private boolean admitted = true;
 
-    private final LeaseKeeper.Surroundings surroundings = new LeaseKeeper.Surroundings() {
+    private final LeaseRenewal.Surroundings surroundings = new LeaseRenewal.Surroundings() {
         @Override
         public boolean vmsAlive(String datastoreId) {
             return vmsAlive;
         }
 
         @Override
-        public LeaseKeeper.Contents contents() {
-            return new LeaseKeeper.Contents(PlaneView.OK, PlaneView.OK, List.of());
+        public LeaseRenewal.Contents contents() {
+            return new LeaseRenewal.Contents(PlaneView.OK, PlaneView.OK, List.of());
         }
 
         @Override
@@ -68,13 +72,13 @@ class LeaseKeeperTest {
                 LeaseArea.Durability.FLUSHED);
     }
 
-    private LeaseKeeper keeper(String hostId, String bootId) throws IOException {
+    private LeaseRenewal keeper(String hostId, String bootId) throws IOException {
         return keeper(hostId, bootId, 77, directory);
     }
 
-    private LeaseKeeper keeper(String hostId, String bootId, long machine, Path directory) throws IOException {
-        return new LeaseKeeper(
-                new LeaseKeeper.Identity("cluster-1", "datastore-1", hostId, 3, machine),
+    private LeaseRenewal keeper(String hostId, String bootId, long machine, Path directory) throws IOException {
+        return new LeaseRenewal(
+                new OwnLease.Identity("cluster-1", "datastore-1", hostId, 3, machine),
                 TIMES,
                 area,
                 new LeaseMemory(directory, directory, "datastore-1", bootId),
@@ -82,8 +86,8 @@ class LeaseKeeperTest {
                 () -> now);
     }
 
-    private LeaseKeeper held() throws IOException {
-        LeaseKeeper keeper = keeper("host-1", "boot-1");
+    private LeaseRenewal held() throws IOException {
+        LeaseRenewal keeper = keeper("host-1", "boot-1");
         assertThat(keeper.step()).isEqualTo(Duration.ZERO);
         keeper.step();
         assertThat(keeper.rule().phase()).isEqualTo(Phase.HELD);
@@ -100,7 +104,7 @@ class LeaseKeeperTest {
 
     @Test
     void aLostLeaseBeginsAnewOnlyWhenEveryVmThereIsReaped() throws IOException {
-        LeaseKeeper keeper = held();
+        LeaseRenewal keeper = held();
         vmsAlive = true;
         area.cut(true);
         now += 5 * S;
@@ -120,7 +124,7 @@ class LeaseKeeperTest {
 
     @Test
     void renewalsThatLandWithoutAcknowledgementDoNotKeepTheLease() throws IOException {
-        LeaseKeeper keeper = held();
+        LeaseRenewal keeper = held();
         vmsAlive = true;
         area.loseAcknowledgements(true);
         for (int i = 0; i < 5; i++) {
@@ -135,21 +139,21 @@ class LeaseKeeperTest {
         held();
         long before = slot().sequence();
         now += 2 * S;
-        LeaseKeeper restarted = keeper("host-1", "boot-1");
+        LeaseRenewal restarted = keeper("host-1", "boot-1");
         assertThat(restarted.rule().phase()).isEqualTo(Phase.HELD);
         restarted.step();
         assertThat(slot().generation()).isEqualTo(1);
         assertThat(slot().sequence())
                 .as("never the bytes of a renewal that was not recorded")
                 .isGreaterThan(before + 1);
-        LeaseKeeper booted = keeper("host-1", "boot-2");
+        LeaseRenewal booted = keeper("host-1", "boot-2");
         assertThat(booted.rule().phase()).isEqualTo(Phase.NONE);
         assertThat(untilHeld(booted, 10 * S)).as("one renewal is waited for").isLessThanOrEqualTo(3 * S);
         assertThat(slot().generation()).isEqualTo(2);
     }
 
     /** Time until the lease is held; the limit when it never is. */
-    private long untilHeld(LeaseKeeper keeper, long limit) {
+    private long untilHeld(LeaseRenewal keeper, long limit) {
         long from = now;
         while (now - from < limit && keeper.rule().phase() != Phase.HELD) {
             now += Math.max(1, keeper.step().toNanos());
@@ -164,11 +168,11 @@ class LeaseKeeperTest {
     @Test
     void aSlotThatAnotherMachineRenewsIsNotTakenOver() throws IOException {
         for (long machine : List.of(88L, 77L)) {
-            LeaseKeeper first =
+            LeaseRenewal first =
                     keeper("host-1", "boot-1", 77, Files.createDirectory(directory.resolve("first-" + machine)));
             untilHeld(first, 60 * S);
             long generation = slot().generation();
-            LeaseKeeper second =
+            LeaseRenewal second =
                     keeper("host-1", "boot-9", machine, Files.createDirectory(directory.resolve("second-" + machine)));
             for (int renewals = 0; renewals < 60; renewals++) {
                 now += S / 2;
@@ -191,12 +195,12 @@ class LeaseKeeperTest {
     void aReplacementTakesNoSlotBeforeAManagerHasAdmittedIt() throws IOException {
         held();
         admitted = false;
-        LeaseKeeper replacement =
+        LeaseRenewal replacement =
                 keeper("host-1", "boot-9", 88, Files.createDirectory(directory.resolve("replacement")));
         untilHeld(replacement, 60 * S);
         assertThat(slot().generation()).isEqualTo(1);
         assertThat(replacement.error()).contains("a manager has admitted this machine");
-        LeaseKeeper rebooted = keeper("host-1", "boot-2");
+        LeaseRenewal rebooted = keeper("host-1", "boot-2");
         assertThat(untilHeld(rebooted, 10 * S))
                 .as("the machine itself needs none")
                 .isLessThanOrEqualTo(3 * S);
@@ -216,12 +220,12 @@ class LeaseKeeperTest {
     @Test
     void aForeignAreaOrASlotOfAnotherHostIsNeverWritten() throws IOException {
         held();
-        LeaseKeeper other = keeper("host-2", "boot-9");
+        LeaseRenewal other = keeper("host-2", "boot-9");
         other.step();
         assertThat(other.error()).contains("slot 3 belongs to host host-1");
         assertThat(slot().hostId()).isEqualTo("host-1");
         header("cluster-2", "datastore-1");
-        LeaseKeeper strange = keeper("host-1", "boot-9");
+        LeaseRenewal strange = keeper("host-1", "boot-9");
         strange.step();
         assertThat(strange.error()).contains("belongs to datastore datastore-1 of cluster cluster-2");
         assertThat(strange.rule().phase()).isEqualTo(Phase.NONE);
@@ -229,7 +233,7 @@ class LeaseKeeperTest {
 
     @Test
     void theObserverReadsExactlyWhenTheTimeIsUpAndHandsOnEachLetterOnce() throws IOException {
-        LeaseKeeper keeper = held();
+        LeaseRenewal keeper = held();
         List<MailboxRecord> letters = new ArrayList<>();
         long first = now;
         List<Long> decisive = new ArrayList<>();
@@ -284,7 +288,7 @@ class LeaseKeeperTest {
         held();
         untilHeld(keeper("host-1", "boot-9", 77, Files.createDirectory(directory.resolve("copy"))), 4 * S);
         vmsAlive = true;
-        LeaseKeeper restarted = keeper("host-1", "boot-1");
+        LeaseRenewal restarted = keeper("host-1", "boot-1");
         assertThat(restarted.rule().phase()).isEqualTo(Phase.HELD);
 
         restarted.step();
@@ -312,7 +316,7 @@ class LeaseKeeperTest {
             @Override
             public void close() {}
         };
-        LeaseKeeper keeper = new LeaseKeeper(
+        LeaseRenewal keeper = new LeaseRenewal(
                 held().identity(),
                 TIMES,
                 slow,

@@ -1,11 +1,15 @@
-package io.holdfast.agent.lease;
+package io.holdfast.agent.keeper;
 
+import io.holdfast.agent.lease.LeaseArea;
+import io.holdfast.agent.lease.OwnLease;
 import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseRule.Phase;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.SlotClaim;
 import io.holdfast.agent.rule.StorageSpeed;
 import io.holdfast.agent.state.LeaseMemory;
+import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.RenewalStatus;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -25,34 +29,29 @@ import org.slf4j.LoggerFactory;
  * own and is the only place that touches the storage; what the rule says can be asked by any thread and never waits for
  * storage.
  */
-public final class LeaseKeeper {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
-    /** A restarted agent may not know of the last renewals before its death; its first must differ from all of them. */
+public final class LeaseRenewal implements OwnLease {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaseRenewal.class);
+    /**
+     * A restarted keeper may not know of the last renewals before its death; its first must differ from all of them.
+     */
     private static final long SEQUENCE_GAP = 1024;
 
     private static final Duration WAIT_FOR_REAPING = Duration.ofMillis(20);
 
-    /**
-     * Who this host is on this datastore.
-     *
-     * @param machine mark of the hardware; 0: unknown
-     */
-    public record Identity(String clusterId, String datastoreId, String hostId, int slot, long machine) {}
-
     /** What the slot says besides the lease itself. */
     public record Contents(PlaneView management, PlaneView business, List<SlotRun> runs) {}
 
-    /** The rest of the agent, as a lease sees it. All methods return at once. */
+    /** The rest of the keeper, as a lease sees it. All methods return at once. */
     public interface Surroundings {
         /** A VM process with a disk on this datastore lives, or may live. */
         boolean vmsAlive(String datastoreId);
 
         Contents contents();
 
-        /** The leading manager has taken this machine for the host, since this process began. */
+        /** The leading manager has taken this machine for the host. */
         boolean admitted();
 
-        /** Something changed that a decision may wait for. */
+        /** The status of the lease has changed. */
         void changed();
     }
 
@@ -67,12 +66,12 @@ public final class LeaseKeeper {
     private SlotClaim claim = SlotClaim.NOTHING;
     private long sequence;
     private volatile long mailboxAcknowledged;
-    private volatile long forgedUntilNanos = Long.MIN_VALUE;
+
     private volatile String error = "no renewal yet";
     private volatile int lastWriteMillis;
     private volatile StorageSpeed speed;
 
-    public LeaseKeeper(
+    public LeaseRenewal(
             Identity identity,
             LeaseTimes times,
             LeaseArea area,
@@ -94,10 +93,12 @@ public final class LeaseKeeper {
         mailboxAcknowledged = memory.obeyed().commandId();
     }
 
+    @Override
     public Identity identity() {
         return identity;
     }
 
+    @Override
     public LeaseTimes times() {
         return times;
     }
@@ -117,23 +118,32 @@ public final class LeaseKeeper {
         return error;
     }
 
-    public int lastWriteMillis() {
-        return lastWriteMillis;
-    }
-
     /** Renewals have been slow persistently. */
     public boolean slow() {
         return speed.slow();
     }
 
-    /** The mailbox holds a command that no manager has signed. */
-    public void mailForged() {
-        forgedUntilNanos = bootNanos.getAsLong() + Duration.ofHours(1).toNanos();
+    @Override
+    public boolean held() {
+        return rule().phase() == Phase.HELD;
     }
 
-    /** Whether {@link #mailForged} happened within the last hour. */
-    public boolean forgedMail() {
-        return bootNanos.getAsLong() < forgedUntilNanos;
+    /** For the agent. */
+    RenewalStatus status() {
+        LeaseRule now = rule();
+        long age = now.ageNanos(bootNanos.getAsLong());
+        return RenewalStatus.newBuilder()
+                .setLossNanos(now.lastStartNanos() + times.lossNanos())
+                .setStatus(LeaseStatus.newBuilder()
+                        .setDatastoreId(identity.datastoreId())
+                        .setGeneration(now.generation())
+                        .setSequence(sequence())
+                        .setAgeMillis(age < 0 ? -1 : age / 1_000_000)
+                        .setHeld(now.phase() == Phase.HELD)
+                        .setError(error)
+                        .setLastWriteMillis(lastWriteMillis)
+                        .setSlow(slow()))
+                .build();
     }
 
     /** The next renewal tells that this mailbox command has been carried out. */
@@ -162,6 +172,8 @@ public final class LeaseKeeper {
     }
 
     private Duration beginOrWait(LeaseRule over) throws IOException {
+        // Before the look at the runs: either the agent sees the loss and starts nothing, or its new run is seen here.
+        surroundings.changed();
         if (surroundings.vmsAlive(identity.datastoreId())) {
             error = "generation " + over.generation() + " is over; waiting for the VMs there to be reaped";
             return WAIT_FOR_REAPING;
@@ -293,20 +305,18 @@ public final class LeaseKeeper {
             after = rule;
         }
         if (after.phase() == Phase.HELD) {
+            recovered();
             memory.renewed(new LeaseMemory.Renewed(after.generation(), number, after.lastStartNanos()));
-            recovered(current.phase() == Phase.BEGINNING);
         }
         return Duration.ofNanos(Math.max(0, begunNanos + times.renewNanos() - bootNanos.getAsLong()));
     }
 
-    private void recovered(boolean first) {
+    private void recovered() {
         if (!error.isEmpty()) {
             LOG.info("{}: lease is being renewed", identity.datastoreId());
             error = "";
-            surroundings.changed();
-        } else if (first) {
-            surroundings.changed();
         }
+        surroundings.changed();
     }
 
     private void report(String why) {

@@ -1,0 +1,80 @@
+package io.holdfast.agent.fence;
+
+import io.holdfast.agent.lease.DatastoreLease;
+import io.holdfast.agent.lease.Leases;
+import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.state.StatusBoard;
+import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.system.LibC;
+import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.vm.LocalRun;
+import io.holdfast.agent.vm.LocalRuns;
+import io.holdfast.protocol.agent.AgentStatus;
+import io.holdfast.protocol.agent.ProcessId;
+import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.lease.PlaneView;
+
+/** Tells the lease keeper which leases to keep, which runs to guard, and what to write into this host's slots. */
+public final class AgentStatusWriter {
+    private final StatusBoard board;
+    private final WelcomeMemory welcomes;
+    private final LocalRuns localRuns;
+    private final RunJournal journal;
+    private final Leases leases;
+    private final ProcessId self;
+
+    public AgentStatusWriter(
+            StatusBoard board, WelcomeMemory welcomes, LocalRuns localRuns, RunJournal journal, Leases leases) {
+        this.board = board;
+        this.welcomes = welcomes;
+        this.localRuns = localRuns;
+        this.journal = journal;
+        this.leases = leases;
+        int pid = (int) ProcessHandle.current().pid();
+        self = ProcessId.newBuilder()
+                .setPid(pid)
+                .setStartTicks(QemuProcesses.startTicks(pid).orElse(0L))
+                .build();
+    }
+
+    /**
+     * Reads the runs and posts them in one turn, so that an older list never replaces a newer one. Waits for no disk.
+     */
+    public synchronized void post(boolean admitted, PlaneView management, PlaneView business) {
+        AgentStatus.Builder status = AgentStatus.newBuilder()
+                .setWrittenNanos(LibC.bootNanos())
+                .setProcess(self)
+                .setAdmitted(admitted)
+                .setManagement(management.state())
+                .setBusiness(business.state());
+        Welcome welcome = welcomes.last();
+        // An agent that has lost its Welcome must not take the leases away.
+        if (welcome.hasLease()) {
+            status.getWelcomeBuilder()
+                    .setClusterId(welcome.getClusterId())
+                    .setLease(welcome.getLease())
+                    .setLeaseSlot(welcome.getLeaseSlot())
+                    .addAllDatastores(welcome.getDatastoresList());
+        }
+        for (DatastoreLease lease : leases.all()) {
+            if (lease.mailboxAcknowledged() != 0) {
+                status.putMailboxAcknowledged(lease.identity().datastoreId(), lease.mailboxAcknowledged());
+            }
+        }
+        for (LocalRun run : localRuns.all()) {
+            if (run.phase() != LocalRun.Phase.REAPED) {
+                status.addRunsBuilder()
+                        .setVmId(run.vmId())
+                        .setRun(run.run())
+                        .addAllDatastores(run.datastores())
+                        .setProcess(ProcessId.newBuilder().setPid(run.pid()).setStartTicks(run.startTicks()))
+                        .setOwnershipIndex(journal.find(run.vmId(), run.run())
+                                .map(RunJournal.Entry::ownershipIndex)
+                                .orElse(RunJournal.NO_INDEX));
+            }
+        }
+        journal.unacknowledgedEnds()
+                .forEach(end -> status.addEndedBuilder().setVmId(end.vmId()).setRun(end.run()));
+        board.post(status);
+    }
+}

@@ -1,0 +1,146 @@
+package io.holdfast.agent.keeper;
+
+import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.system.HostProcesses;
+import io.holdfast.agent.system.OrphanedConnections;
+import io.holdfast.agent.system.ProcessWatch;
+import io.holdfast.agent.system.QemuProcess;
+import io.holdfast.protocol.agent.AgentStatus;
+import io.holdfast.protocol.agent.GuardedRun;
+import io.holdfast.protocol.agent.ProcessId;
+import io.holdfast.protocol.agent.Welcome;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The runs that may write on this host: those that the agent has announced, and every QEMU in /proc. An announced run
+ * counts until the agent takes it back, or until its QEMU has been seen to end and the kernel holds none of its writes.
+ *
+ * <p>A read of /proc can hang on a stuck process. So the search has a thread of its own, and questions never wait for
+ * it.
+ */
+final class LivingRuns implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(LivingRuns.class);
+    private static final long CALM_MILLIS = 2000;
+    /** The least pause between two searches, because the keeper runs at real-time priority. */
+    private static final long URGENT_MILLIS = 50;
+
+    private final Supplier<AgentStatus> agent;
+    private final Supplier<Welcome> welcome;
+    private final HostProcesses processes;
+    private final ProcessWatch watch;
+    private final Semaphore wake = new Semaphore(0);
+    private final Set<GuardedRun> exited = ConcurrentHashMap.newKeySet();
+    private final Set<GuardedRun> found = new HashSet<>();
+    private final Set<RunId> ended = new HashSet<>();
+
+    LivingRuns(Supplier<AgentStatus> agent, Supplier<Welcome> welcome, HostProcesses processes, ProcessWatch watch) {
+        this.agent = agent;
+        this.welcome = welcome;
+        this.processes = processes;
+        this.watch = watch;
+    }
+
+    /** A run is listed once as announced, and once more for its QEMU. */
+    synchronized List<GuardedRun> all() {
+        List<GuardedRun> all = new ArrayList<>(found);
+        for (GuardedRun run : agent.get().getRunsList()) {
+            if (!ended.contains(RunId.of(run))) {
+                all.add(run);
+            }
+        }
+        return all;
+    }
+
+    /** The announced runs that have ended. */
+    synchronized Set<RunId> ended() {
+        return Set.copyOf(ended);
+    }
+
+    /** Has /proc searched soon. */
+    void hurry() {
+        wake.release();
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                Thread.sleep(URGENT_MILLIS);
+                if (wake.tryAcquire(CALM_MILLIS, TimeUnit.MILLISECONDS)) {
+                    wake.drainPermits();
+                }
+                try {
+                    search();
+                } catch (IOException | RuntimeException e) {
+                    LOG.error("the search for VMs failed; it's tried again", e);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void search() throws IOException {
+        for (QemuProcess process : processes.scan()) {
+            QemuProcess.Placement placement = process.placement().orElseThrow();
+            GuardedRun run = GuardedRun.newBuilder()
+                    .setVmId(placement.vmId())
+                    .setRun(placement.run())
+                    .addAllDatastores(placement.datastores())
+                    .setProcess(ProcessId.newBuilder().setPid(process.pid()).setStartTicks(process.startTicks()))
+                    .setOwnershipIndex(RunJournal.NO_INDEX)
+                    .build();
+            if (add(run)) {
+                watch.add(process.pid(), process.startTicks(), () -> {
+                    exited.add(run);
+                    hurry();
+                });
+            }
+        }
+        for (GuardedRun run : exited) {
+            if (!writesQueued(run)) {
+                exited.remove(run);
+                remove(run);
+            }
+        }
+        forgetWithdrawn();
+    }
+
+    private boolean writesQueued(GuardedRun run) throws IOException {
+        for (String datastore : run.getDatastoresList()) {
+            Optional<Integer> port = WelcomeMemory.storagePort(welcome.get(), datastore);
+            if (port.isPresent() && OrphanedConnections.holdData(port.get())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private synchronized boolean add(GuardedRun run) {
+        ended.remove(RunId.of(run));
+        return found.add(run);
+    }
+
+    private synchronized void remove(GuardedRun run) {
+        found.remove(run);
+        if (found.stream().map(RunId::of).noneMatch(RunId.of(run)::equals)) {
+            ended.add(RunId.of(run));
+        }
+    }
+
+    private synchronized void forgetWithdrawn() {
+        ended.retainAll(agent.get().getRunsList().stream().map(RunId::of).toList());
+    }
+}

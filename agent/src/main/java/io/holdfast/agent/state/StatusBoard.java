@@ -1,0 +1,57 @@
+package io.holdfast.agent.state;
+
+import io.holdfast.protocol.agent.AgentStatus;
+import io.holdfast.protocol.agent.KeeperStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Where the agent and the lease keeper of one host leave their status for each other. Never waits. */
+public final class StatusBoard {
+    private final String hostId;
+    private final String bootId;
+    private final SharedRecord<AgentStatus> agent;
+    private final SharedRecord<KeeperStatus> keeper;
+
+    public StatusBoard(Path runDirectory, String hostId, String bootId) throws IOException {
+        this.hostId = hostId;
+        this.bootId = bootId;
+        agent = new SharedRecord<>(runDirectory.resolve("agent-status"), AgentStatus.parser());
+        keeper = new SharedRecord<>(runDirectory.resolve("keeper-status"), KeeperStatus.parser());
+    }
+
+    /** @throws IOException when another agent runs */
+    public void claimForAgent() throws IOException {
+        agent.claim();
+    }
+
+    /** @throws IOException when another lease keeper runs */
+    public void claimForKeeper() throws IOException {
+        keeper.claim();
+    }
+
+    /** Adds host and boot. */
+    public void post(AgentStatus.Builder status) {
+        agent.write(status.setHostId(hostId).setBootId(bootId).build());
+    }
+
+    /** Adds host and boot. */
+    public void post(KeeperStatus.Builder status) {
+        keeper.write(status.setHostId(hostId).setBootId(bootId).build());
+    }
+
+    /** The empty message until an agent of this host and boot has posted. */
+    public AgentStatus agent() {
+        AgentStatus status = agent.read();
+        return ours(status.getHostId(), status.getBootId()) ? status : AgentStatus.getDefaultInstance();
+    }
+
+    /** The empty message until a keeper of this host and boot has posted. */
+    public KeeperStatus keeper() {
+        KeeperStatus status = keeper.read();
+        return ours(status.getHostId(), status.getBootId()) ? status : KeeperStatus.getDefaultInstance();
+    }
+
+    private boolean ours(String host, String boot) {
+        return host.equals(hostId) && boot.equals(bootId);
+    }
+}
