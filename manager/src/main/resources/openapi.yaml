@@ -730,6 +730,55 @@ paths:
       responses:
         '202': {description: The move has begun, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/switches:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listSwitches
+      x-role: viewer
+      x-scope: cluster
+      summary: Distributed switches
+      responses:
+        '200': {description: Switches, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Switch'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/switches/{switch}:
+    parameters:
+      - {$ref: '#/components/parameters/Cluster'}
+      - {name: switch, in: path, required: true, schema: {type: string}, description: 'At most 11 letters, digits and dashes'}
+    get:
+      operationId: getSwitch
+      x-role: viewer
+      x-scope: cluster
+      summary: One switch, with the uplinks of each host
+      responses:
+        '200': {description: Switch, content: {application/json: {schema: {$ref: '#/components/schemas/Switch'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: putSwitch
+      x-role: administrator
+      x-scope: cluster
+      summary: Add a switch, or replace the one of this name
+      description: |
+        Every host that reports checks the definition first (`reject-switch-host`). After the answer the hosts get the switch one by one.
+        A host that fails rolls back, and the rollout stops with `failure`. Send the definition again to go on.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SwitchDefinition'}
+            example: {uplinks: [eno3, eno4], bond: lacp, portGroups: [{name: office, vlan: 20}]}
+      responses:
+        '202': {description: Stored, content: {application/json: {schema: {$ref: '#/components/schemas/Switch'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteSwitch
+      x-role: administrator
+      x-scope: cluster
+      summary: Remove a switch that no VM uses
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: It is listed until every host has taken it down, content: {application/json: {schema: {$ref: '#/components/schemas/Switch'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/rules:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     get:
@@ -2597,6 +2646,70 @@ components:
               ageMillis: {type: integer, description: 'Age of the host''s own lease when it was last reported; -1: never renewed'}
               lastWriteMillis: {type: integer}
               error: {type: [string, 'null']}
+    SwitchDefinition:
+      type: object
+      required: [uplinks]
+      properties:
+        revision: {type: integer, description: 'If given, the switch must still have this revision'}
+        uplinks: {type: array, items: {type: string}, description: Network cards of each host}
+        hostUplinks:
+          type: array
+          description: For hosts whose cards have other names
+          items: {type: object, required: [host, uplinks], properties: {host: {type: string}, uplinks: {type: array, items: {type: string}}}}
+        bond: {type: string, enum: [active-backup, lacp], description: 'Left out: active-backup'}
+        mtu: {type: integer, description: '1280 to 9216; left out: 1500'}
+        portGroups: {type: array, items: {$ref: '#/components/schemas/PortGroup'}}
+    PortGroup:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, description: The network that VMs name}
+        vlan: {type: integer, description: '1 to 4094; 0: untagged'}
+        trunk: {type: string, description: 'VLANs that guests tag themselves, such as `10,20-29`'}
+        antiSpoofing: {type: boolean, description: A VM may send only from its own MAC address}
+        addresses:
+          type: array
+          description: A VM that is listed may send only from its listed IP addresses or subnets
+          items: {type: object, required: [vm, address], properties: {vm: {type: string}, address: {type: string}}}
+        firewall: {type: array, items: {$ref: '#/components/schemas/FirewallRule'}, description: 'The first rule that matches a new connection decides; without one it passes'}
+    FirewallRule:
+      type: object
+      required: [action, direction, protocol]
+      properties:
+        action: {type: string, enum: [allow, deny]}
+        direction: {type: string, enum: [in, out], description: As the VM sees it}
+        protocol: {type: string, enum: [any, tcp, udp, icmp]}
+        ports: {type: string, description: 'Destination port or range, such as `8000-8099`; empty: any'}
+        remote: {type: string, description: 'Address or subnet of the other side; empty: any'}
+        vm: {type: string, description: 'Empty: every VM of the port group'}
+    Switch:
+      type: object
+      required: [name, removing, definition, hosts, vms]
+      properties:
+        name: {type: string}
+        removing: {type: boolean}
+        definition: {$ref: '#/components/schemas/SwitchDefinition'}
+        failure: {$ref: '#/components/schemas/Text'}
+        hosts: {type: array, items: {$ref: '#/components/schemas/SwitchHost'}}
+        vms: {type: object, description: Names of VMs by port group, additionalProperties: {type: array, items: {type: string}}}
+    SwitchHost:
+      type: object
+      required: [name, state, error, uplinks]
+      properties:
+        name: {type: string}
+        state: {type: string, enum: [unknown, pending, applying, applied]}
+        error: {type: string, description: Why its Open vSwitch cannot be read}
+        uplinks:
+          type: array
+          items:
+            type: object
+            required: [name, verdict, active, speedMegabits, switchPort]
+            properties:
+              name: {type: string}
+              verdict: {type: string, enum: [ok, degraded, isolated, down]}
+              active: {type: boolean, description: It carries traffic now}
+              speedMegabits: {type: integer, description: '0: unknown'}
+              switchPort: {type: string, description: 'The physical switch and its port, by LLDP; empty: unknown'}
     HostNetwork:
       type: object
       required: [name, bridge]

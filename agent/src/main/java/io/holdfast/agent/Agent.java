@@ -27,6 +27,7 @@ import io.holdfast.agent.link.Reporter;
 import io.holdfast.agent.link.Screens;
 import io.holdfast.agent.link.Uploads;
 import io.holdfast.agent.link.VolumeFiles;
+import io.holdfast.agent.network.Switches;
 import io.holdfast.agent.state.BootRecord;
 import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.LeaseMemory;
@@ -126,6 +127,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final VmCommands vms;
     private final LiveSnapshots snapshots;
     private final Devices devices;
+    private final Switches switches;
     private final MigrationTarget target;
     private final MigrationSource source;
     private final Mailbox mailbox;
@@ -193,6 +195,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         vms = new VmCommands(parts);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
         devices = new Devices(parts);
+        switches = new Switches(
+                configuration.stateDirectory(), links::linked, to -> channels != null && channels.reachesAnew(to));
         target = new MigrationTarget(parts);
         source = new MigrationSource(
                 parts,
@@ -254,6 +258,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("thaw", snapshots.thawing());
         daemon("io-errors", ioErrors);
         daemon("routes", managementInterfaces);
+        daemon("switches", switches);
         daemon("incoming", target);
         daemon("tpm", vms.tpmSaver());
         daemon("arbiter", arbiter);
@@ -396,6 +401,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                         : migrationWork(command);
             case CREATE_VOLUME, MAKE_SEED -> new CommandDesk.Work(storageWorkers, volumes::create);
             case DELETE_VOLUME -> new CommandDesk.Work(storageWorkers, volumes::delete);
+            case CHANGE_SWITCH -> new CommandDesk.Work(diskWorkers, switches::carryOut);
             case CHANGE_DISC -> new CommandDesk.Work(vmWorkers, vms::changeDisc);
             case WORK_ON_DISKS -> new CommandDesk.Work(diskWorkers, vms::workOnDisks);
             case SNAPSHOT_RUN, GROW_DISK -> new CommandDesk.Work(diskWorkers, snapshots::carryOut);
@@ -489,11 +495,9 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     }
 
     private Report report() {
-        uplinks = ReportContent.uplinks(welcomes.last(), networkLinks);
-        tellKeeper();
         EpochMemory.Heard heard = epochs.heard();
         Report.Builder report = Report.newBuilder()
-                .addAllUplinks(uplinks)
+                .addAllUplinks(ReportContent.uplinks(welcomes.last(), networkLinks))
                 .addAllManagementUplinks(managementInterfaces.names().stream()
                         .map(name -> ReportContent.uplink(name, "", networkLinks))
                         .toList())
@@ -504,6 +508,9 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 .setWatchdog(keeper.board().keeper().getWatchdog())
                 .setWallMillis(System.currentTimeMillis());
         report.setArbiter(arbiter.status()).setAuthorities(certificate.authorities());
+        switches.addTo(report, welcomes.last());
+        uplinks = List.copyOf(report.getUplinksList());
+        tellKeeper();
         vms.addHardware(report);
         ReportContent.addDisk(report, configuration.stateDirectory());
         ReportContent.addLeases(report, leases, space);

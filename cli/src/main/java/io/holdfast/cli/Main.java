@@ -73,6 +73,8 @@ public final class Main {
         commands.put("vm", () -> new VmCommands(root));
         commands.put("snapshot", () -> new SnapshotCommands(root));
         commands.put("datastore", () -> new DatastoreCommands(root));
+        commands.put("switch", () -> new SwitchCommands(root));
+        commands.put("port-group", () -> new PortGroupCommands(root));
         commands.put("volume", () -> new VolumeCommands(root));
         commands.put("image", () -> new ImageCommands(root));
         commands.put("import", () -> new ImportCommand(root));

@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.DistributedSwitch;
 import io.holdfast.core.inventory.HaMode;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -40,6 +41,21 @@ public sealed interface Request {
             networks = List.copyOf(networks);
         }
     }
+
+    /** Adds or replaces a distributed switch. The hosts get it afterwards, one by one. */
+    record PutSwitch(DistributedSwitch definition) implements Request {}
+
+    /** Only when no VM has one of its port groups. The hosts take it down afterwards. */
+    record RemoveSwitch(String name) implements Request {}
+
+    /** No host has this revision's switch any more. */
+    record ForgetSwitch(String name, long revision) implements Request {}
+
+    /** A host has confirmed this revision: VMs may use its port groups there. */
+    record SwitchApplied(String name, long revision, HostId host) implements Request {}
+
+    /** A host has not taken this revision. No further host gets it. */
+    record SwitchFailed(String name, long revision, HostId host, String why) implements Request {}
 
     /** With lease slot -1: it is assigned. */
     record AddHost(Host host) implements Request {}

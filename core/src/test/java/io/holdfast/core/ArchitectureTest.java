@@ -169,6 +169,8 @@ class ArchitectureTest {
                 "REJECT_RESERVE",
                 "GAP_WITHHELD",
                 "REJECT_PLAY_NOW",
+                "REJECT_SWITCH_HOST",
+                "REJECT_SWITCH_FORM",
                 "ALARM_CERTIFICATE",
                 "ALARM_AUTHORITY_CHANGE",
                 "ALARM_REPLICATION_PLAIN",

@@ -60,6 +60,16 @@ public final class ManagerClient {
         return send("POST", path, Optional.of(body));
     }
 
+    /** PUT of that JSON. @throws LabException as for {@link #get} */
+    public JsonNode put(String path, Map<String, ?> body) {
+        return send("PUT", path, Optional.of(body));
+    }
+
+    /** DELETE. @throws LabException as for {@link #get} */
+    public void delete(String path) {
+        send("DELETE", path, Optional.empty());
+    }
+
     /** PATCH with that JSON. @throws LabException as for {@link #get} */
     public JsonNode patch(String path, Map<String, ?> body) {
         return send("PATCH", path, Optional.of(body));

@@ -114,6 +114,7 @@ final class AgentRouter implements AgentListener {
             arbiters.seen(id, report.getArbiter());
         }
         hosts.clock(id, report.getWallMillis());
+        hosts.switches().reported(id, report);
         hosts.unsavedTpms(id, report.getUnsavedTpmsMap());
         if (report.hasCpu()) {
             hosts.cpu(id, report.getCpu().getModelsList(), report.getCpu().getFeaturesList());

@@ -14,6 +14,9 @@ import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostSessions;
+import io.holdfast.manager.network.SwitchRollout;
+import io.holdfast.manager.network.SwitchSights;
+import io.holdfast.manager.network.SwitchView;
 import io.holdfast.manager.notify.Notifier;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.LazyAuthority;
@@ -64,6 +67,7 @@ import io.holdfast.manager.rest.SetupRoutes;
 import io.holdfast.manager.rest.SnapshotRoutes;
 import io.holdfast.manager.rest.StatusRoutes;
 import io.holdfast.manager.rest.StoryRoutes;
+import io.holdfast.manager.rest.SwitchRoutes;
 import io.holdfast.manager.rest.VmRoutes;
 import io.holdfast.manager.rest.VolumeRoutes;
 import io.holdfast.manager.rest.VolumeWorks;
@@ -233,6 +237,10 @@ final class ManagerRoutes {
         routes.addAll(screens.routes());
         routes.addAll(new PolicyRoutes(directory, writes).routes());
         routes.addAll(new RuleRoutes(directory, writes).routes());
+        SwitchSights switches = parts.readiness().hosts().switches();
+        SwitchRollout rollout = new SwitchRollout(parts.clusters(), parts.probe(), switches);
+        rollout.start(parts.timers());
+        routes.addAll(new SwitchRoutes(directory, writes, rollout, new SwitchView(switches)).routes());
         routes.addAll(story.routes());
         routes.addAll(new AvailabilityRoutes(
                         directory, parts.ledger(), parts.identity().wallMillis())

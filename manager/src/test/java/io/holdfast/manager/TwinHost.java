@@ -163,6 +163,8 @@ final class TwinHost {
         highestEpoch = Math.max(highestEpoch, answer.getEpoch());
     }
 
+    final TwinSwitches switches = new TwinSwitches();
+
     /** What it reports besides. */
     volatile Report hardware = Report.getDefaultInstance();
 
@@ -202,6 +204,7 @@ final class TwinHost {
                 .setRun(run)
                 .setState(VmState.VM_RUNNING)
                 .setGuestAnswered(guestsAnswer)));
+        switches.addTo(report);
         ended.values().forEach(report::addVms);
         return report.build();
     }
@@ -246,6 +249,7 @@ final class TwinHost {
 
     private void carryOut(Command command, CommandResult.Builder result) {
         switch (command.getKindCase()) {
+            case CHANGE_SWITCH -> switches.carryOut(command.getChangeSwitch(), result);
             case START_VM -> start(command, result);
             case STOP_VM -> {
                 String vm = command.getStopVm().getVmId();

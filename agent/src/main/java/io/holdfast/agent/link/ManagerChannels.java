@@ -1,6 +1,7 @@
 package io.holdfast.agent.link;
 
 import io.grpc.ChannelCredentials;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -8,6 +9,8 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Channels to the managers with mutual TLS; each notices a dead peer within {@link #DEAD_PEER_MILLIS}, by TCP itself.
@@ -29,6 +32,23 @@ public final class ManagerChannels {
     public ManagerChannels(ChannelCredentials credentials, Executor executor) {
         this.credentials = credentials;
         this.executor = executor;
+    }
+
+    /** Whether a new connection with mutual TLS succeeds within three seconds. An old one may outlive its route. */
+    public boolean reachesAnew(String address) {
+        ManagedChannel channel = to(address);
+        try {
+            long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DEAD_PEER_MILLIS);
+            while (channel.getState(true) != ConnectivityState.READY) {
+                if (System.nanoTime() - deadline > 0) {
+                    return false;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            }
+            return true;
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     /** {@code address}: address:port, and the address must be in the manager's certificate. */

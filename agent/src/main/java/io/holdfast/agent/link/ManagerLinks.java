@@ -72,12 +72,16 @@ public final class ManagerLinks implements Runnable {
         }
     }
 
-    private synchronized void look() {
-        List<String> linked = links.stream()
+    /** Addresses of the managers that are connected. */
+    public List<String> linked() {
+        return links.stream()
                 .filter(ManagerLink::connected)
                 .map(ManagerLink::address)
                 .toList();
-        dialling = dialling.linked(linked, System.nanoTime());
+    }
+
+    private synchronized void look() {
+        dialling = dialling.linked(linked(), System.nanoTime());
         apply();
     }
 

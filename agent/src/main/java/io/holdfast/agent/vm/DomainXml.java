@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 
 /** The libvirt domain of a run. It's transient: nothing but a manager's command ever starts a VM. */
 public final class DomainXml {
+    /** Bridges with this prefix are port groups of a distributed switch, and belong to Open vSwitch. */
+    public static final String PORT_GROUP_PREFIX = "hfp-";
+
     private static final Pattern UUID_FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final int TRANSLATION_CACHE_MEBIBYTES = 64;
 
@@ -197,7 +200,8 @@ public final class DomainXml {
                     + ", which this host doesn't have; attach the host to it");
         }
         String mac = nic.getMac().isEmpty() ? "" : "<mac address='" + escape(nic.getMac()) + "'/>";
-        return "<interface type='bridge'>" + mac + "<source bridge='" + escape(bridge)
+        String port = bridge.startsWith(PORT_GROUP_PREFIX) ? "<virtualport type='openvswitch'/>" : "";
+        return "<interface type='bridge'>" + mac + port + "<source bridge='" + escape(bridge)
                 + "'/><model type='virtio'/></interface>";
     }
 

@@ -8,5 +8,7 @@ public enum LinkTrouble {
     /** A bond that uses LACP, while the other end does not. */
     NO_PARTNER,
     /** More errors than a sound link has. */
-    ERRORS
+    ERRORS,
+    /** No beacon of a distributed switch arrives. {@link NetworkReach} says whether any should. */
+    SILENT
 }

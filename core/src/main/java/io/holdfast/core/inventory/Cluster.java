@@ -1,6 +1,7 @@
 package io.holdfast.core.inventory;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster: hosts that share datastores. One cluster is one {@link io.holdfast.core.State}, with one queue of events.
@@ -8,36 +9,61 @@ import java.util.List;
  * @param networks names of the business networks that VMs may be attached to
  * @param nextLeaseSlot slot of the next host, 0..249; a slot is never given to a second host
  */
-public record Cluster(ClusterId id, String name, ClusterSettings settings, List<String> networks, int nextLeaseSlot) {
+public record Cluster(
+        ClusterId id,
+        String name,
+        ClusterSettings settings,
+        List<String> networks,
+        List<DistributedSwitch> switches,
+        int nextLeaseSlot) {
     /** How many hosts can ever be added to a cluster: the lease area has this many slots. */
     public static final int LEASE_SLOTS = 250;
 
     public Cluster {
         networks = List.copyOf(networks);
+        switches = List.copyOf(switches);
     }
 
     /** A new cluster with default settings. */
     public static Cluster of(ClusterId id, String name) {
-        return new Cluster(id, name, ClusterSettings.DEFAULT, List.of(), 0);
+        return new Cluster(id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0);
     }
 
     /** This cluster under another name. */
     public Cluster withName(String other) {
-        return new Cluster(id, other, settings, networks, nextLeaseSlot);
+        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot);
     }
 
     /** This cluster with other settings. */
     public Cluster withSettings(ClusterSettings other) {
-        return new Cluster(id, name, other, networks, nextLeaseSlot);
+        return new Cluster(id, name, other, networks, switches, nextLeaseSlot);
     }
 
     /** This cluster with other networks. */
     public Cluster withNetworks(List<String> other) {
-        return new Cluster(id, name, settings, other, nextLeaseSlot);
+        return new Cluster(id, name, settings, other, switches, nextLeaseSlot);
+    }
+
+    /** This cluster with other distributed switches. */
+    public Cluster withSwitches(List<DistributedSwitch> other) {
+        return new Cluster(id, name, settings, networks, other, nextLeaseSlot);
+    }
+
+    /** The distributed switch of this name, or null. */
+    public @Nullable DistributedSwitch switchNamed(String wanted) {
+        return switches.stream()
+                .filter(one -> one.name().equals(wanted))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether this network belongs to a distributed switch. */
+    public boolean isPortGroup(String network) {
+        return switches.stream().anyMatch(one -> one.carries(network));
     }
 
     /** This cluster after its next lease slot has been given away. */
     public Cluster withNextLeaseSlot(int other) {
-        return new Cluster(id, name, settings, networks, other);
+        return new Cluster(id, name, settings, networks, switches, other);
     }
 }

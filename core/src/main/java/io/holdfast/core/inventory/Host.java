@@ -73,6 +73,12 @@ public record Host(
                 rack);
     }
 
+    /** This host with other networks. */
+    public Host withNetworks(List<HostNetwork> other) {
+        return new Host(
+                id, name, managementAddress, cpuCores, memoryBytes, bmc, leaseSlot, datastores, other, admin, rack);
+    }
+
     /** This host with a lease slot. */
     public Host withLeaseSlot(int other) {
         return new Host(

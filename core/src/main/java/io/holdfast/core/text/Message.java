@@ -330,6 +330,18 @@ public enum Message implements Wording {
             WARNING,
             "Host {0} is degraded: network {1} runs without its uplink {2}.",
             "主机 {0} 降级：网络 {1} 的上行链路 {2} 已中断。"),
+    ALARM_UPLINK_ISOLATED(
+            ERROR,
+            "Host {0} is isolated on network {1}: {2} has a link, but hears no other host. Check the switch ports of {3}.",
+            "主机 {0} 在网络 {1} 上不通：{2} 链路正常，但收不到其他主机的报文。请检查 {3} 所连的交换机端口。"),
+    ALARM_NETWORK_DOWN(
+            ERROR,
+            "More than half of the hosts have lost network {0}. Check the physical switch. No virtual machine is moved.",
+            "超过半数的主机与网络 {0} 断开，请检查物理交换机。虚拟机不会因此迁移。"),
+    ALARM_SWITCH_ROLLOUT(
+            ERROR,
+            "The rollout of switch {0} has stopped at host {1}: {2}. Mend that, and apply the switch again.",
+            "交换机 {0} 的配置下发在主机 {1} 处中止：{2}。请排除问题后重新下发。"),
     ALARM_BOND_MEMBER(
             WARNING,
             "Host {0} is degraded: bond {2} of network {1} runs without {3}.",

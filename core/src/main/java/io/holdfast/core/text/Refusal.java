@@ -16,6 +16,24 @@ public enum Refusal implements Text {
     REJECT_UNKNOWN_NETWORK(
             "There is no network {0} in this cluster. Add it to the cluster's networks first, or use another.",
             "本集群中没有网络 {0}。请先将其加入集群网络，或使用其他网络。"),
+    REJECT_UNKNOWN_SWITCH("There is no distributed switch {0} in this cluster.", "本集群中没有分布式交换机 {0}。"),
+    REJECT_SWITCH_CHANGED(
+            "Switch {0} has changed meanwhile. Read it again, and repeat your change.", "交换机 {0} 已被修改。请重新读取后再提交更改。"),
+    REJECT_SWITCH_NAME(
+            "A switch needs a name of at most 11 letters, digits and dashes.", "交换机名称最多 11 个字符，可用字母、数字和连字符。"),
+    REJECT_SWITCH_UPLINKS(
+            "The uplinks [{0}] will not do. Name 1 to 8 different network cards, such as eno3. LACP needs two or more.",
+            "上行链路 [{0}] 无效。请指定 1 到 8 块不同的网卡（如 eno3）；LACP 至少需要两块。"),
+    REJECT_SWITCH_CARD_TAKEN("Network card {0} already carries {1}. Choose another card.", "网卡 {0} 已用于 {1}。请选择其他网卡。"),
+    REJECT_SWITCH_HOST("Host {0} cannot carry switch {1}: {2}. Nothing was changed.", "主机 {0} 无法承载交换机 {1}：{2}。未作任何更改。"),
+    REJECT_SWITCH_TRUNK(
+            "Port group {0} is a trunk, so it can have neither a VLAN of its own nor anti-spoofing. Leave these out.",
+            "端口组 {0} 为 Trunk 模式，不能再设置 VLAN 或防欺骗。请去掉这些设置。"),
+    REJECT_SWITCH_UNGUARDED(
+            "Port group {0} has firewall rules or IP addresses. These need anti-spoofing: switch it on.",
+            "端口组 {0} 设置了防火墙规则或 IP 绑定，请同时启用防欺骗。"),
+    REJECT_SWITCH_PORTS("A rule with ports needs the protocol tcp or udp.", "指定端口的规则必须使用 tcp 或 udp 协议。"),
+    REJECT_SWITCH_FORM("{0} cannot be read. Write it like {1}.", "无法识别 {0}。请按 {1} 的格式填写。"),
     REJECT_UNKNOWN_RULE("There is no rule {0} in this cluster.", "本集群中没有规则 {0}。"),
     REJECT_NAME_EMPTY(
             "A name is needed: letters, digits, dot, dash and underscore, at most 63.",

@@ -88,6 +88,10 @@ public final class Permissions {
             operator          PUT    /clusters/{cluster}/rules/{rule}                cluster
             operator          DELETE /clusters/{cluster}/rules/{rule}                cluster
 
+            viewer            GET    /clusters/{cluster}/switches                    cluster
+            viewer            GET    /clusters/{cluster}/switches/{switch}           cluster
+            administrator     PUT    /clusters/{cluster}/switches/{switch}           cluster
+            administrator     DELETE /clusters/{cluster}/switches/{switch}           cluster
             viewer            GET    /hosts                                          cluster
             administrator     POST   /hosts
             viewer            GET    /hosts/{host}                                   cluster

@@ -94,6 +94,7 @@ public final class AgentReports {
             case LINK_MEMBER_DOWN -> LinkTrouble.MEMBER_DOWN;
             case LINK_NO_PARTNER -> LinkTrouble.NO_PARTNER;
             case LINK_ERRORS -> LinkTrouble.ERRORS;
+            case LINK_SILENT -> LinkTrouble.SILENT;
             case LINK_SOUND, UNRECOGNIZED -> LinkTrouble.NONE;
         };
         return new UplinkStatus(

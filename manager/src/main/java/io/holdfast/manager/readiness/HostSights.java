@@ -3,6 +3,7 @@ package io.holdfast.manager.readiness;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.readiness.DiskSpace;
+import io.holdfast.manager.network.SwitchSights;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,7 @@ public final class HostSights {
     private final Map<HostId, Long> certificateEnds = new ConcurrentHashMap<>();
     private final Map<HostId, CpuBaseline.HostCpu> cpus = new ConcurrentHashMap<>();
     private final Map<HostId, Map<String, String>> unsavedTpms = new ConcurrentHashMap<>();
+    private final SwitchSights switches = new SwitchSights();
     private final LongSupplier wallMillis;
 
     /** @param wallMillis this machine's wall clock */
@@ -32,6 +34,11 @@ public final class HostSights {
         if (hostWallMillis > 0) {
             aheadMillis.put(host, hostWallMillis - wallMillis.getAsLong());
         }
+    }
+
+    /** What the hosts report of their distributed switches. */
+    public SwitchSights switches() {
+        return switches;
     }
 
     /** Room on the disk with the agent's state; a total of 0: it does not tell. */

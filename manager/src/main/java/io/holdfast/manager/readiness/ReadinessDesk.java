@@ -86,6 +86,11 @@ public final class ReadinessDesk implements AutoCloseable {
         machines = new MachineAlarms(parts.hosts(), parts.files(), parts.supervisor());
     }
 
+    /** What the hosts show of themselves. */
+    public HostSights hosts() {
+        return parts.hosts();
+    }
+
     /** Begins to judge. */
     public void start() {
         thread.start();

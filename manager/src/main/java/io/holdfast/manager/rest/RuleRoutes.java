@@ -122,7 +122,7 @@ public final class RuleRoutes {
         return result;
     }
 
-    private static VmId vm(State state, String field, String nameOrId) {
+    static VmId vm(State state, String field, String nameOrId) {
         for (Vm vm : state.vms().values()) {
             if (vm.id().value().equals(nameOrId) || vm.name().equals(nameOrId)) {
                 return vm.id();

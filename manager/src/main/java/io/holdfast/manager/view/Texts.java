@@ -41,7 +41,7 @@ public final class Texts {
     }
 
     /** A Text of the interface. */
-    static ObjectNode text(Wording message, List<String> arguments) {
+    public static ObjectNode text(Wording message, List<String> arguments) {
         return put(JsonNodeFactory.instance.objectNode(), message, arguments);
     }
 

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.movement;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.NetworkReach;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.DegradedAction;
 import io.holdfast.core.inventory.Host;
@@ -90,10 +91,14 @@ final class MigrationReasons {
     private void lostNetworks() {
         for (HostHealth health : turn.health.values()) {
             if (!health.networksDown().isEmpty() && health.reporting()) {
+                HostHealth own = health.withNetworksDown(health.networksDown()
+                        .minusAll(health.networksDown().keySet().stream()
+                                .filter(this::switchHasFailed)
+                                .toList()));
                 for (VmId id : turn.liveOn(health.host())) {
                     Vm vm = turn.vms().get(id);
                     if (vm != null
-                            && health.lacksNetwork(
+                            && own.lacksNetwork(
                                     vm, turn.nanos(), turn.settings().silenceNanos())
                             && migrates(vm)) {
                         want(id, Move.Why.POLICY, null);
@@ -101,6 +106,10 @@ final class MigrationReasons {
                 }
             }
         }
+    }
+
+    private boolean switchHasFailed(String network) {
+        return NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), network);
     }
 
     private boolean migrates(Vm vm) {
@@ -183,7 +192,10 @@ final class MigrationReasons {
             if (!health.degraded().isEmpty() && health.reporting()) {
                 for (VmId id : turn.liveOn(health.host())) {
                     Vm vm = turn.vms().get(id);
-                    if (vm != null && health.degradedFor(vm, turn.nanos(), EVACUATES_AFTER_NANOS) && soundHostFor(vm)) {
+                    if (vm != null
+                            && health.degradedFor(vm, turn.nanos(), EVACUATES_AFTER_NANOS)
+                            && soundHostFor(vm)
+                            && vm.nics().stream().noneMatch(nic -> switchHasFailed(nic.network()))) {
                         want(id, Move.Why.DEGRADED, null);
                     }
                 }

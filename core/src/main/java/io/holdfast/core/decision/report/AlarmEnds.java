@@ -4,6 +4,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.NetworkReach;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
@@ -25,6 +26,7 @@ public final class AlarmEnds {
         for (Alarm alarm : turn.alarms().values()) {
             if (over(turn, alarm)) {
                 turn.clear(alarm.message(), alarm.subject());
+                turn.planDue |= alarm.message() == Message.ALARM_NETWORK_DOWN;
                 if (alarm.message() == Message.ALARM_DATASTORE_DOWN) {
                     DatastoreOutage.over(turn, new DatastoreId(alarm.subject()));
                 }
@@ -36,7 +38,10 @@ public final class AlarmEnds {
         return switch (alarm.message()) {
             case ALARM_HOST_DOWN, ALARM_PARTITIONED, ALARM_AGENT_DOWN, ALARM_BMC ->
                 reports(turn, alarm, (report, part) -> true);
-            case ALARM_UPLINK -> reports(turn, alarm, AlarmEnds::carries);
+            case ALARM_UPLINK ->
+                reports(turn, alarm, (report, network) -> carries(report, network) || removed(turn, report, network));
+            case ALARM_NETWORK_DOWN ->
+                allKnown(turn) && !NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), alarm.subject());
             case ALARM_STORAGE ->
                 reports(
                         turn,
@@ -66,6 +71,12 @@ public final class AlarmEnds {
     private static Stream<LeaseStatus> lease(Report report, String datastore) {
         return report.leases().stream()
                 .filter(lease -> lease.datastore().value().equals(datastore));
+    }
+
+    private static boolean removed(StepDraft turn, Report report, String network) {
+        return !turn.cluster().networks().contains(network)
+                && report.uplinks().stream()
+                        .noneMatch(uplink -> uplink.network().equals(network));
     }
 
     private static boolean carries(Report report, String network) {

@@ -9,6 +9,7 @@ import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
+import io.holdfast.core.health.NetworkReach;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.inventory.HostId;
@@ -36,6 +37,7 @@ public final class Degradations {
             Message.ALARM_UPLINKS_FEWER,
             Message.ALARM_BOND_MEMBER,
             Message.ALARM_BOND_PARTNER,
+            Message.ALARM_UPLINK_ISOLATED,
             Message.ALARM_LINK_ERRORS);
 
     private Degradations() {}
@@ -136,6 +138,10 @@ public final class Degradations {
                         case MEMBER_DOWN -> Message.ALARM_BOND_MEMBER;
                         case NO_PARTNER -> Message.ALARM_BOND_PARTNER;
                         case ERRORS -> Message.ALARM_LINK_ERRORS;
+                        case SILENT ->
+                            NetworkReach.othersSend(turn.health.values(), host, uplink.network())
+                                    ? Message.ALARM_UPLINK_ISOLATED
+                                    : null;
                     };
             if (reason != null && carries(uplinks, uplink.network())) {
                 String network = plane == Evidence.Plane.MANAGEMENT ? "management" : uplink.network();

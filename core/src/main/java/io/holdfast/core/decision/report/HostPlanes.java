@@ -8,6 +8,8 @@ import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.LinkTrouble;
+import io.holdfast.core.health.NetworkReach;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.health.Verdict;
@@ -140,6 +142,12 @@ public final class HostPlanes {
             up.merge(uplink.network(), uplink.carrier() && uplink.adminUp(), Boolean::logicalOr);
         }
         PSortedMap<String, Long> down = before;
+        for (String network : before.keySet()) {
+            // A port group that was removed while it was down.
+            if (!up.containsKey(network) && !turn.cluster().networks().contains(network)) {
+                down = down.minus(network);
+            }
+        }
         for (var network : up.entrySet()) {
             if (network.getValue()) {
                 down = down.minus(network.getKey());
@@ -156,12 +164,27 @@ public final class HostPlanes {
                 }
             }
         }
+        for (UplinkStatus uplink : report.uplinks()) {
+            if (uplink.trouble() == LinkTrouble.SILENT
+                    && turn.health(host).degradation(Evidence.Plane.BUSINESS, uplink.network()) != null) {
+                blameSwitch(turn, uplink.network());
+            }
+        }
         long limit = turn.settings().silenceNanos();
         for (var network : down.entrySet()) {
             if (turn.nanos() - network.getValue() >= limit) {
                 networkDown(turn, host, network.getKey());
             }
         }
+    }
+
+    /** Raises the alarm if most hosts have lost this network, and says whether they have. */
+    private static boolean blameSwitch(StepDraft turn, String network) {
+        boolean most = NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), network);
+        if (most) {
+            turn.raise(Message.ALARM_NETWORK_DOWN, network, List.of(network));
+        }
+        return most;
     }
 
     private static void networkDown(StepDraft turn, HostId host, String network) {
@@ -171,6 +194,9 @@ public final class HostPlanes {
             turn.planDue = true;
             turn.raise(Message.ALARM_UPLINK, subject, List.of(turn.name(host), network));
             turn.tell(Message.HOST_VERDICT_UPLINK_LOST, About.of(host), turn.name(host), network);
+        }
+        if (blameSwitch(turn, network)) {
+            return;
         }
         for (VmId id : turn.liveOn(host)) {
             Vm vm = turn.vms().get(id);

@@ -84,7 +84,7 @@ final class HostRequests {
                 }
             }
         }
-        turn.put(host.withLeaseSlot(before.leaseSlot()));
+        turn.put(SwitchRequests.keepPortGroups(turn, before, host).withLeaseSlot(before.leaseSlot()));
         return null;
     }
 

@@ -17,6 +17,13 @@ record RequestText(Phrase what, String subject) {
             case Request.ChangeSettings ignored -> new RequestText(Phrase.DID_CHANGE_SETTINGS, cluster);
             case Request.RenameCluster ignored -> new RequestText(Phrase.DID_RENAME_CLUSTER, cluster);
             case Request.ChangeNetworks ignored -> new RequestText(Phrase.DID_CHANGE_NETWORKS, cluster);
+            case Request.PutSwitch put ->
+                new RequestText(Phrase.DID_PUT_SWITCH, put.definition().name());
+            case Request.RemoveSwitch remove -> new RequestText(Phrase.DID_REMOVE_SWITCH, remove.name());
+            case Request.ForgetSwitch forget -> new RequestText(Phrase.DID_FORGET_SWITCH, forget.name());
+            case Request.SwitchApplied applied ->
+                new RequestText(Phrase.DID_APPLY_SWITCH, applied.name() + " (" + turn.name(applied.host()) + ")");
+            case Request.SwitchFailed failed -> new RequestText(Phrase.DID_STOP_SWITCH, failed.name());
             case Request.AddHost add ->
                 new RequestText(Phrase.DID_ADD_HOST, add.host().name());
             case Request.ChangeHost change ->

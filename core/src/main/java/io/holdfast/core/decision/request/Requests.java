@@ -55,6 +55,11 @@ public final class Requests {
             case Request.ChangeSettings change -> changeSettings(turn, change);
             case Request.RenameCluster rename -> renameCluster(turn, rename.name());
             case Request.ChangeNetworks change -> changeNetworks(turn, change.networks());
+            case Request.PutSwitch put -> SwitchRequests.put(turn, put.definition());
+            case Request.RemoveSwitch remove -> SwitchRequests.remove(turn, remove.name());
+            case Request.ForgetSwitch forget -> SwitchRequests.forget(turn, forget);
+            case Request.SwitchApplied applied -> SwitchRequests.applied(turn, applied);
+            case Request.SwitchFailed failed -> SwitchRequests.failed(turn, failed);
             case Request.AddHost add -> HostRequests.add(turn, add.host());
             case Request.ChangeHost change -> HostRequests.change(turn, change.host());
             case Request.RemoveHost remove -> HostRequests.remove(turn, remove.host());

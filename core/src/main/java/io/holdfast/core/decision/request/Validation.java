@@ -152,7 +152,8 @@ public final class Validation {
                 range("cpuCores", host.cpuCores(), 0, 4096),
                 range("memoryBytes", host.memoryBytes(), 0, LARGEST_MEMORY_BYTES),
                 sameBmc ? null : bmc(turn, host, host.bmc()),
-                hostReferences(turn, host));
+                hostReferences(turn, host),
+                SwitchValidation.host(turn, host));
         if (basics != null) {
             return basics;
         }

@@ -1,0 +1,90 @@
+package io.holdfast.agent.network;
+
+import io.holdfast.agent.system.Uplinks;
+import io.holdfast.protocol.agent.SwitchConfig;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Beacon probing of one switch: finds uplinks that have a link but reach nobody. Every uplink of every host broadcasts
+ * one frame each round. A flow for each uplink counts the frames that arrive, and keeps them from the guests.
+ */
+final class Beacons {
+    /** IEEE 802's EtherType for local use. */
+    private static final String TYPE = "88b5";
+
+    private static final int SILENT_ROUNDS = 3;
+    private static final Pattern COUNTER = Pattern.compile("n_packets=(\\d+),.*in_port=(\\d+)");
+
+    private final Map<String, String> counts = new HashMap<>();
+    private final Map<String, Integer> missed = new HashMap<>();
+    private final Set<String> heard = new HashSet<>();
+
+    /** Counts and sends. Gives false if flows were missing, as after a restart of Open vSwitch. */
+    boolean round(SwitchConfig config, OvsDatabase database) throws IOException {
+        String bridge = SwitchScript.bridge(config);
+        Map<String, String> now = new HashMap<>();
+        COUNTER.matcher(Programs.run("ovs-ofctl", "--no-names", "dump-flows", bridge, "dl_type=0x" + TYPE))
+                .results()
+                .forEach(flow -> now.put(flow.group(2), flow.group(1)));
+        boolean whole = true;
+        heard.clear();
+        for (String card : config.getUplinksList()) {
+            OvsDatabase.Row row = database.interfaceNamed(card);
+            if (!row.attached() || !Uplinks.of(card).carrier()) {
+                missed.remove(card);
+                continue;
+            }
+            String port = row.text("ofport");
+            if (!now.containsKey(port)) {
+                whole = false;
+                String drop = ",dl_type=0x" + TYPE + ",actions=drop\n";
+                Programs.feed(
+                        "priority=1" + drop + "priority=2,in_port=" + port + drop,
+                        List.of("ovs-ofctl", "add-flows", bridge, "-"));
+            }
+            count(card, now.getOrDefault(port, "0"));
+            Programs.run(
+                    "ovs-ofctl",
+                    "--no-names",
+                    "packet-out",
+                    bridge,
+                    "in_port=controller packet=" + frame(config, row.text("mac_in_use")) + " actions=output:" + port);
+        }
+        return whole;
+    }
+
+    private void count(String card, String count) {
+        String before = counts.put(card, count);
+        if (before == null || before.equals(count) || count.equals("0")) {
+            missed.merge(card, 1, Integer::sum);
+        } else {
+            missed.remove(card);
+            heard.add(card);
+        }
+    }
+
+    /** A beacon has arrived in the last round. */
+    boolean hears(String card) {
+        return heard.contains(card);
+    }
+
+    boolean silent(String card) {
+        return missed.getOrDefault(card, 0) >= SILENT_ROUNDS;
+    }
+
+    /** Uses the first port group's VLAN. The sender is not the card's own address, which the bridge may have taken. */
+    private static String frame(SwitchConfig config, String mac) {
+        int vlan = config.getPortGroupsList().stream()
+                .map(group -> group.getTrunkCount() > 0 ? group.getTrunk(0) : group.getVlan())
+                .findFirst()
+                .orElse(0);
+        String tag = vlan == 0 ? "" : "8100%04x".formatted(vlan);
+        return "ffffffffffff" + "0248%08x".formatted(mac.hashCode()) + tag + TYPE + "00".repeat(46);
+    }
+}

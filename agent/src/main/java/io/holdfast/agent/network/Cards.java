@@ -1,0 +1,79 @@
+package io.holdfast.agent.network;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Network cards as Linux shows them, and whether a switch may take them. */
+final class Cards {
+    static final Path ALL = Path.of("/sys/class/net");
+
+    private Cards() {}
+
+    static boolean exists(String card) {
+        return Files.exists(ALL.resolve(card));
+    }
+
+    /** An attribute in sysfs; 0: unknown. */
+    static int number(String card, String attribute) {
+        try {
+            return Math.max(
+                    0,
+                    Integer.parseInt(Files.readString(ALL.resolve(card).resolve(attribute))
+                            .strip()));
+        } catch (IOException | NumberFormatException unknown) {
+            return 0;
+        }
+    }
+
+    static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    static boolean hasAddress(String card) throws IOException {
+        return !Programs.run("ip", "-o", "address", "show", "dev", card, "scope", "global")
+                .isEmpty();
+    }
+
+    /** A card that joins a switch stops serving everything else, so a card that serves anything is refused. */
+    static void requireFree(String card, OvsDatabase database) throws IOException {
+        if (!exists(card)) {
+            throw new IOException("it has no network card " + card + ", only " + String.join(", ", names(ALL)));
+        }
+        if (hasAddress(card)) {
+            throw new IOException(
+                    card + " has an IP address, and may carry the management or storage network; choose a free card");
+        }
+        if (!database.interfaceNamed(card).columns().isEmpty()) {
+            throw new IOException(card + " belongs to another switch; choose a free card");
+        }
+        for (String entry : names(ALL.resolve(card))) {
+            if (entry.startsWith("upper_")) {
+                throw new IOException(card + " carries " + entry.substring("upper_".length()) + "; choose a free card");
+            }
+            if (entry.equals("bridge") || card.equals("lo")) {
+                throw new IOException(card + " is no network card");
+            }
+        }
+    }
+
+    /** A card without a link does not know its speed, and is left out. */
+    static void requireSameSpeed(List<String> cards) throws IOException {
+        Map<Integer, String> speeds = new TreeMap<>();
+        for (String card : cards) {
+            int speed = number(card, "speed");
+            if (speed > 0) {
+                speeds.put(speed, card + " " + speed + " Mbit/s");
+            }
+        }
+        if (speeds.size() > 1) {
+            throw new IOException("the members of a bond need the same speed: " + String.join(", ", speeds.values()));
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package io.holdfast.agent.network;
+
+import io.holdfast.agent.system.Uplinks;
+import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.agent.vm.Results;
+import io.holdfast.protocol.agent.CardStatus;
+import io.holdfast.protocol.agent.ChangeSwitch;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Network;
+import io.holdfast.protocol.agent.PortGroupConfig;
+import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.SwitchConfig;
+import io.holdfast.protocol.agent.UplinkStatus;
+import io.holdfast.protocol.agent.Welcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This host's distributed switches: carries out the steps of {@link ChangeSwitch}, and tells how the switches are. */
+public final class Switches implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(Switches.class);
+    private static final long TICK_MILLIS = 200;
+    private static final long IDLE_MILLIS = 2000;
+
+    /** Libvirt attaches a new tap within these ticks, and its VM then waits for the filter. */
+    private static final int EAGER_TICKS = 5;
+
+    private final DeadManTimer timer;
+    private final SwitchWatch watch;
+    private final Supplier<List<String>> managers;
+    private final Predicate<String> reachable;
+    private volatile boolean recovered;
+    private @Nullable Pending pending;
+
+    /** The sight from before the change under way. Cards restart for a new MTU, and no VM shall leave for that. */
+    private volatile SwitchWatch.@Nullable Sight held;
+
+    private record Pending(SwitchConfig config, Path rollback) {}
+
+    /**
+     * @param managers address:port of each manager that is connected now
+     * @param reachable whether a new connection to a manager succeeds
+     */
+    public Switches(Path stateDirectory, Supplier<List<String>> managers, Predicate<String> reachable) {
+        timer = new DeadManTimer(stateDirectory.resolve("switches"));
+        watch = new SwitchWatch(timer);
+        this.managers = managers;
+        this.reachable = reachable;
+    }
+
+    /** Watches until it is interrupted. A host without switches starts no program. */
+    @Override
+    public void run() {
+        List<String> known = List.of();
+        int eager = 0;
+        String told = "";
+        while (!Thread.currentThread().isInterrupted()) {
+            long pause = IDLE_MILLIS;
+            try {
+                if (!recovered) {
+                    recover();
+                }
+                if (!watch.idle()) {
+                    List<String> present = Cards.names(Cards.ALL);
+                    eager = known.containsAll(present) ? Math.max(0, eager - 1) : EAGER_TICKS;
+                    known = present;
+                    if (eager > 0 || watch.due()) {
+                        watch.look();
+                        told = "";
+                    }
+                    pause = TICK_MILLIS;
+                }
+            } catch (IOException | RuntimeException failure) {
+                String why = String.valueOf(failure.getMessage());
+                if (!why.equals(told)) {
+                    LOG.warn("the switches cannot be watched: {}", why);
+                }
+                told = why;
+                watch.failed(why);
+            }
+            pause(pause);
+        }
+    }
+
+    /** The host may have died in the middle of a change, and its timer with it. */
+    private synchronized void recover() throws IOException {
+        if (!recovered) {
+            timer.rollBack();
+            recovered = true;
+        }
+    }
+
+    /** Adds the switches, and one uplink for each port group of the Welcome. A missing port group is down. */
+    public void addTo(Report.Builder report, Welcome welcome) {
+        SwitchWatch.Sight sight = watch.sight();
+        if (sight == null) {
+            return;
+        }
+        report.setSwitches(sight.switches());
+        Map<String, UplinkStatus> uplinks =
+                Objects.requireNonNullElse(held, sight).uplinks();
+        for (Network network : welcome.getNetworksList()) {
+            if (network.getBridge().startsWith(DomainXml.PORT_GROUP_PREFIX)) {
+                UplinkStatus missing = UplinkStatus.newBuilder()
+                        .setInterface(network.getBridge())
+                        .build();
+                report.addUplinks(uplinks.getOrDefault(network.getBridge(), missing).toBuilder()
+                        .setNetwork(network.getName()));
+            }
+        }
+    }
+
+    /** Takes one step. Applying waits for links and managers, for half of the timer's time at most. */
+    public CommandResult carryOut(Command command) {
+        ChangeSwitch change = command.getChangeSwitch();
+        try {
+            switch (change.getStep()) {
+                case CHECK -> check(change.getConfig());
+                case APPLY -> apply(change.getConfig(), change.getRollbackSeconds());
+                case CONFIRM -> confirm(change.getConfig());
+                case UNRECOGNIZED -> throw new IOException("this agent does not know the step; upgrade it");
+            }
+            return Results.done(command.getOperationId());
+        } catch (IOException failure) {
+            LOG.warn("switch {}: {}", change.getConfig().getName(), failure.getMessage());
+            return Results.failed(command.getOperationId(), String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private static OvsDatabase check(SwitchConfig wanted) throws IOException {
+        SwitchScript.requirePlain(wanted);
+        OvsDatabase database;
+        try {
+            database = OvsDatabase.read();
+        } catch (IOException missing) {
+            throw new IOException(
+                    "Open vSwitch does not answer (" + missing.getMessage()
+                            + "); type there: apt-get install openvswitch-switch lldpd",
+                    missing);
+        }
+        SwitchConfig present = database.switchNamed(wanted.getName());
+        for (String card : newCards(present, wanted)) {
+            Cards.requireFree(card, database);
+            Cards.requireSameSpeed(wanted.getUplinksList());
+        }
+        for (PortGroupConfig group : SwitchScript.leaving(present, wanted)) {
+            if (database.guests(group.getBridge()).stream().anyMatch(guest -> Cards.exists(guest.text("name")))) {
+                throw new IOException("a virtual machine still uses port group " + group.getName() + "; stop it");
+            }
+        }
+        if (wanted.getUplinksCount() == 0) {
+            requireNoForeignPort(present, database);
+        }
+        return database;
+    }
+
+    /** No rollback could bring back a port, or an address, that a person has put on the switch. */
+    private static void requireNoForeignPort(SwitchConfig present, OvsDatabase database) throws IOException {
+        String bridge = SwitchScript.bridge(present);
+        for (String port : database.portsOf(bridge)) {
+            boolean foreign = port.equals(bridge)
+                    ? Cards.hasAddress(port)
+                    : !port.equals(SwitchScript.uplinkPort(present)) && !port.startsWith(DomainXml.PORT_GROUP_PREFIX);
+            if (foreign) {
+                throw new IOException("the host itself uses " + port + " on the switch; take that away first");
+            }
+        }
+    }
+
+    private static List<String> newCards(SwitchConfig present, SwitchConfig wanted) {
+        return wanted.getUplinksList().stream()
+                .filter(card -> !present.getUplinksList().contains(card))
+                .toList();
+    }
+
+    private synchronized void apply(SwitchConfig wanted, int seconds) throws IOException {
+        timer.rollBack();
+        recovered = true;
+        pending = null;
+        OvsDatabase database = check(wanted);
+        SwitchConfig present = database.switchNamed(wanted.getName());
+        StringBuilder rollback = new StringBuilder(SwitchScript.between(wanted, present, database.datapath()));
+        for (String card : newCards(present, wanted)) {
+            String state = Uplinks.of(card).adminUp() ? " up" : " down";
+            rollback.append(SwitchScript.setLink(card, "mtu " + Cards.number(card, "mtu") + state));
+        }
+        List<String> connected = managers.get();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds) / 2;
+        held = watch.sight();
+        try {
+            Path script = timer.apply(
+                    SwitchScript.between(present, wanted, database.datapath()), rollback.toString(), seconds);
+            awaitWorking(present, wanted, connected, deadline);
+            pending = new Pending(wanted, script);
+        } catch (IOException failure) {
+            timer.rollBack();
+            watch.look();
+            throw new IOException(failure.getMessage() + "; the change was rolled back", failure);
+        } finally {
+            held = null;
+        }
+    }
+
+    private void awaitWorking(SwitchConfig before, SwitchConfig wanted, List<String> connected, long deadline)
+            throws IOException {
+        while (true) {
+            try {
+                requireWorking(before, wanted);
+                // Flows that the datapath has cached outlive a change for a moment.
+                pause(3 * TICK_MILLIS);
+                if (connected.isEmpty() || !connected.stream().allMatch(reachable)) {
+                    throw new IOException("the host could not reach its managers with the change");
+                }
+                return;
+            } catch (IOException notYet) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw notYet;
+                }
+                pause(3 * TICK_MILLIS);
+            }
+        }
+    }
+
+    private void requireWorking(SwitchConfig before, SwitchConfig wanted) throws IOException {
+        SwitchWatch.Sight sight = watch.look();
+        for (PortGroupConfig group : wanted.getPortGroupsList()) {
+            if (!sight.uplinks().containsKey(group.getBridge())) {
+                throw new IOException("Open vSwitch could not make port group " + group.getName());
+            }
+        }
+        for (String card : wanted.getUplinksList()) {
+            if (Cards.exists(card) && Cards.number(card, "mtu") != wanted.getMtu()) {
+                throw new IOException(card + " does not take the MTU " + wanted.getMtu());
+            }
+        }
+        // A broken cable must not hold up a change that leaves the bond alone.
+        if (before.getUplinksList().equals(wanted.getUplinksList())
+                && before.getLacp() == wanted.getLacp()
+                && before.getMtu() == wanted.getMtu()) {
+            return;
+        }
+        List<CardStatus> cards = sight.switches().getSwitchesList().stream()
+                .filter(one -> one.getName().equals(wanted.getName()))
+                .flatMap(one -> one.getCardsList().stream())
+                .toList();
+        for (CardStatus card : cards) {
+            if (!card.getCarrier()) {
+                throw new IOException(card.getName() + " has no link; check its cable");
+            }
+            if (card.getNoPartner()) {
+                throw new IOException(card.getName() + " has no LACP partner; set up LACP on the physical switch");
+            }
+        }
+        Cards.requireSameSpeed(wanted.getUplinksList());
+    }
+
+    private synchronized void confirm(SwitchConfig config) throws IOException {
+        Pending change = pending;
+        if (change == null || !change.config().equals(config) || !Files.exists(change.rollback())) {
+            throw new IOException("the confirmation came too late; the change was rolled back");
+        }
+        timer.confirm(change.rollback());
+        pending = null;
+        watch.look();
+        LOG.info("switch {} revision {} is confirmed", config.getName(), config.getRevision());
+    }
+
+    private static void pause(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

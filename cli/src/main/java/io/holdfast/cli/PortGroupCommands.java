@@ -1,0 +1,190 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast port-group …}. */
+@Command(name = "port-group", description = "Networks of a distributed switch: VLAN, anti-spoofing, firewall")
+final class PortGroupCommands implements Runnable {
+    private final Holdfast root;
+
+    PortGroupCommands(Holdfast root) {
+        this.root = root;
+    }
+
+    /** What {@code add} and {@code set} share. */
+    static final class GroupOptions {
+        @Option(names = "--vlan", paramLabel = "ID", description = "1 to 4094; 0: untagged (0)")
+        @Nullable
+        Integer vlan;
+
+        @Option(names = "--trunk", paramLabel = "IDS", description = "VLANs that guests tag themselves: 10,20-29")
+        @Nullable
+        String trunk;
+
+        @Option(names = "--anti-spoofing", negatable = true, description = "VMs send only from their own MAC addresses")
+        @Nullable
+        Boolean antiSpoofing;
+
+        void writeTo(ObjectNode group) {
+            if (vlan != null || trunk != null) {
+                group.put("vlan", vlan == null ? 0 : vlan).put("trunk", trunk == null ? "" : trunk);
+            }
+            if (antiSpoofing != null) {
+                group.put("antiSpoofing", antiSpoofing);
+            }
+        }
+    }
+
+    /** What a firewall rule matches, and where it stands. */
+    static final class RuleOptions {
+        @Option(names = "--protocol", paramLabel = "NAME", description = "tcp, udp, icmp or any (any)")
+        String protocol = "any";
+
+        @Option(names = "--ports", paramLabel = "RANGE", description = "Destination port or range: 8000-8099")
+        String ports = "";
+
+        @Option(names = "--remote", paramLabel = "CIDR", description = "Address or subnet of the other side")
+        String remote = "";
+
+        @Option(names = "--vm", paramLabel = "VM", description = "Only for this VM")
+        String vm = "";
+
+        @Option(names = "--position", paramLabel = "NUMBER", description = "1 is the first (the last)")
+        int position = Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void run() {
+        throw root.wrong("say what to do with port groups: add, set, show, bind, add-rule, remove-rule or remove");
+    }
+
+    @Command(
+            name = "add",
+            description = "Adds a port group",
+            footer = {"", "Example: port-group add vms office --vlan 20"})
+    int add(
+            @Mixin SwitchEdit target,
+            @Parameters(index = "1", paramLabel = "NAME") String name,
+            @Mixin GroupOptions options) {
+        return target.change(
+                root.session(),
+                definition -> options.writeTo(
+                        definition.withArray("portGroups").addObject().put("name", name)));
+    }
+
+    @Command(name = "set", description = "Changes a port group, also for VMs that run")
+    int set(
+            @Mixin SwitchEdit target,
+            @Parameters(index = "1", paramLabel = "NAME") String name,
+            @Mixin GroupOptions options) {
+        return change(target, name, options::writeTo);
+    }
+
+    @Command(name = "show", description = "Its firewall rules and bound addresses")
+    int show(@Mixin SwitchEdit target, @Parameters(index = "1", paramLabel = "NAME") String name) {
+        Session session = root.session();
+        return session.show(
+                group(session.api().read(target.path()).path("definition"), name)
+                        .toString(),
+                group -> {
+                    Table rules = session.table("position", "action", "direction", "protocol", "ports", "remote", "vm");
+                    int position = 0;
+                    for (JsonNode rule : group.path("firewall")) {
+                        rules.row(
+                                Cell.of(Integer.toString(++position)),
+                                View.code(session, rule, "action"),
+                                View.code(session, rule, "direction"),
+                                View.value(rule, "protocol"),
+                                View.value(rule, "ports"),
+                                View.value(rule, "remote"),
+                                View.value(rule, "vm"));
+                    }
+                    rules.print(session.terminal(), session.words().of("none.firewall"));
+                    session.terminal().line("");
+                    Table addresses = session.table("vm", "address");
+                    group.path("addresses")
+                            .forEach(one -> addresses.row(View.value(one, "vm"), View.value(one, "address")));
+                    addresses.print(session.terminal(), "");
+                });
+    }
+
+    @Command(name = "bind", description = "A VM may send only from these IP addresses; with none, from any")
+    int bind(
+            @Mixin SwitchEdit target,
+            @Parameters(index = "1", paramLabel = "NAME") String name,
+            @Parameters(index = "2", paramLabel = "VM") String vm,
+            @Parameters(index = "3..*", arity = "0..*", paramLabel = "ADDRESS") @Nullable List<String> addresses) {
+        return change(target, name, group -> {
+            ArrayNode all = group.withArray("addresses");
+            while (SwitchEdit.indexOf(all, "vm", vm) >= 0) {
+                all.remove(SwitchEdit.indexOf(all, "vm", vm));
+            }
+            if (addresses != null) {
+                addresses.forEach(address -> all.addObject().put("vm", vm).put("address", address));
+            }
+        });
+    }
+
+    @Command(name = "add-rule", description = "Adds a firewall rule; the first rule that matches decides")
+    int addRule(
+            @Mixin SwitchEdit target,
+            @Parameters(index = "1", paramLabel = "NAME") String name,
+            @Parameters(index = "2", paramLabel = "allow|deny") String action,
+            @Parameters(index = "3", paramLabel = "in|out") String direction,
+            @Mixin RuleOptions rule) {
+        return change(
+                target,
+                name,
+                group -> group.withArray("firewall")
+                        .insertObject(rule.position - 1)
+                        .put("action", action)
+                        .put("direction", direction)
+                        .put("protocol", rule.protocol)
+                        .put("ports", rule.ports)
+                        .put("remote", rule.remote)
+                        .put("vm", rule.vm));
+    }
+
+    @Command(name = "remove-rule", description = "Removes a firewall rule")
+    int removeRule(
+            @Mixin SwitchEdit target,
+            @Parameters(index = "1", paramLabel = "NAME") String name,
+            @Parameters(index = "2", paramLabel = "POSITION") int position) {
+        return change(target, name, group -> {
+            if (group.withArray("firewall").remove(position - 1) == null) {
+                throw root.wrong("port group " + name + " has no rule " + position + "; see: port-group show");
+            }
+        });
+    }
+
+    @Command(name = "remove", description = "Removes a port group that no VM uses")
+    int remove(@Mixin SwitchEdit target, @Parameters(index = "1", paramLabel = "NAME") String name) {
+        return target.change(
+                root.session(), definition -> definition.withArray("portGroups").remove(index(definition, name)));
+    }
+
+    private int change(SwitchEdit target, String name, Consumer<ObjectNode> edit) {
+        return target.change(root.session(), definition -> edit.accept(group(definition, name)));
+    }
+
+    private ObjectNode group(JsonNode definition, String name) {
+        return (ObjectNode) definition.path("portGroups").path(index(definition, name));
+    }
+
+    private int index(JsonNode definition, String name) {
+        int index = SwitchEdit.indexOf(definition.path("portGroups"), "name", name);
+        if (index < 0) {
+            throw root.wrong("the switch has no port group " + name + "; see: switch show");
+        }
+        return index;
+    }
+}

@@ -1,0 +1,51 @@
+package io.holdfast.core.health;
+
+import io.holdfast.core.inventory.Cluster;
+import io.holdfast.core.inventory.HostId;
+import java.util.Collection;
+import java.util.List;
+
+/** What the reports of all hosts together say of a port group. */
+public final class NetworkReach {
+    private NetworkReach() {}
+
+    /** Another host sends beacons into this network, so an uplink that hears none is isolated. */
+    public static boolean othersSend(Collection<HostHealth> hosts, HostId host, String network) {
+        return hosts.stream()
+                .filter(other -> !other.host().equals(host))
+                .flatMap(other -> uplinks(other, network).stream())
+                .anyMatch(UplinkStatus::up);
+    }
+
+    /**
+     * More than half of the hosts that report this port group have lost it, and at least two. Then the physical switch
+     * has failed, and moving VMs would only crowd the remaining hosts.
+     */
+    public static boolean mostHaveLost(Cluster cluster, Collection<HostHealth> hosts, String network) {
+        if (!cluster.isPortGroup(network)) {
+            return false;
+        }
+        int all = 0;
+        int lost = 0;
+        for (HostHealth host : hosts) {
+            for (UplinkStatus uplink : uplinks(host, network)) {
+                all++;
+                if (!uplink.up()
+                        || (uplink.trouble() == LinkTrouble.SILENT && othersSend(hosts, host.host(), network))) {
+                    lost++;
+                }
+            }
+        }
+        return lost >= 2 && 2 * lost > all;
+    }
+
+    /** A host reports the whole bond of a port group as one uplink. */
+    private static List<UplinkStatus> uplinks(HostHealth host, String network) {
+        Report report = host.report();
+        return report == null || !host.reporting()
+                ? List.of()
+                : report.uplinks().stream()
+                        .filter(uplink -> uplink.network().equals(network))
+                        .toList();
+    }
+}

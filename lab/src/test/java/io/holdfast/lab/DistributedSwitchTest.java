@@ -1,0 +1,103 @@
+package io.holdfast.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A distributed switch from end to end: the real manager, agents, libvirt and Open vSwitch. */
+@ExtendWith(SharedLab.class)
+final class DistributedSwitchTest {
+    private static final String SWITCHES = "/clusters/default/switches";
+    private static final long LIMIT_MILLIS = 120_000;
+
+    /** Starts the userspace datapath, and cables two more cards to the lab's business network. */
+    private static final String PREPARE = """
+            export PATH=/usr/sbin:/usr/bin:/sbin:/bin
+            mkdir -p /run/openvswitch
+            ovsdb-tool create /run/conf.db
+            ovsdb-server /run/conf.db --remote=punix:/run/openvswitch/db.sock --pidfile --detach
+            ovs-vsctl --no-wait init
+            ovs-vswitchd --disable-system --pidfile --detach
+            for n in 1 2; do ip link add p$n up master vmbr0 type veth peer name nic$n; done
+            """;
+
+    @Test
+    void aVmLeavesLiveWhenItsHostLosesEveryUplinkOfItsPortGroup() {
+        ManagerClient client = SharedLab.lab().client();
+        SharedLab.lab().hosts().forEach(host -> host.run("sh", "-ec", PREPARE));
+        Map<String, ?> office = Map.of("name", "office", "vlan", 20, "antiSpoofing", true);
+        client.put(SWITCHES + "/vms", Map.of("uplinks", List.of("nic1", "nic2"), "portGroups", List.of(office)));
+        awaitThat(SWITCHES, all -> all.findValuesAsText("state").stream().allMatch("applied"::equals));
+        // A kernel that waits for its disk for ever.
+        Map<String, ?> boot = Map.of(
+                "kernel",
+                SharedLab.lab().paths().guest().resolve("vmlinux").toString(),
+                "commandLine",
+                "quiet cryptomgr.notests root=/dev/vda rootwait");
+        String id = client.post(
+                        "/vms",
+                        Map.of(
+                                "name",
+                                "wired",
+                                "cpuCores",
+                                1,
+                                "memoryBytes",
+                                128 << 20,
+                                "boot",
+                                boot,
+                                "nics",
+                                List.of(Map.of("network", "office", "mac", "52:54:00:77:01:01"))))
+                .path("id")
+                .asText();
+        try {
+            client.post("/vms/wired/actions/start", Map.of());
+            LabHost first = awaitRunningBeside("");
+            first.run("sh", "-ec", "ip link set p1 down; ip link set p2 down");
+            LabHost second = awaitRunningBeside(first.name());
+            assertThat(second.run("sh", "-c", "cat /var/log/libvirt/qemu/wired.log"))
+                    .contains("-incoming");
+            assertThat(second.run("ovs-vsctl", "--bare", "list", "Interface")).contains("vm-id=" + id);
+            Waiting.until(
+                    () -> second.run("sh", "-c", "ovs-ofctl dump-flows $(ovs-vsctl list-br | grep hfp-)")
+                            .contains("dl_src=52:54:00:77:01:01"),
+                    200,
+                    LIMIT_MILLIS,
+                    () -> "the filter has not followed the VM");
+            awaitThat(SWITCHES, all -> Collections.frequency(all.findValuesAsText("verdict"), "ok") == 4);
+        } finally {
+            client.post("/vms/wired/actions/stop", Map.of("force", true));
+            awaitThat("/vms/wired", vm -> vm.path("state").asText().equals("stopped"));
+            client.delete("/vms/wired");
+            client.delete(SWITCHES + "/vms");
+        }
+        awaitThat(SWITCHES, all -> all.path("items").isEmpty());
+        awaitThat("/alarms", all -> !all.toString().contains("office"));
+        for (LabHost host : SharedLab.lab().hosts()) {
+            assertThat(host.run("ovs-vsctl", "list-br")).isBlank();
+            host.run("sh", "-ec", "ovs-appctl exit; ovs-appctl -t ovsdb-server exit; ip link del p1; ip link del p2");
+        }
+    }
+
+    private static LabHost awaitRunningBeside(String former) {
+        awaitThat(
+                "/vms/wired",
+                vm -> vm.path("state").asText().equals("running")
+                        && !vm.at("/host/name").asText().equals(former));
+        String name = SharedLab.lab().client().vm("wired").at("/host/name").asText();
+        return SharedLab.lab().hosts().stream()
+                .filter(host -> host.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void awaitThat(String path, Predicate<JsonNode> fits) {
+        ManagerClient client = SharedLab.lab().client();
+        Waiting.until(() -> fits.test(client.get(path)), 300, LIMIT_MILLIS, () -> path + " stays " + client.get(path));
+    }
+}

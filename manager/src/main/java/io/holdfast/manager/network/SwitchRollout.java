@@ -1,0 +1,207 @@
+package io.holdfast.manager.network;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.DistributedSwitch;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.PortGroup;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.manager.engine.Answer;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.engine.Submission;
+import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.manager.network.SwitchSights.Stage;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.manager.view.Texts;
+import io.holdfast.protocol.agent.ChangeSwitch;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.FilterRule;
+import io.holdfast.protocol.agent.GuestAddress;
+import io.holdfast.protocol.agent.PortGroupConfig;
+import io.holdfast.protocol.agent.SwitchConfig;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings each switch to the hosts that report another revision, one host at a time. The first failure stops the
+ * rollout, so a bad change reaches one host at most. A new leader goes on from the reports.
+ */
+public final class SwitchRollout {
+    private static final Logger LOG = LoggerFactory.getLogger(SwitchRollout.class);
+    private static final int ROLLBACK_SECONDS = 50;
+    private static final int REPORT_WAITS = 100;
+
+    private final Clusters clusters;
+    private final DatastoreProbe hosts;
+    private final SwitchSights sights;
+    private final Set<ClusterId> busy = ConcurrentHashMap.newKeySet();
+
+    public SwitchRollout(Clusters clusters, DatastoreProbe hosts, SwitchSights sights) {
+        this.clusters = clusters;
+        this.hosts = hosts;
+        this.sights = sights;
+    }
+
+    /** Looks for work every second, until the timers are shut down. */
+    public void start(ScheduledExecutorService timers) {
+        var unused = timers.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /**
+     * Asks every host that reports whether it could carry the switch. Changes nothing.
+     *
+     * @throws ProblemException with the first host's objection
+     */
+    public void check(State state, DistributedSwitch wanted) {
+        List<CompletableFuture<DatastoreProbe.Work>> answers = state.hosts().values().stream()
+                .filter(host -> state.health().get(host.id()) instanceof HostHealth health && health.reporting())
+                .map(host -> CompletableFuture.supplyAsync(
+                        () -> hosts.work(state, host, command(wanted, host, ChangeSwitch.Step.CHECK)),
+                        Thread::startVirtualThread))
+                .toList();
+        for (var answer : answers) {
+            if (answer.join() instanceof DatastoreProbe.Work.Failed failed) {
+                throw ProblemException.of(Rejected.reject(
+                        Rejected.Code.CONFLICT,
+                        "uplinks",
+                        Refusal.REJECT_SWITCH_HOST,
+                        failed.host(),
+                        wanted.name(),
+                        failed.reason()));
+            }
+        }
+    }
+
+    private void look() {
+        for (ClusterLoop loop : clusters.all()) {
+            State state = loop.state();
+            if (state.leading()
+                    && !state.stored().old()
+                    && !state.cluster().switches().isEmpty()
+                    && busy.add(loop.cluster())) {
+                Thread.startVirtualThread(() -> {
+                    try {
+                        step(loop, loop.state());
+                    } catch (InterruptedException stop) {
+                        Thread.currentThread().interrupt();
+                    } catch (ExecutionException | TimeoutException | RuntimeException failure) {
+                        LOG.warn("A step of a switch's rollout was not stored: {}", failure.toString());
+                    } finally {
+                        busy.remove(loop.cluster());
+                    }
+                });
+            }
+        }
+    }
+
+    private void step(ClusterLoop loop, State state) throws InterruptedException, ExecutionException, TimeoutException {
+        for (DistributedSwitch wanted : state.cluster().switches()) {
+            Map<Stage, List<Host>> stages = state.hosts().values().stream()
+                    .collect(Collectors.groupingBy(host -> sights.stage(state, host, wanted)));
+            List<Host> pending = stages.get(Stage.PENDING);
+            if (wanted.removing() && Set.of(Stage.APPLIED).containsAll(stages.keySet())) {
+                store(loop, new Request.ForgetSwitch(wanted.name(), wanted.revision()));
+            } else if (pending != null
+                    && !stages.containsKey(Stage.APPLYING)
+                    && SwitchSights.failure(state, wanted) == null) {
+                // The host with the fewest VMs takes the risk.
+                Host host = Collections.min(
+                        pending,
+                        Comparator.comparingInt(one -> state.liveOn(one.id()).size()));
+                Request outcome = apply(state, host, wanted);
+                store(loop, outcome);
+                if (outcome instanceof Request.SwitchApplied) {
+                    awaitReport(loop, host.withNetworks(wanted.networks()), wanted);
+                }
+                return;
+            }
+        }
+    }
+
+    private Request apply(State state, Host host, DistributedSwitch wanted) {
+        for (ChangeSwitch.Step step : List.of(ChangeSwitch.Step.APPLY, ChangeSwitch.Step.CONFIRM)) {
+            if (hosts.work(state, host, command(wanted, host, step), Duration.ofSeconds(ROLLBACK_SECONDS))
+                    instanceof DatastoreProbe.Work.Failed failed) {
+                return new Request.SwitchFailed(wanted.name(), wanted.revision(), host.id(), failed.reason());
+            }
+        }
+        return new Request.SwitchApplied(wanted.name(), wanted.revision(), host.id());
+    }
+
+    /** The last report may be older than the change, and the host would get the same change again. */
+    private void awaitReport(ClusterLoop loop, Host host, DistributedSwitch wanted) throws InterruptedException {
+        for (int wait = 0; wait < REPORT_WAITS && sights.stage(loop.state(), host, wanted) == Stage.PENDING; wait++) {
+            Thread.sleep(100);
+        }
+    }
+
+    private static void store(ClusterLoop loop, Request request)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        Submission submission = new Submission(
+                "Holdfast",
+                request.getClass().getSimpleName(),
+                state -> List.of(request),
+                Map.of(),
+                state -> new Answer(204, ""),
+                null,
+                "",
+                null);
+        var unused = loop.ask(submission).get(1, TimeUnit.MINUTES);
+    }
+
+    private static Command.Builder command(DistributedSwitch wanted, Host host, ChangeSwitch.Step step) {
+        SwitchConfig.Builder config = SwitchConfig.newBuilder()
+                .setName(wanted.name())
+                .setRevision(wanted.revision())
+                .addAllUplinks(wanted.removing() ? List.of() : wanted.uplinksOf(host.id()))
+                .setLacp(wanted.bond() == DistributedSwitch.BondMode.LACP)
+                .setMtu(wanted.mtu());
+        wanted.portGroups()
+                .forEach(group -> config.addPortGroups(portGroup(group).setBridge(wanted.bridge(group))));
+        return Command.newBuilder()
+                .setChangeSwitch(ChangeSwitch.newBuilder()
+                        .setStep(step)
+                        .setConfig(config)
+                        .setRollbackSeconds(ROLLBACK_SECONDS));
+    }
+
+    private static PortGroupConfig.Builder portGroup(PortGroup group) {
+        PortGroupConfig.Builder config = PortGroupConfig.newBuilder()
+                .setName(group.name())
+                .setVlan(group.vlan())
+                .addAllTrunk(group.trunk())
+                .setAntiSpoofing(group.antiSpoofing());
+        for (PortGroup.Address address : group.addresses()) {
+            config.addAddresses(
+                    GuestAddress.newBuilder().setVmId(address.vm().value()).setCidr(address.cidr()));
+        }
+        for (PortGroup.FirewallRule rule : group.firewall()) {
+            config.addRules(FilterRule.newBuilder()
+                    .setVmId(rule.vm() == null ? "" : rule.vm().value())
+                    .setInbound(rule.direction() == PortGroup.Direction.IN)
+                    .setAllow(rule.action() == PortGroup.Decision.ALLOW)
+                    .setProtocol(Texts.code(rule.protocol()))
+                    .setRemote(rule.remote())
+                    .setFirstPort(rule.firstPort())
+                    .setLastPort(rule.lastPort()));
+        }
+        return config;
+    }
+}

@@ -1,0 +1,3 @@
+-- Older clusters have no distributed switch.
+
+update clusters set content = replace(content, '"nextLeaseSlot":', '"switches":[],"nextLeaseSlot":');
