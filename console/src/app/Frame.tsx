@@ -10,8 +10,10 @@ import {
   HddOutlined,
   HistoryOutlined,
   MailOutlined,
+  PartitionOutlined,
   SafetyOutlined,
   SwapOutlined,
+  TableOutlined,
   TeamOutlined,
   ThunderboltOutlined,
 } from "@ant-design/icons";
@@ -27,10 +29,12 @@ const places = [
   { to: "/cluster", key: "cluster", icon: <ApartmentOutlined /> },
   { to: "/hosts", key: "hosts", icon: <CloudServerOutlined /> },
   { to: "/vms", key: "vms", icon: <DesktopOutlined /> },
+  { to: "/networks", key: "networks", icon: <PartitionOutlined /> },
   { to: "/datastores", key: "datastores", icon: <DatabaseOutlined /> },
   { to: "/volumes", key: "volumes", icon: <HddOutlined /> },
   { to: "/failovers", key: "failovers", icon: <ThunderboltOutlined /> },
   { to: "/readiness", key: "readiness", icon: <SafetyOutlined /> },
+  { to: "/policy", key: "policy", icon: <TableOutlined /> },
   { to: "/what-if", key: "whatIf", icon: <ExperimentOutlined /> },
   { to: "/balance", key: "balance", icon: <SwapOutlined /> },
   { to: "/availability", key: "availability", icon: <FieldTimeOutlined /> },
@@ -43,7 +47,18 @@ const places = [
 
 /** Pages for which a role on a group of VMs is enough, and one on a cluster. All others need a global role. */
 const ofGroups = ["vms", "events"];
-const ofClusters = ["cluster", "hosts", "datastores", "volumes", "failovers", "readiness", "availability", "balance"];
+const ofClusters = [
+  "cluster",
+  "hosts",
+  "networks",
+  "policy",
+  "datastores",
+  "volumes",
+  "failovers",
+  "readiness",
+  "availability",
+  "balance",
+];
 
 /** What surrounds every page: brand and navigation on the left, state of the connection and alarms above. */
 export function Frame() {

@@ -103,6 +103,18 @@ const whatIfRoute = createRoute({
   component: lazyRouteComponent(() => import("../readiness/WhatIfPage"), "WhatIfPage"),
 });
 
+const networksRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/networks",
+  component: lazyRouteComponent(() => import("../network/NetworksPage"), "NetworksPage"),
+});
+
+const policyRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/policy",
+  component: lazyRouteComponent(() => import("../network/PolicyPage"), "PolicyPage"),
+});
+
 const balanceRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/balance",
@@ -139,6 +151,8 @@ export const router = createRouter({
     readinessRoute,
     whatIfRoute,
     availabilityRoute,
+    networksRoute,
+    policyRoute,
     balanceRoute,
     accountsRoute,
     auditRoute,

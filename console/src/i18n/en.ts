@@ -1,5 +1,6 @@
 import { accessTexts } from "./access.en";
 import { datastoresEn } from "./datastoreTexts";
+import { networksEn, policyEn } from "./networkTexts";
 import { readinessEn } from "./readiness.en";
 import { vmEn } from "./vmTexts";
 
@@ -18,6 +19,8 @@ export const en = {
     readiness: "Protection",
     whatIf: "What if",
     availability: "Availability",
+    networks: "Networks",
+    policy: "Policy",
     balance: "Balancing",
     accounts: "Accounts",
     audit: "Audit",
@@ -82,6 +85,8 @@ export const en = {
   },
   manager: { role: "Manager", epoch: "epoch {{epoch}}", leader: "leader", standby: "standby" },
   datastores: datastoresEn,
+  networks: networksEn,
+  policy: policyEn,
   light: { ok: "OK", degraded: "Degraded", fault: "Fault", unknown: "Unknown" },
   plane: { management: "Management", storage: "Storage", business: "Business", power: "Power" },
   planeTip: {

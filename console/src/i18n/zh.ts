@@ -1,6 +1,7 @@
 import { accessTexts } from "./access.zh";
 import { datastoresZh } from "./datastoreTexts";
 import type { Texts } from "./en";
+import { networksZh, policyZh } from "./networkTexts";
 import { readinessZh } from "./readiness.zh";
 import { vmZh } from "./vmTexts";
 
@@ -19,6 +20,8 @@ export const zh: Texts = {
     readiness: "保护检查",
     whatIf: "故障推演",
     availability: "可用性",
+    networks: "网络",
+    policy: "故障策略",
     balance: "负载均衡",
     accounts: "账号",
     audit: "审计",
@@ -83,6 +86,8 @@ export const zh: Texts = {
   },
   manager: { role: "管理节点", epoch: "任期 {{epoch}}", leader: "主", standby: "备" },
   datastores: datastoresZh,
+  networks: networksZh,
+  policy: policyZh,
   light: { ok: "正常", degraded: "降级", fault: "故障", unknown: "未知" },
   plane: { management: "管理网络", storage: "存储网络", business: "业务网络", power: "电源" },
   planeTip: {

@@ -1,0 +1,53 @@
+import { fireEvent, screen } from "@testing-library/react";
+import { afterEach, expect, it, vi } from "vitest";
+import { client } from "../api/client";
+import { show } from "../testing/render";
+import { reference } from "../testing/samples";
+import { Switches } from "./NetworksPage";
+import { PolicyTable } from "./PolicyPage";
+
+vi.mock("../access/identity", async (original) => ({ ...(await original<object>()), useMay: () => true }));
+afterEach(() => vi.restoreAllMocks());
+
+const patient = { timeout: 60_000 };
+const find = (text: string) => screen.findByText(text, {}, patient);
+const answer = (method: "GET" | "PUT" | "POST" | "PATCH", data: object) =>
+  vi.spyOn(client, method).mockResolvedValue({ data, response: new Response() } as never);
+
+it("a switch shows its cables, and an edit keeps its rules and revision", patient, async () => {
+  const group = {
+    name: "office",
+    vlan: 20,
+    antiSpoofing: true,
+    firewall: [{ action: "deny", direction: "in", protocol: "any", vm: "db" }],
+  };
+  const hosts = [
+    { name: "host1", state: "applied", uplinks: [{ name: "eno3", verdict: "isolated", switchPort: "tor 7" }] },
+  ];
+  answer("GET", {
+    items: [{ name: "vms", hosts, vms: {}, definition: { revision: 7, uplinks: ["eno3"], portGroups: [group] } }],
+  });
+  const put = answer("PUT", {});
+  await show(<Switches cluster="c1" />);
+  expect((await find("tor 7")).parentElement?.textContent).toContain("isolated");
+  fireEvent.click(await find("Edit"));
+  fireEvent.change(screen.getByDisplayValue("20"), { target: { value: "30" } });
+  fireEvent.click(await find("Apply"));
+  await vi.waitFor(() => expect(put).toHaveBeenCalled(), patient);
+  expect(put.mock.calls[0]?.[1]).toMatchObject({ body: { revision: 7, portGroups: [{ ...group, vlan: 30 }] } });
+});
+
+it("a changed policy names its virtual machines before it is saved", patient, async () => {
+  const planes = { management: "ok", storage: "ok", business: "fault" };
+  answer("GET", { rows: [{ row: "ok-ok-fault", ...planes, action: "keep", choices: ["keep", "stop-and-restart"] }] });
+  answer("POST", { rows: [], items: [{ vm: reference("v1", "db"), host: reference("h1", "host1"), now: "keep" }] });
+  const patch = answer("PATCH", {});
+  await show(<PolicyTable cluster="c1" />);
+  fireEvent.mouseDown(await find("Keep running"));
+  fireEvent.click(await find("Stop, and restart elsewhere"));
+  await find("db");
+  expect(patch).not.toHaveBeenCalled();
+  fireEvent.click(await find("Save"));
+  await vi.waitFor(() => expect(patch).toHaveBeenCalled(), patient);
+  expect(patch.mock.calls[0]?.[1]).toMatchObject({ body: { actions: { "ok-ok-fault": "stop-and-restart" } } });
+});
