@@ -241,7 +241,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         adoption.settleJournal();
         // Not before: the keeper would forget a run that the former agent was just starting.
         tellKeeper();
-        keeper.awaitStart(Duration.ofMillis(welcomes.last().getLease().getLossMillis()));
+        int lossMillis = welcomes.last().getLease().getLossMillis();
+        keeper.awaitStart(Duration.ofMillis(localRuns.all().isEmpty() ? Math.min(lossMillis, 1000) : lossMillis));
         leases.configure(welcomes.last());
         daemon("lost-runs", new LostRuns(keeper, localRuns, ends, this::changed));
         probe = new PeerProbe(configuration.probeAddress(), configuration.hostId(), boot.bootId());

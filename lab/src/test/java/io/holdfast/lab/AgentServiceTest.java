@@ -121,7 +121,7 @@ final class AgentServiceTest {
         assertThat(typed("systemctl start holdfast-agent")).isEqualTo("0");
         HOST.run("touch", "/run/vm-ends");
         Waiting.until(() -> typed("pgrep -f 'guest=vm[1]'").equals("1"), 100, LIMIT_MILLIS, AgentServiceTest::log);
-        assertThat(typed("systemctl stop holdfast-agent")).isEqualTo("0");
-        assertThat(keeper()).isEqualTo("0");
+        assertThat(typed("systemctl restart holdfast-agent")).isEqualTo("0");
+        assertThat(keeper()).isNotIn("0", keeper);
     }
 }

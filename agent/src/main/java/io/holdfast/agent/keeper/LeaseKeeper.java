@@ -93,6 +93,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         daemon("agent", () -> {
             while (!stopping) {
                 followAgent();
+                runs.settle();
                 LockSupport.parkNanos(FOLLOW_NANOS);
             }
         });
@@ -143,6 +144,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         // Before the look at the runs: either the agent sees this and starts nothing, or its new run is seen here.
         changed();
         feeder.stop();
+        runs.settle();
         if (runs.all().isEmpty()) {
             watchdog.disarm();
             changed();

@@ -6,6 +6,7 @@ import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.OrphanedConnections;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
+import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -83,7 +84,7 @@ final class LivingRuns implements Runnable {
                 }
                 try {
                     search();
-                } catch (IOException | RuntimeException e) {
+                } catch (RuntimeException e) {
                     LOG.error("the search for VMs failed; it's tried again", e);
                 }
             }
@@ -92,7 +93,7 @@ final class LivingRuns implements Runnable {
         }
     }
 
-    void search() throws IOException {
+    void search() {
         for (QemuProcess process : processes.scan()) {
             QemuProcess.Placement placement = process.placement().orElseThrow();
             GuardedRun run = GuardedRun.newBuilder()
@@ -102,18 +103,39 @@ final class LivingRuns implements Runnable {
                     .setProcess(ProcessId.newBuilder().setPid(process.pid()).setStartTicks(process.startTicks()))
                     .setOwnershipIndex(RunJournal.NO_INDEX)
                     .build();
-            if (add(run)) {
-                watch.add(process.pid(), process.startTicks(), () -> {
-                    exited.add(run);
-                    hurry();
-                });
+            follow(run);
+        }
+        ProcessId former = agent.get().getProcess();
+        if (QemuProcesses.startTicks(former.getPid()).orElse(0L) != former.getStartTicks()) {
+            // A dead agent gives no run another process. So the announced one is the last, also if it is no QEMU.
+            AgentStatus last = agent.get();
+            for (GuardedRun run : last.getRunsList()) {
+                if (last.getProcess().equals(former)
+                        && run.getProcess().getPid() != 0
+                        && !ended().contains(RunId.of(run))) {
+                    follow(run);
+                }
             }
         }
-        for (GuardedRun run : exited) {
-            if (!writesQueued(run)) {
-                exited.remove(run);
-                remove(run);
+    }
+
+    private void follow(GuardedRun run) {
+        if (add(run)) {
+            watch.add(run.getProcess().getPid(), run.getProcess().getStartTicks(), () -> exited.add(run));
+        }
+    }
+
+    /** Takes note of the processes that have ended. Not on the search's thread, which may hang. */
+    void settle() {
+        try {
+            for (GuardedRun run : exited) {
+                if (!writesQueued(run)) {
+                    exited.remove(run);
+                    remove(run);
+                }
             }
+        } catch (IOException e) {
+            LOG.error("can't tell whether the kernel holds writes of a dead VM; it's tried again", e);
         }
         forgetWithdrawn();
     }

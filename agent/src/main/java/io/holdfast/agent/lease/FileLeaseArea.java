@@ -19,14 +19,14 @@ public final class FileLeaseArea implements LeaseArea {
     private static final int CHUNK = 1 << 16;
     private static final int CLOSED = -1;
 
-    private final Path path;
+    private final Path location;
     private final Arena arena = Arena.ofShared();
     private final MemorySegment buffer = arena.allocate(CHUNK, LeaseAreaLayout.SECTOR_BYTES);
     private int descriptor = CLOSED;
 
     /** {@code location}: a directory or block device that every host sees under the same path. */
     public FileLeaseArea(Path location) {
-        path = file(location);
+        this.location = location;
     }
 
     /** What holds the leases of a shared location: a file in the directory, or the device itself. */
@@ -77,14 +77,15 @@ public final class FileLeaseArea implements LeaseArea {
 
     private void transferred(int asked, long offset, String what, long done) throws IOException {
         if (done != asked) {
-            throw new IOException("asked to " + what + " " + asked + " bytes at " + offset + " of " + path + ", got "
-                    + done + "; the area is smaller than " + LeaseAreaLayout.AREA_BYTES + " bytes");
+            throw new IOException("asked to " + what + " " + asked + " bytes at " + offset + " of " + location
+                    + ", got " + done + "; the area is smaller than " + LeaseAreaLayout.AREA_BYTES + " bytes");
         }
     }
 
     private int opened() throws IOException {
         if (descriptor == CLOSED) {
-            descriptor = LibC.open(path.toString(), LibC.O_RDWR | LibC.O_DIRECT | LibC.O_DSYNC);
+            // Looked up anew each time: the storage may be mounted after this process has started.
+            descriptor = LibC.open(file(location).toString(), LibC.O_RDWR | LibC.O_DIRECT | LibC.O_DSYNC);
         }
         return descriptor;
     }

@@ -193,7 +193,8 @@ final class DiskWork {
         long ticks = pid == 0 ? 0 : QemuProcesses.startTicks(pid).orElse(0L);
         Optional<LocalRun> now =
                 parts.localRuns().change(localRun.vmId(), localRun.run(), r -> r.process(ticks == 0 ? 0 : pid, ticks));
-        if (!parts.leases().guardRuns() || now.isEmpty() || !now.get().lasting()) {
+        parts.leases().guardRuns();
+        if (now.isEmpty() || !now.get().lasting()) {
             if (ticks != 0) {
                 QemuProcesses.kill(pid, ticks);
             }

@@ -110,17 +110,17 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void aHungAgentIsKilledAndTheLeaseGoesOn() throws IOException {
+    void aHungAgentIsKilledAndItsDiskWorkIsSeenToEnd() throws IOException {
         Process agent = process();
-        int pid = (int) agent.pid();
-        board.post(agent().setProcess(ProcessId.newBuilder()
-                .setPid(pid)
-                .setStartTicks(QemuProcesses.startTicks(pid).orElseThrow())));
+        Process diskWork = process();
+        board.post(agent().setProcess(id(agent)).addRuns(run().toBuilder().setProcess(id(diskWork))));
 
         ahead.addAndGet(LeaseKeeper.AGENT_HUNG_NANOS);
 
         await().atMost(SOON).until(() -> !agent.isAlive());
         assertThat(view.held("d1")).isTrue();
+        diskWork.destroyForcibly();
+        await().atMost(SOON).until(() -> !keeper.vmsAlive("d1"));
     }
 
     @Test
@@ -134,6 +134,14 @@ class LeaseKeeperTest {
         keeper.stop();
         assertThat(watchdog).content().endsWith("V");
         assertThat(board.keeper().getWatchdog().getArmed()).isFalse();
+    }
+
+    private static ProcessId id(Process process) {
+        int pid = (int) process.pid();
+        return ProcessId.newBuilder()
+                .setPid(pid)
+                .setStartTicks(QemuProcesses.startTicks(pid).orElseThrow())
+                .build();
     }
 
     private long now() {
