@@ -180,7 +180,9 @@ public final class LeaseRenewal implements OwnLease {
         }
         checkHeader();
         HostSlot slot = ownSlot();
-        if (slot != null && slot.generation() != over.generation()) {
+        if (slot != null && !isOwn(slot)) {
+            awaitEndOfFormerOwner(slot, over);
+        } else if (slot != null && slot.generation() != over.generation()) {
             long wait = mayTake(slot);
             if (wait > 0) {
                 return Duration.ofNanos(Math.min(wait, times.renewNanos() / 4));
@@ -242,14 +244,25 @@ public final class LeaseRenewal implements OwnLease {
     /** Null: unwritten. An unreadable slot counts as such: the highest generation is on this host's own disk too. */
     private @Nullable HostSlot ownSlot() throws IOException {
         byte[] sector = area.read(LeaseAreaLayout.slotOffset(identity.slot()), LeaseAreaLayout.SECTOR_BYTES);
-        if (!(HostSlot.decode(sector) instanceof Decoded.Present<HostSlot>(HostSlot slot))) {
-            return null;
-        }
-        if (!slot.hostId().equals(identity.hostId())) {
+        return HostSlot.decode(sector) instanceof Decoded.Present<HostSlot>(HostSlot slot) ? slot : null;
+    }
+
+    private boolean isOwn(HostSlot slot) {
+        return slot.hostId().equals(identity.hostId());
+    }
+
+    /**
+     * The slot of a removed host is taken when its lease has expired. The removed host never takes the slot back: it
+     * has held a generation in this boot, or no manager admits it.
+     */
+    private void awaitEndOfFormerOwner(HostSlot slot, LeaseRule over) throws IOException {
+        long now = bootNanos.getAsLong();
+        claim = claim.see(slot.generation(), slot.sequence(), now);
+        if (claim.waitNanos(false, times, now) > 0 || over.generation() != 0 || !surroundings.admitted()) {
             throw new IOException("slot " + identity.slot() + " belongs to host " + slot.hostId()
-                    + "; two hosts were given the same slot, correct it in the manager");
+                    + "; if that host has been removed, switch it off, and its slot is taken over");
         }
-        return slot;
+        claim = SlotClaim.NOTHING;
     }
 
     /** The owner's look at the slot. It comes just before the renewal, which would overwrite what there is to see. */
@@ -265,7 +278,7 @@ public final class LeaseRenewal implements OwnLease {
             LOG.debug("{}: the own slot can't be read: {}", identity.datastoreId(), e.getMessage());
             slot = null;
         }
-        long written = slot == null ? 0 : slot.generation();
+        long written = slot == null || !isOwn(slot) ? 0 : slot.generation();
         synchronized (this) {
             rule = rule.slotRead(written);
         }

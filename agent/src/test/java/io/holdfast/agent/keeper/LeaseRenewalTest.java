@@ -328,4 +328,31 @@ class LeaseRenewalTest {
             assertThat(keeper.rule().phase()).isEqualTo(Phase.HELD);
         }
     }
+
+    @Test
+    void theSlotOfARemovedHostIsTakenWhenItHasExpiredAndNeverTakenBack(@TempDir Path other) throws IOException {
+        LeaseRenewal removed = held();
+        LeaseRenewal added = keeper("host-2", "boot-9", 88, other);
+
+        run(30, removed, added);
+        assertThat(added.held()).isFalse();
+        run(14, added);
+        assertThat(added.held()).isFalse();
+        run(4, added);
+        assertThat(added.held()).isTrue();
+
+        run(30, removed);
+        admitted = false;
+        run(30, keeper("host-1", "boot-2"));
+        assertThat(slot().hostId()).isEqualTo("host-2");
+    }
+
+    private void run(int seconds, LeaseRenewal... renewals) {
+        for (int second = 0; second < seconds; second++) {
+            now += S;
+            for (LeaseRenewal renewal : renewals) {
+                renewal.step();
+            }
+        }
+    }
 }

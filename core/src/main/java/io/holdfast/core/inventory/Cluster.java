@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster: hosts that share datastores. One cluster is one {@link io.holdfast.core.State}, with one queue of events.
  *
  * @param networks names of the business networks that VMs may be attached to
- * @param nextLeaseSlot slot of the next host, 0..249; a slot is never given to a second host
+ * @param nextLeaseSlot where the search for the next host's slot begins, 0..250
  */
 public record Cluster(
         ClusterId id,
@@ -16,7 +16,7 @@ public record Cluster(
         List<String> networks,
         List<DistributedSwitch> switches,
         int nextLeaseSlot) {
-    /** How many hosts can ever be added to a cluster: the lease area has this many slots. */
+    /** How many hosts a cluster can have at a time: the lease area has this many slots. */
     public static final int LEASE_SLOTS = 250;
 
     public Cluster {

@@ -61,8 +61,7 @@ public enum Refusal implements Text {
             "The BMC needs an address and a port from 1 to 65535, but has {0}.",
             "BMC 需要地址和 1 到 65535 之间的端口，但填写的是 {0}。"),
     REJECT_NO_SLOT(
-            "All {0} lease slots have been given away. Make another cluster for further hosts.",
-            "全部 {0} 个租约槽位均已分配。更多主机请另建集群。"),
+            "All {0} lease slots are in use. Make another cluster for further hosts.", "全部 {0} 个租约槽位均已分配。更多主机请另建集群。"),
     REJECT_OUT_OF_RANGE("{0} is {1}, but must be {2} to {3}.", "{0} 为 {1}，但必须在 {2} 到 {3} 之间。"),
     REJECT_VM_TOO_LARGE(
             "The virtual machine asks for {0} cores and {1} MiB, but no host of the cluster can take that; the largest takes {2} cores and {3} MiB. Make it smaller or add a larger host.",

@@ -47,19 +47,37 @@ final class HostRequests {
                     Refusal.REJECT_ID_TAKEN,
                     host.id().value());
         }
-        int slot = turn.cluster().nextLeaseSlot();
-        if (slot >= Cluster.LEASE_SLOTS) {
+        int slot = freeSlot(turn);
+        if (slot < 0) {
             return reject(
                     Rejected.Code.CONFLICT, "leaseSlot", Refusal.REJECT_NO_SLOT, String.valueOf(Cluster.LEASE_SLOTS));
         }
         Rejected rejected = Validation.host(turn, host);
         if (rejected == null) {
-            // The slot is never given to another host: an old host that comes back would write into it.
+
             turn.put(turn.cluster().withNextLeaseSlot(slot + 1));
             turn.put(host.withLeaseSlot(slot));
             turn.put(HostHealth.unknown(host.id(), turn.nanos()));
         }
         return rejected;
+    }
+
+    /**
+     * Slots are given out in a circle, so that the slot of a removed host rests for long. The new host takes it only
+     * when nobody renews it any more. -1: all are in use.
+     */
+    private static int freeSlot(StepDraft turn) {
+        boolean[] used = new boolean[Cluster.LEASE_SLOTS];
+        for (Host host : turn.hosts().values()) {
+            used[host.leaseSlot() % used.length] = true;
+        }
+        for (int ahead = 0; ahead < used.length; ahead++) {
+            int slot = (turn.cluster().nextLeaseSlot() + ahead) % used.length;
+            if (!used[slot]) {
+                return slot;
+            }
+        }
+        return -1;
     }
 
     static @Nullable Rejected change(StepDraft turn, Host host) {
