@@ -4,6 +4,7 @@ import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.leadership.OperationId;
@@ -33,6 +34,9 @@ public sealed interface Event {
      * refused, and the host's own goes on.
      */
     record HostClaimed(Now now, HostId host, Hello hello) implements Event {}
+
+    /** A BMC has told the GUID of its machine: 32 small hexadecimal digits, in the order in which it sent the bytes. */
+    record BmcIdentified(Now now, HostId host, Bmc bmc, String guid) implements Event {}
 
     /** An agent's connection has broken. */
     record HostDisconnected(Now now, HostId host) implements Event {}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
@@ -15,6 +16,7 @@ import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -275,5 +277,36 @@ class LastLookTest {
         assertThat(confirm(1).message()).isEqualTo(Refusal.REJECT_NOTHING_TO_CONFIRM);
         world.until(30_000, () -> world.state.recoveries().isEmpty() && world.runningOn(vm(1)) != null);
         assertThat(confirm(1).message()).isEqualTo(Refusal.REJECT_NOTHING_TO_CONFIRM);
+    }
+
+    @Test
+    void bmcThatTellsTheUuidOfAnotherHostIsNeverToldToCutThePower() {
+        world.at(4).powerOff();
+        world.run(10_000);
+        world.request(new Request.EnrolHost(host(4)));
+        world.at(4).machine = "00112233-4455-6677-8899-aabbccddeeff";
+        world.at(4).powerOn(world.nanos);
+        world.run(20_000);
+        swapBmcs(1, 4);
+        Bmc bmc = Objects.requireNonNull(world.state.hosts().get(host(1)).bmc());
+        world.feed(new Event.BmcIdentified(world.now(), host(1), bmc, "f".repeat(32)));
+        assertThat(alarm(Message.ALARM_BMC_SWAPPED, 1))
+                .as("a number of the board's own")
+                .isFalse();
+
+        for (String guid : List.of(
+                "00112233445566778899aabbccddeeff",
+                "33221100554477668899aabbccddeeff",
+                "ffeeddccbbaa99887766554433221100")) {
+            world.request(new Request.SetBmc(host(1), bmc));
+            assertThat(alarm(Message.ALARM_BMC_SWAPPED, 1)).isFalse();
+            world.feed(new Event.BmcIdentified(world.now(), host(1), bmc, guid));
+            assertThat(alarm(Message.ALARM_BMC_SWAPPED, 1)).isTrue();
+        }
+        VmId hit = world.on(1).getFirst();
+        world.at(1).powerOff();
+        world.until(30_000, () -> world.runningOn(hit) != null);
+
+        assertThat(alarm(Message.ALARM_POWER_OFF_HIT, 1)).isFalse();
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
@@ -32,6 +33,11 @@ final class TestManager extends RestClient {
     /** A BMC panel: what each address answers. */
     static final class Panel implements PowerControl, PowerPanel {
         private final Map<String, PowerState> states = new ConcurrentHashMap<>();
+
+        @Override
+        public Optional<String> systemGuid(BmcAccess bmc) {
+            return Optional.empty();
+        }
 
         @Override
         public void set(String address, PowerState state) {

@@ -9,6 +9,7 @@ import io.holdfast.core.Step;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.detection.SuspectProbing;
 import io.holdfast.core.decision.detection.Suspicions;
+import io.holdfast.core.decision.isolation.BmcIdentity;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.StorageFencing;
@@ -105,6 +106,7 @@ public final class Core {
             }
             case Event.PeerProbed probed -> SuspectProbing.probed(turn, probed);
             case Event.PowerRead read -> SuspectProbing.powerRead(turn, read);
+            case Event.BmcIdentified read -> BmcIdentity.read(turn, read);
             case Event.PowerOffDone done -> SuspectProbing.powerOffDone(turn, done);
             case Event.LockOutDone done -> {
                 if (StorageFencing.done(turn, done)) {

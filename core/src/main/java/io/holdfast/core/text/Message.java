@@ -283,6 +283,10 @@ public enum Message implements Wording {
             ERROR,
             "The BMC of host {0} says that its power is off, but host {1} reports that it lives. The BMC is not believed until it says on, or is set anew: check its address and wiring.",
             "主机 {0} 的 BMC 报告电源已关闭，但主机 {1} 上报它仍然存活。在该 BMC 报告已开启或重新设置之前，不再采信其结果：请检查 BMC 的地址和接线。"),
+    ALARM_BMC_SWAPPED(
+            ERROR,
+            "The BMC that is set for host {0} belongs to host {1}, and is not used. Correct the BMC address of host {0}.",
+            "为主机 {0} 设置的 BMC 实际属于主机 {1}，已停用。请更正主机 {0} 的 BMC 地址。"),
     ALARM_POWER_OFF_HIT(
             ERROR,
             "A power-off meant for host {0} seems to have hit host {1}, which went silent with it. The BMC of host {0} is not used until it is set anew: check the BMC addresses of both hosts.",

@@ -27,4 +27,5 @@ set_working_mc 0x20
   user 2 true "admin" "secret" admin 10 md5
 X
 printf 'mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nsel_enable 0x20 1000 0x0a\nmc_enable 0x20\n' >"$B/emu"
+printf 'mc_set_guid 0x20 a123456789abcdefa123456789abcd%02x\n' "$n" >>"$B/emu"
 exec ipmi_sim -n -c "$B/lan.conf" -f "$B/emu" -s "$B/state"

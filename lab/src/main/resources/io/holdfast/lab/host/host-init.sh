@@ -47,7 +47,9 @@ mount -n --move "$dev" /dev
 
 hostname "host$n"
 echo "host$n" >/etc/hostname
-[ -s "$H/machine-id" ] || tr -d - </proc/sys/kernel/random/uuid >"$H/machine-id"
+# The number that its BMC tells, too. The firmware's own would be the same for all hosts of a lab.
+printf 'a123456789abcdefa123456789abcd%02x\n' "$n" >"$H/machine-id"
+[ ! -e /sys/class/dmi/id/product_uuid ] || mount --bind /dev/null /sys/class/dmi/id/product_uuid
 cat "$H/machine-id" >/etc/machine-id
 echo "127.0.0.1 localhost" >/etc/hosts
 cat >/etc/libvirt/libvirtd.conf <<X

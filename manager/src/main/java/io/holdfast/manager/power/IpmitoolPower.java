@@ -6,10 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class IpmitoolPower implements PowerControl {
     /** A dead BMC is given up by ipmitool itself after 2.1 s (measured); beyond this the process is killed. */
     public static final Duration TIME_LIMIT = Duration.ofSeconds(4);
+
+    private static final Pattern SIXTEEN_BYTES = Pattern.compile("(?m)^( [0-9a-f]{2}){16}$");
 
     private final String program;
     private final Duration timeLimit;
@@ -43,9 +47,25 @@ public final class IpmitoolPower implements PowerControl {
         return ask(bmc, "off");
     }
 
-    private PowerReading ask(BmcAccess bmc, String verb) {
-        long start = System.nanoTime();
-        ProcessBuilder builder = new ProcessBuilder(List.of(
+    /** Get System GUID (IPMI 2.0, section 22.14), raw: ipmitool's own command guesses at the order of the bytes. */
+    @Override
+    public Optional<String> systemGuid(BmcAccess bmc) {
+        try {
+            return SIXTEEN_BYTES
+                    .matcher(run(bmc, "raw", "0x06", "0x37"))
+                    .results()
+                    .map(line -> line.group().replace(" ", ""))
+                    .findFirst();
+        } catch (IOException | TimeoutException silent) {
+            return Optional.empty();
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private String run(BmcAccess bmc, String... command) throws IOException, InterruptedException, TimeoutException {
+        ProcessBuilder builder = new ProcessBuilder(
                 program,
                 "-v",
                 "-I",
@@ -62,22 +82,24 @@ public final class IpmitoolPower implements PowerControl {
                 Integer.toString(bmc.port()),
                 "-U",
                 bmc.username(),
-                "-E",
-                "chassis",
-                "power",
-                verb));
+                "-E");
+        builder.command().addAll(List.of(command));
         builder.redirectErrorStream(true);
         builder.environment().put("IPMITOOL_PASSWORD", bmc.password());
         builder.environment().put("LC_ALL", "C");
+        Process process = builder.start();
         try {
-            Process process = builder.start();
-            try {
-                process.getOutputStream().close();
-                String output = outputWithin(process);
-                return interpret(output, millisSince(start));
-            } finally {
-                process.destroyForcibly();
-            }
+            process.getOutputStream().close();
+            return outputWithin(process);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private PowerReading ask(BmcAccess bmc, String verb) {
+        long start = System.nanoTime();
+        try {
+            return interpret(run(bmc, "chassis", "power", verb), millisSince(start));
         } catch (IOException failure) {
             return new PowerReading(
                     PowerState.UNREACHABLE,

@@ -1,5 +1,7 @@
 package io.holdfast.manager.power;
 
+import java.util.Optional;
+
 /**
  * Reads and cuts the power of hosts. Calls block, up to a hard time limit of their own, and never throw for what a BMC
  * does: an unreachable BMC is a value.
@@ -13,4 +15,7 @@ public interface PowerControl {
      * ({@link #read}).
      */
     PowerReading powerOff(BmcAccess bmc);
+
+    /** The system GUID as 32 small hexadecimal digits, in the order of the wire. Empty: the BMC does not tell. */
+    Optional<String> systemGuid(BmcAccess bmc);
 }

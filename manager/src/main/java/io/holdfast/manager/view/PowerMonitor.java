@@ -16,9 +16,11 @@ import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,12 @@ public final class PowerMonitor {
     /** At most so many processes at once; a question to a dead BMC takes 2 s. */
     private static final int SIDE_BY_SIDE = 8;
 
+    /** An address seldom changes its owner, and each question costs a BMC a session. */
+    private static final long IDENTIFY_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private record Identified(Bmc bmc, Optional<String> guid, long nanos) {}
+
+    private final Map<HostId, Identified> identified = new ConcurrentHashMap<>();
     private final Clusters clusters;
     private final PowerControl power;
     private final Function<Bmc, BmcAccess> access;
@@ -70,6 +78,7 @@ public final class PowerMonitor {
             }
         }
         alarms.keySet().removeIf(host -> clusters.of(host).isEmpty());
+        identified.keySet().removeIf(host -> clusters.of(host).isEmpty());
     }
 
     private void read(HostId host, Bmc bmc) {
@@ -80,6 +89,9 @@ public final class PowerMonitor {
                 PowerReading reading = power.read(access.apply(bmc));
                 seen(host, reading);
                 tellCore(host, before, reading);
+                if (reading.state() == PowerState.ON || reading.state() == PowerState.OFF) {
+                    identify(host, bmc);
+                }
             } finally {
                 places.release();
             }
@@ -103,6 +115,18 @@ public final class PowerMonitor {
         }
     }
 
+    /** The core hears the GUID in every round, because the host that it names may connect later. */
+    private void identify(HostId id, Bmc bmc) {
+        Identified known = identified.get(id);
+        if (known == null || !known.bmc().equals(bmc) || System.nanoTime() - known.nanos() > IDENTIFY_NANOS) {
+            known = new Identified(bmc, power.systemGuid(access.apply(bmc)), System.nanoTime());
+            identified.put(id, known);
+        }
+        known.guid()
+                .ifPresent(guid -> clusters.of(id)
+                        .ifPresent(loop -> loop.learn(now -> new Event.BmcIdentified(now, id, bmc, guid))));
+    }
+
     /** Remembers a reading, and raises or clears the alarm about the BMC. */
     public void seen(HostId id, PowerReading reading) {
         sightings.power(id, reading);
@@ -124,6 +148,7 @@ public final class PowerMonitor {
     /** Forgets what was read through a BMC that is no longer the host's. */
     public void forget(HostId id) {
         sightings.forgetPower(id);
+        identified.remove(id);
         clusters.of(id).ifPresent(loop -> clear(loop.state(), id));
     }
 

@@ -109,6 +109,7 @@ public final class SignsOfLife {
      */
     public static boolean distrusted(StepDraft turn, HostId host) {
         return turn.alarms().containsKey(Message.ALARM_POWER_CONTRADICTED.name() + "/" + host.value())
+                || turn.alarms().containsKey(Message.ALARM_BMC_SWAPPED.name() + "/" + host.value())
                 || turn.alarms().containsKey(Message.ALARM_POWER_OFF_HIT.name() + "/" + host.value());
     }
 
@@ -188,7 +189,7 @@ public final class SignsOfLife {
         }
     }
 
-    private static void raise(StepDraft turn, Message alarm, HostId host, HostId other) {
+    static void raise(StepDraft turn, Message alarm, HostId host, HostId other) {
         if (!turn.alarms().containsKey(alarm.name() + "/" + host.value())) {
             turn.raise(alarm, host.value(), List.of(turn.name(host), turn.name(other)));
             turn.tell(alarm, About.of(host), turn.name(host), turn.name(other));

@@ -154,8 +154,11 @@ final class HostRequests {
         Rejected rejected = Validation.bmc(turn, host, set.bmc());
         if (rejected == null) {
             turn.put(host.withBmc(set.bmc()));
-            for (Message alarm :
-                    List.of(Message.ALARM_BMC, Message.ALARM_POWER_CONTRADICTED, Message.ALARM_POWER_OFF_HIT)) {
+            for (Message alarm : List.of(
+                    Message.ALARM_BMC,
+                    Message.ALARM_BMC_SWAPPED,
+                    Message.ALARM_POWER_CONTRADICTED,
+                    Message.ALARM_POWER_OFF_HIT)) {
                 turn.clear(alarm, host.id().value());
             }
         }
