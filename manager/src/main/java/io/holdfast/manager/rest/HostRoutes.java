@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -195,6 +196,7 @@ public final class HostRoutes {
         }
         if (reading != null) {
             monitor.seen(id, reading);
+            monitor.identifySoon(id, Objects.requireNonNull(stored));
         }
     }
 

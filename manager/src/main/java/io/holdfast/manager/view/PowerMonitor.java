@@ -115,6 +115,11 @@ public final class PowerMonitor {
         }
     }
 
+    /** Asks a BMC that has just been set for its machine; returns at once. */
+    public void identifySoon(HostId id, Bmc bmc) {
+        Thread.ofVirtual().name("power-monitor").start(() -> identify(id, bmc));
+    }
+
     /** The core hears the GUID in every round, because the host that it names may connect later. */
     private void identify(HostId id, Bmc bmc) {
         Identified known = identified.get(id);

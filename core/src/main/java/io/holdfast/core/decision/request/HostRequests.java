@@ -33,6 +33,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Requests about hosts. */
@@ -103,6 +104,9 @@ final class HostRequests {
             }
         }
         turn.put(SwitchRequests.keepPortGroups(turn, before, host).withLeaseSlot(before.leaseSlot()));
+        if (!Objects.equals(host.bmc(), before.bmc())) {
+            trustBmcAgain(turn, host.id());
+        }
         return null;
     }
 
@@ -154,15 +158,19 @@ final class HostRequests {
         Rejected rejected = Validation.bmc(turn, host, set.bmc());
         if (rejected == null) {
             turn.put(host.withBmc(set.bmc()));
-            for (Message alarm : List.of(
-                    Message.ALARM_BMC,
-                    Message.ALARM_BMC_SWAPPED,
-                    Message.ALARM_POWER_CONTRADICTED,
-                    Message.ALARM_POWER_OFF_HIT)) {
-                turn.clear(alarm, host.id().value());
-            }
+            trustBmcAgain(turn, host.id());
         }
         return rejected;
+    }
+
+    private static void trustBmcAgain(StepDraft turn, HostId host) {
+        for (Message alarm : List.of(
+                Message.ALARM_BMC,
+                Message.ALARM_BMC_SWAPPED,
+                Message.ALARM_POWER_CONTRADICTED,
+                Message.ALARM_POWER_OFF_HIT)) {
+            turn.clear(alarm, host.value());
+        }
     }
 
     static @Nullable Rejected setAdmin(StepDraft turn, HostId id, AdminState admin) {
