@@ -26,6 +26,7 @@ import io.holdfast.agent.link.ReportContent;
 import io.holdfast.agent.link.Reporter;
 import io.holdfast.agent.link.Screens;
 import io.holdfast.agent.link.Uploads;
+import io.holdfast.agent.link.VmCopies;
 import io.holdfast.agent.link.VolumeFiles;
 import io.holdfast.agent.network.Switches;
 import io.holdfast.agent.state.BootRecord;
@@ -68,6 +69,7 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.UplinkStatus;
+import io.holdfast.protocol.agent.VmCopy;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.InitiatorName;
 import io.holdfast.protocol.lease.MailboxRecord;
@@ -131,6 +133,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final MigrationTarget target;
     private final MigrationSource source;
     private final Mailbox mailbox;
+    private final VmCopies copies;
     private final KeeperView keeper;
     private final AgentStatusWriter status;
     private final DatastoreCommands datastores;
@@ -205,6 +208,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 migrationWorkers,
                 kvm || configuration.migrationLiveEmulated(),
                 snapshots::freezing);
+        copies = new VmCopies(configuration.runDirectory().resolve("vms"), localRuns);
         mailbox = new Mailbox(epochs, welcomes, this::memory, vms, storageWorkers, this::changed);
         datastores = new DatastoreCommands(leases, areas, welcomes::last);
         disks = new DiskInspection(configuration.hostId());
@@ -382,6 +386,11 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     }
 
     @Override
+    public void keep(VmCopy copy) {
+        copies.keep(copy);
+    }
+
+    @Override
     public void linkChanged() {
         reporter.now();
     }
@@ -392,6 +401,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case STOP_VM -> new CommandDesk.Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
             case FENCE_SELF -> new CommandDesk.Work(endWorkers, vms::fenceSelf);
             case ACKNOWLEDGE_ENDED -> new CommandDesk.Work(endWorkers, vms::acknowledge);
+            case READ_VM_COPY -> new CommandDesk.Work(probeWorkers, copies::read);
             case PROBE_PEER -> new CommandDesk.Work(probeWorkers, PeerProbe::ask);
             case WRITE_MAILBOX -> new CommandDesk.Work(storageWorkers, datastores::writeMailbox);
             case PROBE_DATASTORE -> new CommandDesk.Work(storageWorkers, datastores::probe);

@@ -207,9 +207,19 @@ public sealed interface Request {
      * stopped. HA stays paused. Every host must report, but those of which a person states that they are powered off.
      *
      * @param clusterNameAgain the cluster's name, typed by the person
+     * @param forgotten the running VMs that were created after the backup
      */
-    record AdoptRuns(String clusterNameAgain, List<HostId> poweredOff) implements Request {
+    record AdoptRuns(String clusterNameAgain, List<HostId> poweredOff, List<Forgotten> forgotten) implements Request {
+        /** A VM and its volumes, as the lost database had them. */
+        public record Forgotten(Vm vm, List<Volume> volumes) {}
+
+        /** When the database knows every VM that runs. */
+        public AdoptRuns(String clusterNameAgain, List<HostId> poweredOff) {
+            this(clusterNameAgain, poweredOff, List.of());
+        }
+
         public AdoptRuns {
+            forgotten = List.copyOf(forgotten);
             poweredOff = List.copyOf(poweredOff);
         }
     }

@@ -14,6 +14,7 @@ import io.holdfast.manager.leadership.PairLeadership;
 import io.holdfast.manager.leadership.PairRole;
 import io.holdfast.manager.leadership.SoloLeadership;
 import io.holdfast.manager.link.AgentConfigurations;
+import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.OperationRecord;
@@ -51,6 +52,7 @@ final class Leading {
     private final Ledger ledger;
     private final Clusters clusters;
     private final CommandRunner runner;
+    private final VmCopies copies;
     private final EventHub hub;
     private final LiveView live;
     private final Consumer<State> welcome;
@@ -70,6 +72,7 @@ final class Leading {
             Manager.World world,
             Clusters clusters,
             CommandRunner runner,
+            VmCopies copies,
             EventHub hub,
             LiveView live,
             Consumer<State> welcome) {
@@ -77,6 +80,7 @@ final class Leading {
         this.world = world;
         this.clusters = clusters;
         this.runner = runner;
+        this.copies = copies;
         this.hub = hub;
         this.live = live;
         this.welcome = welcome;
@@ -250,6 +254,7 @@ final class Leading {
             if (changes.stream().anyMatch(AgentConfigurations::concernsAgents)) {
                 tellAgents(state);
             }
+            copies.changed(state, changes);
             live.stepped(state, changes, lines);
         }
 

@@ -22,6 +22,7 @@ import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.link.LateLink;
 import io.holdfast.manager.link.MailboxSigner;
+import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.notify.Notifier;
 import io.holdfast.manager.notify.Outbox;
 import io.holdfast.manager.pki.LazyAuthority;
@@ -213,7 +214,14 @@ public final class Manager implements AutoCloseable {
         Supplier<SupervisorWatch.Sight> supervisor = pair == null ? () -> SupervisorWatch.NONE : pair.supervisor();
         SetupProgram setup = new SetupProgram(settings.supervisorProgram(), settings.supervisorState());
         leading = new Leading(
-                settings.managerId(), world, clusters, runner, hub, live, state -> configurations.sendAll(state, link));
+                settings.managerId(),
+                world,
+                clusters,
+                runner,
+                new VmCopies(link, probe, box),
+                hub,
+                live,
+                state -> configurations.sendAll(state, link));
         leadership = leading.view();
         arbiter = new ArbiterPlacer(new ArbiterPlacer.Parts(
                 leadership,

@@ -17,6 +17,7 @@ import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.network.SwitchRollout;
 import io.holdfast.manager.network.SwitchSights;
 import io.holdfast.manager.network.SwitchView;
+import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.notify.Notifier;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.LazyAuthority;
@@ -194,7 +195,12 @@ final class ManagerRoutes {
                         writes)
                 .routes());
         routes.addAll(new ClusterRoutes(
-                        parts.clusters(), directory, writes, parts.views().inventory(), parts.createCluster())
+                        parts.clusters(),
+                        directory,
+                        writes,
+                        parts.views().inventory(),
+                        parts.createCluster(),
+                        new VmCopies(parts.link(), parts.probe(), parts.box()))
                 .routes());
         routes.addAll(new HostRoutes(
                         parts.clusters(),

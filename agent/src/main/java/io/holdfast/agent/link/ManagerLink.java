@@ -9,6 +9,7 @@ import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ManagerMessage;
+import io.holdfast.protocol.agent.VmCopy;
 import io.holdfast.protocol.agent.Welcome;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -35,6 +36,8 @@ public final class ManagerLink implements Runnable {
 
         /** The result goes back by {@link ManagerLink#result}, at once or later. */
         void commanded(Command command, ManagerLink from);
+
+        void keep(VmCopy copy);
 
         /** A stream has ended or a manager has welcomed the agent. */
         void linkChanged();
@@ -218,6 +221,7 @@ public final class ManagerLink implements Runnable {
                     }
                 }
                 case COMMAND -> receiver.commanded(message.getCommand(), ManagerLink.this);
+                case VM_COPY -> receiver.keep(message.getVmCopy());
                 case CERTIFICATE -> certificate.renew(message.getCertificate()).ifPresent(ManagerLink.this::certified);
                 case AUTHORITIES ->
                     certificate

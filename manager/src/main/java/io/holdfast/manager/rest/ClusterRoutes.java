@@ -21,6 +21,7 @@ import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.InventoryView;
 import io.holdfast.manager.view.ProblemException;
@@ -43,6 +44,7 @@ public final class ClusterRoutes {
     private final Writes writes;
     private final InventoryView view;
     private final Create create;
+    private final VmCopies copies;
 
     /** Makes an empty cluster and starts its loop. */
     public interface Create {
@@ -50,7 +52,9 @@ public final class ClusterRoutes {
     }
 
     /** Makes the routes. */
-    public ClusterRoutes(Clusters clusters, Directory directory, Writes writes, InventoryView view, Create create) {
+    public ClusterRoutes(
+            Clusters clusters, Directory directory, Writes writes, InventoryView view, Create create, VmCopies copies) {
+        this.copies = copies;
         this.clusters = clusters;
         this.directory = directory;
         this.writes = writes;
@@ -167,9 +171,10 @@ public final class ClusterRoutes {
                     .forEach(name -> off.add(directory.host(name).thing().id()));
         }
         fields.end();
+        List<Request.AdoptRuns.Forgotten> forgotten = copies.fetch(loop.state());
         WriteRequest write = WriteRequest.of(
                 "AdoptRuns",
-                state -> List.of(new Request.AdoptRuns(again, off)),
+                state -> List.of(new Request.AdoptRuns(again, off, forgotten)),
                 state -> new Answer(200, view.cluster(state).toString()));
         if (off.isEmpty()) {
             writes.submit(context, loop, write);

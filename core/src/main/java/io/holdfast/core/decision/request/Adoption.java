@@ -69,7 +69,8 @@ final class Adoption {
         }
         TreeMap<VmId, Found> found = new TreeMap<>();
         TreeMap<VmId, Long> highest = new TreeMap<>();
-        Rejected rejected = collect(turn, found, highest);
+        Rejected rejected =
+                Rejected.first(ForgottenVms.putBack(turn, request.forgotten()), collect(turn, found, highest));
         if (rejected != null) {
             return rejected;
         }
