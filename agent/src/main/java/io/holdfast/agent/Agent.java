@@ -242,7 +242,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     void start(@Nullable ChannelCredentials credentials) throws IOException, InterruptedException {
         daemon("vm-watch", watch);
         adoption.scan();
-        adoption.settleJournal();
+        adoption.settleJournal(keeper.board().agent().getRunsList());
         // Not before: the keeper would forget a run that the former agent was just starting.
         tellKeeper();
         int lossMillis = welcomes.last().getLease().getLossMillis();

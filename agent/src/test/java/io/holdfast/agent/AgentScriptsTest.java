@@ -39,6 +39,7 @@ class AgentScriptsTest {
                 """.formatted(machine));
         script("stand-in/id", "echo 0\n");
         script("stand-in/sleep", "");
+        script("stand-in/sysctl", "");
         script("stand-in/sha256sum", "");
         write("asked", "");
         // The new version, as it was unpacked.

@@ -22,6 +22,7 @@ public final class QemuProcesses {
     private static final int SYS_PIDFD_GETFD = 438;
     private static final int SIGKILL = 9;
     private static final int STATE_FIELD = 0;
+    private static final int THREADS_FIELD = 17;
     private static final int START_FIELD = 19;
 
     private QemuProcesses() {}
@@ -84,13 +85,15 @@ public final class QemuProcesses {
                 .flatMap(argument -> Placement.parse(argument.substring(start.length())));
     }
 
-    /** Start time of a process that hasn't ended; empty when it's gone or a zombie. */
+    /** Start time of a process that hasn't ended; empty when it's gone, or a zombie with no thread left. */
     public static Optional<Long> startTicks(int pid) {
         try {
             String stat = Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
             List<String> fields =
                     List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
-            boolean ended = fields.get(STATE_FIELD).equals("Z")
+            // The state is that of the first thread. Another one may still wait for its writes to the storage.
+            boolean ended = (fields.get(STATE_FIELD).equals("Z")
+                            && fields.get(THREADS_FIELD).equals("1"))
                     || fields.get(STATE_FIELD).equals("X");
             return ended ? Optional.empty() : Optional.of(Long.parseLong(fields.get(START_FIELD)));
         } catch (IOException | IndexOutOfBoundsException gone) {

@@ -8,7 +8,10 @@ import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.GuardedRun;
+import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -139,8 +142,13 @@ public final class Adoption {
         }
     }
 
-    /** Settles what the journal holds of earlier agent processes. Called once, after the first scan. */
-    public void settleJournal() {
+    /**
+     * Settles what the journal holds of earlier agent processes. Called once, after the first scan.
+     *
+     * @param announced what the former agent told the keeper. A process that is dying has no command line any more, so
+     *     no scan finds it
+     */
+    public void settleJournal(List<GuardedRun> announced) {
         for (RunJournal.Entry entry : journal.entries()) {
             boolean open = entry.phase() != RunJournal.Phase.ENDED
                     && localRuns
@@ -150,11 +158,25 @@ public final class Adoption {
             if (!open) {
                 continue;
             }
+            Optional<ProcessId> dying = announced.stream()
+                    .filter(run -> run.getVmId().equals(entry.vmId()) && run.getRun() == entry.run())
+                    .map(GuardedRun::getProcess)
+                    .filter(process ->
+                            QemuProcesses.startTicks(process.getPid()).equals(Optional.of(process.getStartTicks())))
+                    .findFirst();
             if (!entry.bootId().equals(bootId)) {
                 ends.writeDown(
                         entry.vmId(),
                         entry.run(),
                         new RunEnds.Verdict(EndCause.END_CAUSE_NEW_BOOT, "the host has been booted since"));
+            } else if (dying.isPresent()) {
+                LocalRun run = localRun(entry)
+                        .process(dying.get().getPid(), dying.get().getStartTicks())
+                        .in(Phase.STOPPING)
+                        .ending(EndCause.END_CAUSE_CRASHED, "QEMU ended while the agent was down");
+                if (localRuns.add(run)) {
+                    ends.follow(run);
+                }
             } else if (entry.phase() == RunJournal.Phase.STARTING) {
                 localRuns.add(localRun(entry).withUnknownOutcome());
             } else {

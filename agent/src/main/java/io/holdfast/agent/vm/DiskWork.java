@@ -83,6 +83,7 @@ final class DiskWork {
     static String image(Disk disk, Map<String, Datastore> datastores) {
         JsonObject file = new JsonObject();
         file.addProperty("driver", "file");
+        file.addProperty("aio", "native");
         file.addProperty("filename", file(disk, datastores).toString());
         JsonObject image = new JsonObject();
         image.addProperty("driver", "qcow2");

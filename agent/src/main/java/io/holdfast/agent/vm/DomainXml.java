@@ -183,7 +183,9 @@ public final class DomainXml {
                 throw new IllegalArgumentException(
                         "disk " + disk.getDiskId() + " has a format that this agent doesn't know; upgrade it");
         };
-        return "<driver name='qemu' type='" + format + "' cache='none' error_policy='stop'/><backingStore/>";
+        // With native I/O a killed QEMU ends only after its writes. Else NFS delivers them later (safety argument, 4).
+        return "<driver name='qemu' type='" + format
+                + "' cache='none' io='native' error_policy='stop'/><backingStore/>";
     }
 
     private static String interfaces(List<Nic> nics, Environment environment) {

@@ -5,11 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.agent.system.QemuProcess.Placement;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Stand-ins with QEMU's command line: an agent may only ever see those of its own host and PID namespace. */
 class HostProcessesTest {
@@ -60,5 +64,25 @@ class HostProcessesTest {
                 .as("unshare bears the same command line, but its child lives in the namespace")
                 .extracting(process -> (long) process.pid())
                 .containsExactly(unshare.pid());
+    }
+
+    /** As a killed QEMU looks while one thread waits for a write to NFS. */
+    @Test
+    void aZombieWithAThreadLeftHasNotEnded(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("half.c"), """
+   #include <pthread.h>
+   #include <unistd.h>
+   static void *waits(void *none) { pause(); return none; }
+   int main(void) { pthread_t other; pthread_create(&other, 0, waits, 0); pthread_exit(0); }
+   """);
+        Process half = new ProcessBuilder("sh", "-c", "gcc -pthread half.c && exec ./a.out")
+                .directory(directory.toFile())
+                .start();
+        started.add(half);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Files.readString(Path.of("/proc/" + half.pid() + "/stat"))
+                        .contains(") Z "));
+
+        assertThat(QemuProcesses.startTicks((int) half.pid())).isPresent();
     }
 }
