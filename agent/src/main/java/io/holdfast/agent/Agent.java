@@ -25,6 +25,7 @@ import io.holdfast.agent.link.PeerServer;
 import io.holdfast.agent.link.ReportContent;
 import io.holdfast.agent.link.Reporter;
 import io.holdfast.agent.link.Screens;
+import io.holdfast.agent.link.SlotReports;
 import io.holdfast.agent.link.Uploads;
 import io.holdfast.agent.link.VmCopies;
 import io.holdfast.agent.link.VolumeFiles;
@@ -146,6 +147,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final CommandDesk desk;
     private final ManagerLinks links;
     private final Reporter reporter;
+    private final SlotReports slots;
     private volatile List<UplinkStatus> uplinks = List.of();
     private volatile boolean admitted;
     private @Nullable PeerProbe probe;
@@ -213,6 +215,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         datastores = new DatastoreCommands(leases, areas, welcomes::last);
         disks = new DiskInspection(configuration.hostId());
         volumes = new VolumeFiles(disks, () -> welcomes.last().getDatastoresList());
+        slots = new SlotReports(welcomes::last);
         space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), Workers.bounded("space", 4));
         uploads = new Uploads(volumes, epochs, Workers.bounded("upload", 4), Workers.bounded("copy", 2));
         screens = new Screens(localRuns, hypervisor, epochs, Workers.bounded("screen", 4));
@@ -378,6 +381,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
 
     @Override
     public void commanded(Command command, ManagerLink from) {
+        slots.heard(command);
         switch (command.getKindCase()) {
             case OPEN_SCREEN -> screens.open(command, from);
             case RECEIVE_VOLUME, COPY_VOLUME -> uploads.begin(command, from);
@@ -524,7 +528,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         tellKeeper();
         vms.addHardware(report);
         ReportContent.addDisk(report, configuration.stateDirectory());
-        ReportContent.addLeases(report, leases, space);
+        ReportContent.addLeases(report, leases, space, slots);
         ReportContent.addVms(report, localRuns, journal, heartbeats, ioErrors);
         try {
             HostFacts.Load load = facts.load();

@@ -8,8 +8,10 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record LeaseView(List<Seen> newest, long lastChangeNanos) {
     private static final LeaseView NOTHING = new LeaseView(List.of(), 0);
+    /** Up to so many hosts, every agent reports every slot. No more observers than that are kept as evidence. */
+    private static final int SMALL_CLUSTER = 8;
+
+    private static final int WITNESSES = 3;
 
     /** One observation, who made it, and when its report came. */
     public record Seen(HostId observer, LeaseObservation observation, long heardNanos) {
@@ -36,7 +42,21 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
         }
     }
 
+    /** How many agents shall report the slots of a healthy host, in a cluster of so many hosts; 0: all. */
+    public static int witnesses(int hosts) {
+        return hosts <= SMALL_CLUSTER ? 0 : WITNESSES;
+    }
+
     public static LeaseView of(StepDraft turn, HostId host) {
+        return among(turn, host, _ -> true);
+    }
+
+    /** Only the observations that list the runs. Another observer may have seen a newer value. */
+    public static LeaseView withRuns(StepDraft turn, HostId host) {
+        return among(turn, host, observation -> !observation.runsLeftOut());
+    }
+
+    private static LeaseView among(StepDraft turn, HostId host, Predicate<LeaseObservation> wanted) {
         TreeMap<DatastoreId, List<Seen>> byDatastore = null;
         long freshNanos = 3_000_000L * turn.settings().reportIntervalMillis();
         for (HostHealth observer : turn.health.values()) {
@@ -45,7 +65,7 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
                 continue;
             }
             for (LeaseObservation observation : report.observationsOf(host)) {
-                if (observation.generation() > 0 && counts(observer, observation)) {
+                if (observation.generation() > 0 && wanted.test(observation) && counts(observer, observation)) {
                     byDatastore = byDatastore == null ? new TreeMap<>() : byDatastore;
                     keepNewest(
                             byDatastore.computeIfAbsent(observation.datastore(), key -> new ArrayList<>()),
@@ -59,7 +79,7 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
         List<Seen> newest = new ArrayList<>();
         long lastChange = 0;
         for (List<Seen> seen : byDatastore.values()) {
-            newest.addAll(seen);
+            newest.addAll(longestFew(seen));
             lastChange = Math.max(lastChange, firstSeenChanged(seen));
         }
         return new LeaseView(newest, lastChange);
@@ -72,6 +92,15 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
     private static boolean counts(HostHealth observer, LeaseObservation observation) {
         LeaseStatus own = observation.observerHeld() ? observer.lease(observation.datastore()) : null;
         return own != null && own.held();
+    }
+
+    private static List<Seen> longestFew(List<Seen> seen) {
+        return seen.size() <= SMALL_CLUSTER
+                ? seen
+                : seen.stream()
+                        .sorted(Comparator.comparingLong(each -> -each.observation.unchangedMillis()))
+                        .limit(SMALL_CLUSTER)
+                        .toList();
     }
 
     /** The first to see the newest value knows best when it came. */

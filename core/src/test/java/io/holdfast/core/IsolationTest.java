@@ -9,6 +9,7 @@ import static io.holdfast.core.Script.seen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.core.decision.Core;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
@@ -19,6 +20,7 @@ import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.placement.Placement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,34 @@ class IsolationTest {
                 A, H1, 3, 100, 10, true, PlaneState.OK, PlaneState.OK, 0, List.of(new SlotVm(VM, 7, true)));
         silence(List.of(slot), 6);
         assertThat(script.restarted()).isTrue();
+    }
+
+    private static LeaseObservation withoutRuns(HostId host, long generation, long sequence) {
+        return new LeaseObservation(
+                A, host, generation, sequence, 10, true, PlaneState.OK, PlaneState.OK, 0, List.of(), true);
+    }
+
+    @Test
+    void slotWithoutItsRunsProvesNoEndAndHidesNone() {
+        silence(List.of(withoutRuns(H1, 4, 2)), 6);
+        assertThat(script.proven()).isFalse();
+        silence(
+                List.of(
+                        withoutRuns(H1, 4, 2),
+                        new LeaseObservation(A, H1, 4, 1, 10, true, PlaneState.OK, PlaneState.OK, 0, List.of())),
+                2);
+        assertThat(script.restarted()).isTrue();
+    }
+
+    @Test
+    void hostThatIsLeftOutOfTheReportsIsNotTakenForDead() {
+        silence(List.of(withoutRuns(Script.H3, 3, 1)), 6);
+        script.answer(PowerState.OFF);
+        script.answer(PowerState.OFF);
+        silence(List.of(withoutRuns(Script.H3, 3, 2)), 6);
+        assertThat(script.proven()).isFalse();
+        assertThat(Core.admits(script.state, script.now(), H1, new Hello("clone", 1, "1", 0, 8, 64L << 30, "KVM")))
+                .isFalse();
     }
 
     /** What onlookers see of a lease that stands still. */

@@ -3,14 +3,17 @@ package io.holdfast.simulator;
 import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.Event;
 import io.holdfast.core.State;
 import io.holdfast.core.Step;
+import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.simulator.world.ProductRules;
 import io.holdfast.simulator.world.SlotContent;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Broken rules of agents. */
 final class AgentSabotages {
@@ -120,6 +123,16 @@ final class AgentSabotages {
             return same
                     ? new ObserverRule<>(content, rule.firstSeenNanos(), start - rule.firstSeenNanos())
                     : super.observed(rule, content, start, end);
+        }
+    }
+
+    /** The slot of a host that is left out of a report is taken for one that stands still. */
+    static final class LeftOutStandsStill extends WitnessesTest.OneWitness {
+        @Override
+        public @Nullable LeaseObservation reported(LeaseObservation seen, WitnessRule.Detail detail) {
+            return detail == WitnessRule.Detail.NOTHING
+                    ? CoreSabotages.observation(seen, seen.generation(), Integer.MAX_VALUE)
+                    : super.reported(seen, detail);
         }
     }
 

@@ -283,7 +283,7 @@ final class CoreSabotages {
         }
     }
 
-    private static LeaseObservation observation(LeaseObservation seen, long generation, long unchangedMillis) {
+    static LeaseObservation observation(LeaseObservation seen, long generation, long unchangedMillis) {
         return new LeaseObservation(
                 seen.datastore(),
                 seen.host(),

@@ -29,6 +29,7 @@ enum Sabotage {
     OBSERVER_COUNTS_WITHOUT_READING(
             AgentSabotages.CountWithoutReading::new, STORAGE_CUT, STORAGE_SILENT, MANAGEMENT_CUT, AGENT_STOPPED),
     OBSERVER_IGNORES_CHANGES(AgentSabotages.IgnoreChanges::new),
+    SLOT_LEFT_OUT_COUNTS_AS_STANDING_STILL(AgentSabotages.LeftOutStandsStill::new, MANAGEMENT_CUT),
     // What an agent obeys.
     OBEY_ANY_EPOCH(AgentSabotages.AnyEpoch::new),
     FORGET_EPOCH_AT_RESTART(

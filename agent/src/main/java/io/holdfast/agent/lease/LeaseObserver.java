@@ -180,11 +180,10 @@ public final class LeaseObserver {
 
     private boolean decisive(List<Observation> before, List<Observation> after) {
         long[] marks = marks(keeper.times());
+        Map<Subject, Observation> known = new HashMap<>();
+        before.forEach(then -> known.put(then.subject(), then));
         for (Observation now : after) {
-            Observation then = before.stream()
-                    .filter(o -> o.subject().equals(now.subject()))
-                    .findFirst()
-                    .orElse(null);
+            Observation then = known.get(now.subject());
             boolean reached = Arrays.stream(marks)
                     .anyMatch(mark -> now.unchangedNanos() >= mark && (then == null || then.unchangedNanos() < mark));
             if (reached || acknowledged(now) != (then == null ? 0 : acknowledged(then))) {

@@ -11,17 +11,14 @@ import io.holdfast.agent.vm.GuestHeartbeats;
 import io.holdfast.agent.vm.IoErrors;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
-import io.holdfast.protocol.agent.LeaseObservation;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.LinkTrouble;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Report;
-import io.holdfast.protocol.agent.SlotVm;
 import io.holdfast.protocol.agent.UplinkStatus;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Welcome;
-import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.PlaneView;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -29,10 +26,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Puts leases, VMs, uplinks and observations into the words of the agent contract. */
 public final class ReportContent {
-    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private ReportContent() {}
 
@@ -46,41 +44,17 @@ public final class ReportContent {
         }
     }
 
-    public static void addLeases(Report.Builder report, Leases leases, DatastoreSpace space) {
+    public static void addLeases(Report.Builder report, Leases leases, DatastoreSpace space, SlotReports slots) {
         space.look();
         leases.profile().ifPresent(report::setLeaseProfile);
+        Map<String, List<Observation>> seen = new TreeMap<>();
         for (DatastoreLease lease : leases.all()) {
             LeaseStatus.Builder status = lease.status();
             space.addTo(status);
             report.addLeases(status);
-            for (Observation observation : lease.observer().observations()) {
-                report.addObservations(observation(lease.identity().datastoreId(), observation));
-            }
+            seen.put(status.getDatastoreId(), lease.observer().observations());
         }
-    }
-
-    private static LeaseObservation observation(String datastoreId, Observation seen) {
-        LeaseObservation.Builder observation = LeaseObservation.newBuilder()
-                .setDatastoreId(datastoreId)
-                .setHostId(seen.subject().hostId())
-                .setUnchangedMillis(seen.unchangedNanos() / NANOS_PER_MILLI)
-                .setObserverHeld(seen.observerHeld());
-        seen.slot().ifPresent(slot -> addSlot(observation, slot));
-        return observation.build();
-    }
-
-    private static void addSlot(LeaseObservation.Builder observation, HostSlot slot) {
-        observation
-                .setGeneration(slot.generation())
-                .setSequence(slot.sequence())
-                .setManagement(slot.management().state())
-                .setBusiness(slot.business().state())
-                .setMailboxAcknowledged(slot.mailboxAcknowledged());
-        slot.runs()
-                .forEach(run -> observation.addVms(SlotVm.newBuilder()
-                        .setVmId(run.vmId())
-                        .setRun(run.run())
-                        .setEnded(run.ended())));
+        slots.addTo(report, seen);
     }
 
     public static void addVms(

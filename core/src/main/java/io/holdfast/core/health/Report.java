@@ -1,5 +1,6 @@
 package io.holdfast.core.health;
 
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.LeaseProfile;
 import java.util.Comparator;
@@ -100,6 +101,14 @@ public record Report(
                 managementUplinks,
                 commit,
                 profile);
+    }
+
+    /** The agent has read the slots of this datastore, and may have left out hosts that renew their leases. */
+    public boolean leavesOut(DatastoreId datastore) {
+        return observations.stream()
+                .anyMatch(seen -> seen.runsLeftOut()
+                        && seen.observerHeld()
+                        && seen.datastore().equals(datastore));
     }
 
     private static List<LeaseObservation> inOrder(List<LeaseObservation> observations) {

@@ -2,6 +2,7 @@ package io.holdfast.manager.link;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.core.Change;
+import io.holdfast.core.LeaseView;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -77,6 +78,7 @@ public final class AgentConfigurations {
                 state.hosts().values(),
                 state.datastores().values())
                 .toBuilder();
+        welcome.setWitnesses(LeaseView.witnesses(state.hosts().size()));
         ChapPasswords.open(welcome, box);
         if (state.leading()) {
             welcome.setMailboxKey(mailboxKey);

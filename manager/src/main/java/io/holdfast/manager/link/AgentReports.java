@@ -173,7 +173,8 @@ public final class AgentReports {
                 seen.getMailboxAcknowledged(),
                 seen.getVmsList().stream()
                         .map(vm -> new SlotVm(new VmId(vm.getVmId()), vm.getRun(), vm.getEnded()))
-                        .toList());
+                        .toList(),
+                seen.getRunsLeftOut());
     }
 
     private static PlaneState plane(io.holdfast.protocol.agent.PlaneState state) {

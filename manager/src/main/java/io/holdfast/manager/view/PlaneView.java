@@ -83,8 +83,8 @@ final class PlaneView {
         List<LeaseObservation> result = new ArrayList<>();
         for (HostHealth observer : state.health().values()) {
             if (observer.reporting() && observer.report() != null) {
-                observer.report().observations().stream()
-                        .filter(seen -> seen.host().equals(host) && seen.observerHeld() && seen.generation() > 0)
+                observer.report().observationsOf(host).stream()
+                        .filter(seen -> seen.observerHeld() && seen.generation() > 0)
                         .forEach(result::add);
             }
         }

@@ -2,6 +2,7 @@ package io.holdfast.simulator.world;
 
 import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
@@ -12,10 +13,13 @@ import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.health.Watchdog;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** What an agent says of its host, in reports and in its lease slots. */
 final class AgentReports {
@@ -43,7 +47,7 @@ final class AgentReports {
                         leases(),
                         vms(),
                         List.of(new UplinkStatus("b0", World.NETWORK, host.businessDown == 0, true)),
-                        observations(),
+                        chosen(observations()),
                         true,
                         watchdog,
                         host.disk.highestEpoch,
@@ -105,6 +109,36 @@ final class AgentReports {
             return VmState.INCOMING;
         }
         return process.running ? VmState.RUNNING : VmState.STARTING;
+    }
+
+    private List<LeaseObservation> chosen(List<LeaseObservation> all) {
+        World world = agent.host.world;
+        int witnesses = world.rules.witnesses(world.hosts.size());
+        if (witnesses == 0) {
+            return all;
+        }
+        Map<HostId, WitnessRule.Peer> peers = new LinkedHashMap<>();
+        for (LeaseObservation seen : all) {
+            boolean held = seen.observerHeld();
+            peers.merge(
+                    seen.host(),
+                    new WitnessRule.Peer(
+                            seen.host().value(),
+                            world.host(seen.host()).index,
+                            held
+                                    && WitnessRule.standsStill(
+                                            seen.unchangedMillis() * MILLI, agent.profile.renewMillis() * MILLI),
+                            held && seen.management() == PlaneState.FAULT,
+                            held && seen.vms().stream().anyMatch(SlotVm::ended)),
+                    WitnessRule.Peer::and);
+        }
+        List<HostId> order = List.copyOf(peers.keySet());
+        List<WitnessRule.Detail> details =
+                agent.witness.choose(List.copyOf(peers.values()), agent.host.index, witnesses, agent.localNow());
+        return all.stream()
+                .map(seen -> world.rules.reported(seen, details.get(order.indexOf(seen.host()))))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private List<LeaseObservation> observations() {

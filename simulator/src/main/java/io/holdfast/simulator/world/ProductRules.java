@@ -3,15 +3,20 @@ package io.holdfast.simulator.world;
 import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.Event;
+import io.holdfast.core.LeaseView;
 import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.Step;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.decision.Core;
 import io.holdfast.core.health.Hello;
+import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.HostId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The product's rules as the simulator calls them. Everything here is a plain call of the real class; the tests replace
@@ -102,6 +107,32 @@ public class ProductRules {
     /** How long a slot has been unchanged. */
     public long unchangedNanos(ObserverRule<SlotContent> rule, long nowNanos) {
         return rule.unchangedNanos();
+    }
+
+    /** How many agents report the slots of a healthy host; 0: all. */
+    public int witnesses(int hosts) {
+        return LeaseView.witnesses(hosts);
+    }
+
+    /** What a report holds of a slot; null: nothing. */
+    public @Nullable LeaseObservation reported(LeaseObservation seen, WitnessRule.Detail detail) {
+        return switch (detail) {
+            case NOTHING -> null;
+            case WHOLE -> seen;
+            case WITHOUT_RUNS ->
+                new LeaseObservation(
+                        seen.datastore(),
+                        seen.host(),
+                        seen.generation(),
+                        seen.sequence(),
+                        seen.unchangedMillis(),
+                        seen.observerHeld(),
+                        seen.management(),
+                        seen.business(),
+                        seen.mailboxAcknowledged(),
+                        List.of(),
+                        true);
+        };
     }
 
     /** Whether commands wait for a commit that was acknowledged. */

@@ -3,6 +3,7 @@ package io.holdfast.simulator.world;
 import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.Event;
 import io.holdfast.core.Now;
 import io.holdfast.core.State;
@@ -43,6 +44,8 @@ public final class SimAgent extends Actor {
     private final long[] recordGeneration;
 
     private final long[] recordStart;
+    WitnessRule witness = new WitnessRule();
+
     private int starts;
     private long reportSequence;
     private long startedInBoot;
@@ -109,6 +112,7 @@ public final class SimAgent extends Actor {
         }
         world.say(host.id.value(), "agent starts");
         forgetObservations();
+        witness = new WitnessRule();
         commands.restart();
         for (Map.Entry<VmId, Long> each : new TreeMap<>(host.disk.started).entrySet()) {
             SimProcess process = host.process(each.getKey());

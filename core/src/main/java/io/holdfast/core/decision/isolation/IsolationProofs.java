@@ -40,10 +40,11 @@ public final class IsolationProofs {
      */
     public static void seek(StepDraft turn, HostId host, LeaseView leases) {
         Proof whole = poweredOff(turn, host, leases);
+        LeaseView runs = LeaseView.withRuns(turn, host);
         for (VmId vm : turn.liveOn(host)) {
             Placement placement = turn.liveHere(vm, host);
             boolean off = whole != null && SignsOfLife.unseen(turn, placement, leases) == null;
-            List<Proof> proofs = off ? List.of(whole) : forRun(turn, placement, leases);
+            List<Proof> proofs = off ? List.of(whole) : forRun(turn, placement, leases, runs);
             if (!proofs.isEmpty()) {
                 endByProof(turn, placement, proofs, leases);
             }
@@ -64,7 +65,7 @@ public final class IsolationProofs {
             if (recovery != null && recovery.stage() == Stage.ISOLATING) {
                 leases = leases == null ? LeaseView.of(turn, host) : leases;
                 Placement placement = turn.liveHere(vm, host);
-                List<Proof> proofs = forRun(turn, placement, leases);
+                List<Proof> proofs = forRun(turn, placement, leases, LeaseView.withRuns(turn, host));
                 if (!proofs.isEmpty()) {
                     RunEnds.end(turn, placement, proofs, null);
                 }
@@ -107,8 +108,8 @@ public final class IsolationProofs {
         return new Proof.PoweredOff(host, turn.wall(), how);
     }
 
-    private static List<Proof> forRun(StepDraft turn, Placement placement, LeaseView leases) {
-        Proof ended = endedBySlot(turn, placement, leases);
+    private static List<Proof> forRun(StepDraft turn, Placement placement, LeaseView leases, LeaseView runs) {
+        Proof ended = endedBySlot(turn, placement, runs);
         if (ended != null) {
             return List.of(ended);
         }

@@ -9,6 +9,8 @@ import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
@@ -61,6 +63,9 @@ public final class HostIdentity {
             for (LeaseGeneration lease : placement.generations()) {
                 LeaseView.Seen seen = leases.longestUnchanged(lease.datastore(), lease.generation());
                 if (seen == null) {
+                    if (leases.generation(lease.datastore()) == 0 && leftOut(turn, host, lease.datastore())) {
+                        return true;
+                    }
                     continue;
                 }
                 boolean booted =
@@ -69,6 +74,21 @@ public final class HostIdentity {
                         < (booted ? renewedWithinNanos(turn, host) : expiryNanos(turn, host))) {
                     return true;
                 }
+            }
+        }
+        return false;
+    }
+
+    /** An agent reads the host's slot and does not report it: it would, if the slot stood still. */
+    private static boolean leftOut(StepDraft turn, HostId host, DatastoreId datastore) {
+        for (HostHealth observer : turn.health.values()) {
+            Report report = observer.report();
+            if (report != null
+                    && observer.reporting()
+                    && !observer.host().equals(host)
+                    && report.leavesOut(datastore)
+                    && report.observationsOf(host).isEmpty()) {
+                return true;
             }
         }
         return false;

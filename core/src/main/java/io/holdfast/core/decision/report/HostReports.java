@@ -262,7 +262,7 @@ public final class HostReports {
     private static void pursueObserved(StepDraft turn, Report report) {
         for (HostId suspect : turn.suspects) {
             for (LeaseObservation observation : report.observationsOf(suspect)) {
-                if (mayProve(turn, observation)) {
+                if (!observation.runsLeftOut() && mayProve(turn, observation)) {
                     SuspectProbing.pursue(turn, suspect);
                     break;
                 }

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.report;
 
 import io.holdfast.core.About;
 import io.holdfast.core.Change;
+import io.holdfast.core.LeaseView;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.movement.HaPause;
@@ -108,14 +109,15 @@ public final class OldDatabase {
             }
         }
         List<DatastoreId> unexamined = unexamined(turn, host, report);
-        if (!first && unexamined.isEmpty()) {
+        boolean settled = !first && unexamined.isEmpty();
+        if (settled && !othersRelyOn(report)) {
             return false; // Looking at all slots in each report would cost the square of the cluster.
         }
         for (LeaseObservation slot : report.observations()) {
             for (SlotVm vm : slot.vms()) {
                 // The slot of a host that died for good lists its VMs for ever, also those that were removed since.
-                boolean alive =
-                        !vm.ended() && (turn.vms().containsKey(vm.vm()) || HostIdentity.renews(turn, slot.host()));
+                boolean alive = !vm.ended()
+                        && (turn.vms().containsKey(vm.vm()) || (!settled && HostIdentity.renews(turn, slot.host())));
                 if (neverGivenOut(turn, vm.vm(), vm.run(), alive)) {
                     return run(turn, slot.host(), vm.vm(), vm.run());
                 }
@@ -127,6 +129,24 @@ public final class OldDatabase {
             }
         }
         return false;
+    }
+
+    /** Where few agents report the runs in a slot, each such report is looked at. */
+    private static boolean othersRelyOn(Report report) {
+        return report.observations().stream().anyMatch(LeaseObservation::runsLeftOut);
+    }
+
+    /** The host reports its runs itself, or one of its witnesses shows runs that this database gave out. */
+    private static boolean knownOtherwise(StepDraft turn, HostId host, DatastoreId datastore) {
+        HostHealth health = turn.health(host);
+        Report own = health.report();
+        if (own != null && health.reporting() && own.inventoryComplete()) {
+            return true;
+        }
+        return LeaseView.withRuns(turn, host).newest().stream()
+                .map(LeaseView.Seen::observation)
+                .anyMatch(slot -> slot.datastore().equals(datastore)
+                        && slot.vms().stream().noneMatch(vm -> neverGivenOut(turn, vm.vm(), vm.run(), false)));
     }
 
     private static List<DatastoreId> unexamined(StepDraft turn, HostId host, Report report) {
@@ -142,14 +162,17 @@ public final class OldDatabase {
     private static boolean showsAllOthers(StepDraft turn, HostId host, Report report, DatastoreId datastore) {
         Set<HostId> shown = new HashSet<>();
         for (LeaseObservation slot : report.observations()) {
-            if (slot.datastore().equals(datastore)) {
+            if (slot.datastore().equals(datastore) && (!slot.runsLeftOut() || slot.generation() == 0)) {
                 shown.add(slot.host());
             }
         }
+        boolean leavesOut = report.leavesOut(datastore);
         for (Host other : turn.hosts().values()) {
-            if (!other.id().equals(host)
-                    && other.datastores().contains(datastore)
-                    && (!shown.contains(other.id()) || awaited(turn, other.id()))) {
+            if (other.id().equals(host) || !other.datastores().contains(datastore)) {
+                continue;
+            }
+            boolean known = shown.contains(other.id()) || (leavesOut && knownOtherwise(turn, other.id(), datastore));
+            if (!known || awaited(turn, other.id())) {
                 return false;
             }
         }
