@@ -1,5 +1,6 @@
 package io.holdfast.agent;
 
+import com.google.protobuf.ByteString;
 import io.grpc.TlsChannelCredentials;
 import io.holdfast.agent.lease.FileLeaseArea;
 import io.holdfast.agent.lease.LeaseArea;
@@ -8,6 +9,7 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Iscsi;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.SharedPath;
+import io.holdfast.protocol.agent.SlotKey;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import io.holdfast.protocol.lease.LeaseHeader;
@@ -59,6 +61,7 @@ final class TrainingRun {
     private static Welcome welcome(Path shared) {
         return Welcome.newBuilder()
                 .setClusterId(CLUSTER)
+                .setSlotKey(SlotKey.newBuilder().setNumber(1).setSecret(ByteString.copyFromUtf8(CLUSTER)))
                 .setLease(LeaseProfile.newBuilder()
                         .setRenewMillis(500)
                         .setLossMillis(3000)

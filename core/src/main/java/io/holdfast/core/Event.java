@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.leadership.OperationId;
+import java.util.List;
 
 /** Something that the manager learned, with the instant at which it did. */
 public sealed interface Event {
@@ -37,6 +38,14 @@ public sealed interface Event {
 
     /** A BMC has told the GUID of its machine: 32 small hexadecimal digits, in the order in which it sent the bytes. */
     record BmcIdentified(Now now, HostId host, Bmc bmc, String guid) implements Event {}
+
+    /**
+     * The shell has checked the seals of the lease slots in a host's last report.
+     *
+     * @param slotKey number of the key with which that host seals its own slots; 0: none
+     * @param forged the datastores with a forged record
+     */
+    record SealsChecked(Now now, HostId host, long slotKey, List<DatastoreId> forged) implements Event {}
 
     /** An agent's connection has broken. */
     record HostDisconnected(Now now, HostId host) implements Event {}

@@ -13,6 +13,7 @@ import io.holdfast.manager.link.AgentListener;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostSessions;
+import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.readiness.HostSights;
 import io.holdfast.manager.store.Ledger;
@@ -63,6 +64,11 @@ final class AgentRouter implements AgentListener {
     @Override
     public void reached(String hostId, String address) {
         configurations.reached(hostId, address);
+    }
+
+    @Override
+    public void admitted(String hostId, long beginsWallMillis) {
+        configurations.slotKeys().admitted(hostId, beginsWallMillis);
     }
 
     @Override
@@ -120,8 +126,14 @@ final class AgentRouter implements AgentListener {
             hosts.cpu(id, report.getCpu().getModelsList(), report.getCpu().getFeaturesList());
         }
         hosts.disk(id, report.getDiskFreeBytes(), report.getDiskTotalBytes());
-        var translated = AgentReports.report(report);
-        clusters.of(id).ifPresent(loop -> loop.learn(now -> new Event.HostReported(now, id, translated)));
+        clusters.of(id).ifPresent(loop -> {
+            SlotKeys.Checked checked = configurations.slotKeys().check(loop.state(), id, report);
+            var translated = AgentReports.report(checked.report());
+            loop.learn(now -> new Event.HostReported(now, id, translated));
+            if (checked.news()) {
+                loop.learn(now -> new Event.SealsChecked(now, id, checked.keyInUse(), checked.forged()));
+            }
+        });
     }
 
     @Override

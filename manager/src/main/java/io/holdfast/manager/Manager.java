@@ -18,10 +18,11 @@ import io.holdfast.manager.link.AgentConfigurations;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentLinkServer;
 import io.holdfast.manager.link.AgentListener;
+import io.holdfast.manager.link.CommandSigner;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.link.LateLink;
-import io.holdfast.manager.link.MailboxSigner;
+import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.notify.Notifier;
 import io.holdfast.manager.notify.Outbox;
@@ -174,12 +175,13 @@ public final class Manager implements AutoCloseable {
         ClusterSecret secret = ClusterSecret.read(settings.state().resolve("pki/secrets.key"));
         SecretBox box = SecretBox.openOrCreate(settings.state().resolve("pki/secrets.key"));
         link = new LateLink(box);
-        MailboxSigner signer = new MailboxSigner(secret.mailboxSeed());
+        CommandSigner signer = new CommandSigner(secret.mailboxSeed());
         configurations = new AgentConfigurations(
                 settings.managerId(),
                 settings.advertise(),
                 world.pair() != null,
                 signer.publicKey(),
+                new SlotKeys(secret::slotKey),
                 box,
                 this::arbiterOf,
                 settings.state());

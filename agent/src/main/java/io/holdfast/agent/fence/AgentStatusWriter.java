@@ -54,6 +54,8 @@ public final class AgentStatusWriter {
                     .setClusterId(welcome.getClusterId())
                     .setLease(welcome.getLease())
                     .setLeaseSlot(welcome.getLeaseSlot())
+                    .setSlotKey(welcome.getSlotKey())
+                    .setMailboxKey(welcome.getMailboxKey())
                     .addAllDatastores(welcome.getDatastoresList());
         }
         for (DatastoreLease lease : leases.all()) {

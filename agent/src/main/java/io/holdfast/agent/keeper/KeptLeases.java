@@ -73,13 +73,14 @@ public final class KeptLeases implements AutoCloseable {
     public synchronized void configure(Welcome welcome) {
         LeaseTimes times = Leases.times(welcome.getLease());
         postponed = null;
+        held.values().forEach(h -> h.lease().renewal().useKeys(welcome));
         for (Datastore datastore : welcome.getDatastoresList()) {
             Origin origin = new Origin(welcome.getClusterId(), datastore, times, welcome.getLeaseSlot());
             Held present = held.get(datastore.getDatastoreId());
             if (present != null && tooOldFor(present, times)) {
                 postponed = welcome;
             } else if (present == null || !present.origin().equals(origin)) {
-                replace(present, origin);
+                replace(present, origin, welcome);
             }
         }
         List<String> wanted = welcome.getDatastoresList().stream()
@@ -131,7 +132,7 @@ public final class KeptLeases implements AutoCloseable {
         }
     }
 
-    private void replace(@Nullable Held present, Origin origin) {
+    private void replace(@Nullable Held present, Origin origin, Welcome keys) {
         String id = origin.datastore().getDatastoreId();
         try {
             LeaseMemory memory = memory(origin);
@@ -148,6 +149,7 @@ public final class KeptLeases implements AutoCloseable {
                     memory,
                     surroundings,
                     host.bootNanos());
+            renewal.useKeys(keys);
             KeptLease lease = new KeptLease(
                     renewal,
                     new LeaseLoop("renew-" + id, renewal::step, renewed),

@@ -10,10 +10,12 @@ import io.holdfast.agent.rule.StorageSpeed;
 import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.RenewalStatus;
+import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import io.holdfast.protocol.lease.LeaseHeader;
+import io.holdfast.protocol.lease.OwnershipRecord;
 import io.holdfast.protocol.lease.PlaneView;
 import io.holdfast.protocol.lease.SlotRun;
 import java.io.IOException;
@@ -35,6 +37,9 @@ public final class LeaseRenewal implements OwnLease {
      * A restarted keeper may not know of the last renewals before its death; its first must differ from all of them.
      */
     private static final long SEQUENCE_GAP = 1024;
+
+    /** After so many renewals, no observer reports a slot with the former key any more. */
+    private static final int SETTLED_RENEWALS = 10;
 
     private static final Duration WAIT_FOR_REAPING = Duration.ofMillis(20);
 
@@ -65,6 +70,15 @@ public final class LeaseRenewal implements OwnLease {
     private LeaseRule rule;
     private SlotClaim claim = SlotClaim.NOTHING;
     private long sequence;
+    private long acknowledgedSequence;
+    /** So many looks in a row have found an older value in the slot. */
+    private int putBack;
+
+    private long sealedWith;
+    private long sealedRenewals;
+    private volatile long slotKeyInUse = -1;
+    private volatile Welcome keys = Welcome.getDefaultInstance();
+    private volatile long forgedUntilNanos = Long.MIN_VALUE;
     private volatile long mailboxAcknowledged;
 
     private volatile String error = "no renewal yet";
@@ -142,8 +156,29 @@ public final class LeaseRenewal implements OwnLease {
                         .setHeld(now.phase() == Phase.HELD)
                         .setError(error)
                         .setLastWriteMillis(lastWriteMillis)
-                        .setSlow(slow()))
+                        .setSlow(slow())
+                        .setSlotKey(slotKeyInUse)
+                        .setForgedRecord(bootNanos.getAsLong() < forgedUntilNanos))
                 .build();
+    }
+
+    /** Takes the host's slot key and the managers' public key. */
+    void useKeys(Welcome welcome) {
+        keys = welcome;
+    }
+
+    /** Whether a manager has signed the start in this record. Managers that give no slot key sign no start. */
+    boolean believes(OwnershipRecord record) {
+        boolean signed = keys.getSlotKey().getNumber() == 0
+                || record.signedBy(keys.getMailboxKey().toByteArray());
+        if (!signed) {
+            forged();
+        }
+        return signed;
+    }
+
+    private void forged() {
+        forgedUntilNanos = bootNanos.getAsLong() + Duration.ofHours(1).toNanos();
     }
 
     /** The next renewal tells that this mailbox command has been carried out. */
@@ -191,6 +226,7 @@ public final class LeaseRenewal implements OwnLease {
         long written = slot == null ? 0 : slot.generation();
         long highest = Math.max(Math.max(written, memory.generation()), over.generation());
         memory.generationBegins(highest + 1);
+        putBack = 0;
         synchronized (this) {
             rule = rule.begin(highest + 1, surroundings.vmsAlive(identity.datastoreId()));
         }
@@ -268,7 +304,7 @@ public final class LeaseRenewal implements OwnLease {
     /** The owner's look at the slot. It comes just before the renewal, which would overwrite what there is to see. */
     private boolean stillOwn() {
         // The look must never cost the lease: on slow storage the renewals need all of F.
-        if (lastWriteMillis * 1_000_000L > times.lossNanos() / 10) {
+        if (lastWriteMillis * 1_000_000L > times.lossNanos() / 10 && putBack == 0) {
             return true;
         }
         HostSlot slot;
@@ -283,6 +319,8 @@ public final class LeaseRenewal implements OwnLease {
             rule = rule.slotRead(written);
         }
         LeaseRule after = rule();
+        boolean older = slot != null && written == after.generation() && slot.sequence() < acknowledgedSequence;
+        putBack = older ? putBack + 1 : 0;
         if (written > after.generation()) {
             report("another machine has taken the lease of " + identity.hostId()
                     + ": two machines claim to be this host; switch the wrong one off");
@@ -297,21 +335,29 @@ public final class LeaseRenewal implements OwnLease {
             number = ++sequence;
         }
         HostSlot slot = new HostSlot(
-                identity.hostId(),
-                current.generation(),
-                number,
-                contents.management(),
-                contents.business(),
-                mailboxAcknowledged,
-                true,
-                contents.runs(),
-                identity.machine());
+                        identity.hostId(),
+                        current.generation(),
+                        number,
+                        contents.management(),
+                        contents.business(),
+                        mailboxAcknowledged,
+                        true,
+                        contents.runs())
+                .sealed(identity.machine(), identity.datastoreId(), keys.getSlotKey());
         byte[] sector = slot.encode();
         long start = bootNanos.getAsLong();
         area.write(LeaseAreaLayout.slotOffset(identity.slot()), sector, LeaseArea.Durability.ACKNOWLEDGED);
         long end = bootNanos.getAsLong();
         lastWriteMillis = (int) ((end - start) / 1_000_000);
         speed = speed.took(end - start);
+        acknowledgedSequence = number;
+        noteSeal(slot.seal().getKeyNumber());
+        // Once is a write of this host that landed late. More often, somebody shows the observers a slot that stands
+        // still, so the renewal must not count.
+        if (putBack > 1) {
+            forged();
+            throw new IOException("somebody puts an older value back into this host's slot; check who can write there");
+        }
         LeaseRule after;
         synchronized (this) {
             rule = rule.renewAcknowledged(current.generation(), start, end);
@@ -322,6 +368,12 @@ public final class LeaseRenewal implements OwnLease {
             memory.renewed(new LeaseMemory.Renewed(after.generation(), number, after.lastStartNanos()));
         }
         return Duration.ofNanos(Math.max(0, begunNanos + times.renewNanos() - bootNanos.getAsLong()));
+    }
+
+    private void noteSeal(long keyNumber) {
+        sealedRenewals = keyNumber == sealedWith ? sealedRenewals + 1 : 1;
+        sealedWith = keyNumber;
+        slotKeyInUse = sealedRenewals < SETTLED_RENEWALS ? -1 : keyNumber;
     }
 
     private void recovered() {

@@ -46,7 +46,8 @@ public final class OwnersLook {
                 byte[] sector = area.read(
                         LeaseAreaLayout.ownershipOffset(run.getOwnershipIndex()), LeaseAreaLayout.OWNERSHIP_BYTES);
                 if (OwnershipRecord.decode(sector) instanceof Decoded.Present<OwnershipRecord>(OwnershipRecord owner)
-                        && owner.supersedes(run.getVmId(), run.getRun())) {
+                        && owner.supersedes(run.getVmId(), run.getRun())
+                        && renewal.believes(owner)) {
                     runs.superseded(run, owner);
                 }
             }

@@ -6,7 +6,6 @@ import io.holdfast.agent.rule.WitnessRule.Detail;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.LeaseObservation;
 import io.holdfast.protocol.agent.Report;
-import io.holdfast.protocol.agent.SlotVm;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.PlaneView;
@@ -75,24 +74,7 @@ public final class SlotReports {
                 .setUnchangedMillis(seen.unchangedNanos() / NANOS_PER_MILLI)
                 .setRunsLeftOut(detail == Detail.WITHOUT_RUNS)
                 .setObserverHeld(seen.observerHeld());
-        seen.slot().ifPresent(slot -> addSlot(observation, slot));
+        seen.slot().ifPresent(slot -> slot.addTo(observation));
         return observation.build();
-    }
-
-    private static void addSlot(LeaseObservation.Builder observation, HostSlot slot) {
-        observation
-                .setGeneration(slot.generation())
-                .setSequence(slot.sequence())
-                .setManagement(slot.management().state())
-                .setBusiness(slot.business().state())
-                .setMailboxAcknowledged(slot.mailboxAcknowledged());
-        if (observation.getRunsLeftOut()) {
-            return;
-        }
-        slot.runs()
-                .forEach(run -> observation.addVms(SlotVm.newBuilder()
-                        .setVmId(run.vmId())
-                        .setRun(run.run())
-                        .setEnded(run.ended())));
     }
 }

@@ -142,17 +142,22 @@ final class Admission {
         long offset = LeaseAreaLayout.ownershipOffset(start.getOwnershipIndex());
         Decoded<OwnershipRecord> found =
                 OwnershipRecord.decode(lease.use(area -> area.read(offset, LeaseAreaLayout.OWNERSHIP_BYTES)));
-        long startedBefore = switch (found) {
-            case Decoded.Empty<OwnershipRecord> empty -> 0;
+        OwnershipRecord none = new OwnershipRecord(start.getVmId(), 0, "", 0);
+        OwnershipRecord before = switch (found) {
+            case Decoded.Empty<OwnershipRecord> empty -> none;
             case Decoded.Unreadable<OwnershipRecord>(String why) ->
                 throw new Refusal("ownership", "ownership record on " + datastore + " is unreadable: " + why);
             case Decoded.Present<OwnershipRecord>(OwnershipRecord owner) -> {
                 checkOwner(start, owner, datastore);
-                yield owner.vmId().equals(start.getVmId()) ? owner.startedRun() : 0;
+                yield owner.vmId().equals(start.getVmId()) ? owner : none;
             }
         };
         OwnershipRecord own = new OwnershipRecord(
-                start.getVmId(), start.getRun(), parts.hostId(), afresh ? start.getRun() : startedBefore);
+                start.getVmId(),
+                start.getRun(),
+                parts.hostId(),
+                afresh ? start.getRun() : before.startedRun(),
+                afresh ? start.getSignature() : before.signature());
         lease.use(area -> {
             area.write(offset, own.encode(), LeaseArea.Durability.FLUSHED);
             return true;

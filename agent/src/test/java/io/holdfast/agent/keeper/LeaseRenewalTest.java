@@ -2,6 +2,7 @@ package io.holdfast.agent.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.LeaseObserver;
 import io.holdfast.agent.lease.MemoryLeaseArea;
@@ -9,6 +10,8 @@ import io.holdfast.agent.lease.OwnLease;
 import io.holdfast.agent.rule.LeaseRule.Phase;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.state.LeaseMemory;
+import io.holdfast.protocol.agent.LeaseObservation;
+import io.holdfast.protocol.agent.SlotKey;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -16,12 +19,15 @@ import io.holdfast.protocol.lease.LeaseHeader;
 import io.holdfast.protocol.lease.MailboxCommand;
 import io.holdfast.protocol.lease.MailboxRecord;
 import io.holdfast.protocol.lease.PlaneView;
+import io.holdfast.protocol.lease.SlotRun;
+import io.holdfast.protocol.lease.SlotSeals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -354,5 +360,49 @@ class LeaseRenewalTest {
                 renewal.step();
             }
         }
+    }
+
+    @Test
+    void aSlotThatSomebodyKeepsPuttingBackLosesItsLeaseBeforeObserversSeeItExpire() throws IOException {
+        LeaseRenewal renewal = held();
+        byte[] frozen = slot().encode();
+        vmsAlive = true;
+
+        for (int second = 0; second < 7; second++) {
+            run(1, renewal);
+            area.write(LeaseAreaLayout.slotOffset(3), frozen, LeaseArea.Durability.FLUSHED);
+        }
+
+        assertThat(renewal.held()).isFalse();
+        assertThat(renewal.status().getStatus().getForgedRecord()).isTrue();
+    }
+
+    @Test
+    void aSealCoversTheRunsThatFitAndNothingElse() {
+        SlotKey key = SlotKey.newBuilder()
+                .setNumber(5)
+                .setSecret(ByteString.copyFromUtf8("secret"))
+                .build();
+        List<SlotRun> runs = IntStream.range(0, 400)
+                .mapToObj(n -> new SlotRun("vm" + n, 1, n == 399))
+                .toList();
+        byte[] sector = new HostSlot("host-1", 1, 1, PlaneView.OK, PlaneView.OK, 0, true, runs)
+                .sealed(77, "d1", key)
+                .encode();
+
+        LeaseObservation.Builder seen = ((Decoded.Present<HostSlot>) HostSlot.decode(sector))
+                .value()
+                .addTo(LeaseObservation.newBuilder().setDatastoreId("d1"));
+
+        assertThat(List.of(seen, seen.clone().clearVms().setRunsLeftOut(true)))
+                .allMatch(each -> SlotSeals.holds(key, each.build()));
+        assertThat(List.of(
+                        seen.clone().setGeneration(2),
+                        seen.clone().setDatastoreId("d2"),
+                        seen.clone().clearVms(),
+                        seen.clone()
+                                .setRunsLeftOut(true)
+                                .setVms(1, seen.getVms(1).toBuilder().setEnded(true))))
+                .noneMatch(each -> SlotSeals.holds(key, each.build()));
     }
 }

@@ -22,6 +22,7 @@ import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.report.AlarmEnds;
 import io.holdfast.core.decision.report.Degradations;
+import io.holdfast.core.decision.report.ForgedRecords;
 import io.holdfast.core.decision.report.HostIdentity;
 import io.holdfast.core.decision.report.HostPlanes;
 import io.holdfast.core.decision.report.HostReports;
@@ -99,6 +100,7 @@ public final class Core {
                     HostReports.reported(turn, reported.host(), reported.report());
                 }
             }
+            case Event.SealsChecked checked -> ForgedRecords.checked(turn, checked);
             case Event.CommandResult result -> {
                 if (turn.leading && !HostIdentity.spokenByAnother(turn, result.host())) {
                     HostReports.result(turn, result);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     name is taken
  * @param lockOuts datastores that may refuse the host until they are told to let it in again
  * @param formerLease null: the host lives by the lease profile of its cluster
+ * @param slotKey number of the oldest key whose seal counts on the host's lease slots; 0: slots without a seal count
  */
 public record HostFacts(
         HostId host,
@@ -27,7 +28,8 @@ public record HostFacts(
         int watchdogTimeoutMillis,
         String machine,
         List<LockOut> lockOuts,
-        @Nullable FormerLease formerLease) {
+        @Nullable FormerLease formerLease,
+        long slotKey) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
     }
@@ -45,7 +47,8 @@ public record HostFacts(
                 watchdogTimeoutMillis,
                 machine,
                 other,
-                formerLease);
+                formerLease,
+                slotKey);
     }
 
     /** Of another machine. */
@@ -61,7 +64,8 @@ public record HostFacts(
                 watchdogTimeoutMillis,
                 other,
                 lockOuts,
-                formerLease);
+                formerLease,
+                slotKey);
     }
 
     /** With other lease times that may still be in force there; null: none. */
@@ -77,6 +81,24 @@ public record HostFacts(
                 watchdogTimeoutMillis,
                 machine,
                 lockOuts,
+                other,
+                slotKey);
+    }
+
+    /** With another key for its slots. */
+    public HostFacts withSlotKey(long other) {
+        return new HostFacts(
+                host,
+                bootId,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                agentVersion,
+                watchdogArmed,
+                watchdogTimeoutMillis,
+                machine,
+                lockOuts,
+                formerLease,
                 other);
     }
 }

@@ -299,6 +299,10 @@ public enum Message implements Wording {
             ERROR,
             "Host {0} found a command on datastore {1} that no manager has signed, and ignored it. Check which machines can write to that storage.",
             "主机 {0} 在数据存储 {1} 上发现未经管理节点签名的命令，已将其忽略。请检查哪些机器可以写入该存储。"),
+    ALARM_FORGED_RECORD(
+            ERROR,
+            "Datastore {0} holds a forged lease or ownership record, which is ignored. Check which machines can write to that storage.",
+            "数据存储 {0} 上出现伪造的租约或所有权记录，已将其忽略。请检查哪些机器可以写入该存储。"),
     ALARM_DATASTORE_DOWN(
             ERROR,
             "No host can write to datastore {0}. Check the storage and its network.",

@@ -45,6 +45,11 @@ public final class ClusterSecret {
         return sign("request", hash);
     }
 
+    /** The 32 bytes with which one host seals its lease slots. */
+    public byte[] slotKey(String hostId, long number) {
+        return Base64.getUrlDecoder().decode(sign("slot", number + " " + hostId));
+    }
+
     /** A signature of this text for one purpose; nobody else can make it. */
     String sign(String purpose, String text) {
         return hmac(secret, purpose + "\n" + text);

@@ -9,7 +9,7 @@ import io.holdfast.core.leadership.OperationId;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentReports;
-import io.holdfast.manager.link.MailboxSigner;
+import io.holdfast.manager.link.CommandSigner;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
@@ -31,7 +31,7 @@ public final class CommandRunner {
     private static final int PROBE_LIMIT = 10_000;
 
     private final AgentLink link;
-    private final MailboxSigner signer;
+    private final CommandSigner signer;
     private final PowerControl power;
     private final Ledger ledger;
     private final BiConsumer<HostId, PowerReading> readings;
@@ -41,7 +41,7 @@ public final class CommandRunner {
     /** @param readings is told every power reading, for people to see */
     public CommandRunner(
             AgentLink link,
-            MailboxSigner signer,
+            CommandSigner signer,
             PowerControl power,
             Ledger ledger,
             BiConsumer<HostId, PowerReading> readings) {

@@ -31,6 +31,7 @@ public final class AgentConfigurations {
     private final List<String> advertised;
     private final boolean pair;
     private final ByteString mailboxKey;
+    private final SlotKeys slotKeys;
     private final SecretBox box;
     private final Path directory;
     private final LongFunction<@Nullable Arbiter> arbiter;
@@ -46,6 +47,7 @@ public final class AgentConfigurations {
             List<String> advertised,
             boolean pair,
             ByteString mailboxKey,
+            SlotKeys slotKeys,
             SecretBox box,
             LongFunction<@Nullable Arbiter> arbiter,
             Path directory) {
@@ -54,8 +56,14 @@ public final class AgentConfigurations {
         this.advertised = List.copyOf(advertised);
         this.pair = pair;
         this.mailboxKey = mailboxKey;
+        this.slotKeys = slotKeys;
         this.box = box;
         this.arbiter = arbiter;
+    }
+
+    /** The keys that hosts are given. */
+    public SlotKeys slotKeys() {
+        return slotKeys;
     }
 
     /** That host's agent has dialled this address of this manager. */
@@ -81,7 +89,7 @@ public final class AgentConfigurations {
         welcome.setWitnesses(LeaseView.witnesses(state.hosts().size()));
         ChapPasswords.open(welcome, box);
         if (state.leading()) {
-            welcome.setMailboxKey(mailboxKey);
+            welcome.setMailboxKey(mailboxKey).setSlotKey(slotKeys.of(id.value()));
             welcome.setCommit(state.stored().commit());
             welcome.addAllManagers(managers(id.value()));
             Arbiter placed = arbiter.apply(state.epoch());

@@ -410,6 +410,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                 listener.reached(hostId, localAddress);
             }
             listener.certificate(hostId, certificate.getNotAfter().getTime());
+            listener.admitted(hostId, certificate.getNotBefore().getTime());
             var welcome = listener.welcome(hostId, hello);
             if (welcome == null) {
                 end(Status.PERMISSION_DENIED.withDescription("Host " + hostId

@@ -21,6 +21,9 @@ public interface AgentListener {
     /** An agent has dialled this {@code address:port} of this machine; before its {@link #welcome}. */
     default void reached(String hostId, String address) {}
 
+    /** An agent has been admitted with a certificate that begins then; before its {@link #welcome}. */
+    default void admitted(String hostId, long beginsWallMillis) {}
+
     /** Whether a certificate of a host counts that begins then; false: a newer one has taken its place. */
     default boolean trusts(String hostId, long beginsWallMillis) {
         return true;

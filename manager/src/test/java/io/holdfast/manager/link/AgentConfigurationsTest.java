@@ -53,6 +53,7 @@ class AgentConfigurationsTest {
                 advertised,
                 pair,
                 ByteString.EMPTY,
+                new SlotKeys((host, number) -> new byte[32]),
                 box,
                 epoch -> epoch == 3 ? Arbiter.newBuilder().setHostId("h9").build() : null,
                 directory);
@@ -97,7 +98,15 @@ class AgentConfigurationsTest {
     void onlyTheHostThatRunsTheArbiterGetsItsKeys() throws IOException {
         Files.writeString(directory.resolve(DatabaseAuthority.ARBITER_FILE), "secret");
         Arbiter here = Arbiter.newBuilder().setHostId(HOST.value()).build();
-        var placedHere = new AgentConfigurations("node-1", BOTH, true, ByteString.EMPTY, box, epoch -> here, directory);
+        var placedHere = new AgentConfigurations(
+                "node-1",
+                BOTH,
+                true,
+                ByteString.EMPTY,
+                new SlotKeys((host, number) -> new byte[32]),
+                box,
+                epoch -> here,
+                directory);
         assertThat(welcome(placedHere, leading).getArbiter().getKeys()).isEqualTo("secret");
         assertThat(welcome(of(true, BOTH), leading).getArbiter().getKeys()).isEmpty();
     }

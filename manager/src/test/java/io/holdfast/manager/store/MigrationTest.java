@@ -43,7 +43,7 @@ class MigrationTest {
             new Disk("disk1", new DatastoreId("d1"), "iso", 1L << 20, true));
 
     private static final HostFacts FACTS =
-            new HostFacts(new HostId("h1"), "boot", 8, 1L << 34, "KVM", "1", true, 6000, "", List.of(), null);
+            new HostFacts(new HostId("h1"), "boot", 8, 1L << 34, "KVM", "1", true, 6000, "", List.of(), null, 0);
 
     private static final Host HOST =
             new Host(FACTS.host(), "host1", "10.0.0.1", 0, 0, null, 0, List.of(), List.of(), AdminState.ENABLED);
@@ -99,7 +99,7 @@ class MigrationTest {
                 "insert into rules_of_before (id, cluster_id, content) select id, cluster_id, content from rules",
                 "drop table rules",
                 "alter table rules_of_before rename to rules",
-                "update host_facts set content = json_remove(content, '$.machine', '$.formerLease')",
+                "update host_facts set content = json_remove(content, '$.machine', '$.formerLease', '$.slotKey')",
                 "update datastores set content = json_remove(content, '$.inFlightMillis', '$.location.chap')",
                 "drop table arbiter",
                 "drop table volumes",

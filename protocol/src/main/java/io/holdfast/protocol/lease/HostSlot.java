@@ -2,6 +2,11 @@ package io.holdfast.protocol.lease;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.protobuf.ByteString;
+import io.holdfast.protocol.agent.LeaseObservation;
+import io.holdfast.protocol.agent.SlotKey;
+import io.holdfast.protocol.agent.SlotSeal;
+import io.holdfast.protocol.agent.SlotVm;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +21,7 @@ import java.util.List;
  * @param complete whether {@code runs} is all there is; false when the sector was too small for all
  * @param runs VMs that live here, and ended runs that the manager has not yet acknowledged; ended ones first
  * @param machine mark of the machine that wrote it; 0: unknown
+ * @param seal see {@link SlotSeals}; the default instance: none
  */
 public record HostSlot(
         String hostId,
@@ -26,10 +32,12 @@ public record HostSlot(
         long mailboxAcknowledged,
         boolean complete,
         List<SlotRun> runs,
-        long machine) {
+        long machine,
+        SlotSeal seal) {
     private static final String MAGIC = "HFLS";
+    private static final int SEAL_BYTES = Long.BYTES + 2 * SlotSeals.CODE_BYTES;
 
-    /** Of an unknown machine. */
+    /** Of an unknown machine, without a seal. */
     public HostSlot(
             String hostId,
             long generation,
@@ -39,7 +47,17 @@ public record HostSlot(
             long mailboxAcknowledged,
             boolean complete,
             List<SlotRun> runs) {
-        this(hostId, generation, sequence, management, business, mailboxAcknowledged, complete, runs, 0);
+        this(
+                hostId,
+                generation,
+                sequence,
+                management,
+                business,
+                mailboxAcknowledged,
+                complete,
+                runs,
+                0,
+                SlotSeal.getDefaultInstance());
     }
 
     public HostSlot {
@@ -64,6 +82,11 @@ public record HostSlot(
             buffer.putLong(mailboxAcknowledged);
             // At the end, where a program that does not know it sees no more runs.
             buffer.putLong(buffer.limit() - Long.BYTES, machine).limit(buffer.limit() - Long.BYTES);
+            buffer.slice(buffer.limit() - SEAL_BYTES, SEAL_BYTES)
+                    .putLong(seal.getKeyNumber())
+                    .put(seal.getWithoutRuns().toByteArray())
+                    .put(seal.getWithRuns().toByteArray());
+            buffer.limit(buffer.limit() - SEAL_BYTES);
             int header = buffer.position();
             buffer.put((byte) 0).putShort((short) 0);
             int written = putRuns(buffer, ordered);
@@ -102,7 +125,64 @@ public record HostSlot(
             }
             long machine = buffer.remaining() < Long.BYTES ? 0 : buffer.getLong(buffer.limit() - Long.BYTES);
             return new HostSlot(
-                    hostId, generation, sequence, management, business, acknowledged, complete, runs, machine);
+                    hostId,
+                    generation,
+                    sequence,
+                    management,
+                    business,
+                    acknowledged,
+                    complete,
+                    runs,
+                    machine,
+                    seal(buffer));
         });
+    }
+
+    private static SlotSeal seal(ByteBuffer rest) {
+        int at = rest.limit() - Long.BYTES - SEAL_BYTES;
+        if (at < rest.position() || rest.getLong(at) == 0) {
+            return SlotSeal.getDefaultInstance();
+        }
+        return SlotSeal.newBuilder()
+                .setKeyNumber(rest.position(at).getLong())
+                .setWithoutRuns(ByteString.copyFrom(rest, SlotSeals.CODE_BYTES))
+                .setWithRuns(ByteString.copyFrom(rest, SlotSeals.CODE_BYTES))
+                .build();
+    }
+
+    /** This slot as a machine writes it on a datastore. Without a key, the slot bears no seal. */
+    public HostSlot sealed(long byMachine, String datastoreId, SlotKey key) {
+        // The seal covers the runs that fit into the sector, in their order there.
+        HostSlot written = ((Decoded.Present<HostSlot>) decode(encode())).value();
+        return new HostSlot(
+                hostId,
+                generation,
+                sequence,
+                management,
+                business,
+                mailboxAcknowledged,
+                written.complete,
+                written.runs,
+                byMachine,
+                key.getNumber() == 0
+                        ? SlotSeal.getDefaultInstance()
+                        : SlotSeals.of(
+                                key, written.addTo(LeaseObservation.newBuilder().setDatastoreId(datastoreId))));
+    }
+
+    /** Adds what this slot says to an observation, and returns the observation. */
+    public LeaseObservation.Builder addTo(LeaseObservation.Builder observation) {
+        if (!observation.getRunsLeftOut()) {
+            runs.forEach(run -> observation.addVms(
+                    SlotVm.newBuilder().setVmId(run.vmId()).setRun(run.run()).setEnded(run.ended())));
+        }
+        return observation
+                .setHostId(hostId)
+                .setGeneration(generation)
+                .setSequence(sequence)
+                .setManagement(management.state())
+                .setBusiness(business.state())
+                .setMailboxAcknowledged(mailboxAcknowledged)
+                .setSeal(seal);
     }
 }

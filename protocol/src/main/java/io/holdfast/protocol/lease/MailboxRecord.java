@@ -5,11 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.holdfast.protocol.agent.WriteMailbox;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
 
 /**
  * A command of the manager to a host that it can't reach over the network (safety argument, section 4, Mailbox),
@@ -59,14 +54,7 @@ public record MailboxRecord(long epoch, long commandId, MailboxCommand command, 
 
     /** Whether the owner of this public key (Ed25519, X.509 encoding) has signed the record for this host. */
     public boolean signedBy(byte[] publicKey, String hostId) {
-        try {
-            Signature check = Signature.getInstance("Ed25519");
-            check.initVerify(KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(publicKey)));
-            check.update(signedBytes(hostId));
-            return check.verify(Base64.getDecoder().decode(signature));
-        } catch (GeneralSecurityException | IllegalArgumentException malformed) {
-            return false;
-        }
+        return ManagerSignature.holds(publicKey, signedBytes(hostId), signature);
     }
 
     public byte[] encode() {

@@ -55,7 +55,7 @@ public final class AlarmEnds {
             case ALARM_MANAGER_SIDE -> allKnown(turn) && turn.suspects.size() < 2;
             case ALARM_DATASTORE_DOWN ->
                 allKnown(turn) && !DatastoreOutage.forEverybody(turn, new DatastoreId(alarm.subject()));
-            case ALARM_RAN_TWICE -> turn.wall() - alarm.sinceWallMillis() > DAY_MILLIS;
+            case ALARM_RAN_TWICE, ALARM_FORGED_RECORD -> turn.wall() - alarm.sinceWallMillis() > DAY_MILLIS;
             default -> false;
         };
     }

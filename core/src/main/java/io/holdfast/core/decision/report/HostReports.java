@@ -111,7 +111,8 @@ public final class HostReports {
                 timeout,
                 !hello.machine().isEmpty() || before == null ? hello.machine() : before.machine(),
                 before == null ? List.of() : before.lockOuts(),
-                before == null ? null : before.formerLease()));
+                before == null ? null : before.formerLease(),
+                before == null ? 0 : before.slotKey()));
         if (report != null) {
             // Not at the Hello: the first report may show that the database is an old one, and that the VMs live
             // elsewhere.

@@ -1,0 +1,114 @@
+package io.holdfast.manager.link;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.core.State;
+import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.protocol.agent.LeaseObservation;
+import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.SlotKey;
+import io.holdfast.protocol.lease.SlotSeals;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+
+/**
+ * Gives each host a key for its lease slots, and checks the slots that observers report. A key is derived from the
+ * cluster's secret and from the beginning of the host's certificate. So no key is stored, and a new enrolment changes
+ * the key.
+ */
+public final class SlotKeys {
+    /**
+     * A report after the check.
+     *
+     * @param report with each forged slot made unreadable, which proves neither life nor death
+     * @param keyInUse number of the oldest key that counts for the reporting host from now on; 0: the host seals
+     *     nothing
+     * @param forged the datastores with a forged record
+     * @param news whether the core must hear of the key or of a forgery
+     */
+    public record Checked(Report report, long keyInUse, List<DatastoreId> forged, boolean news) {}
+
+    private final BiFunction<String, Long, byte[]> secrets;
+    private final Map<String, Long> numbers = new ConcurrentHashMap<>();
+
+    /** @param secrets the secret of a key, by host id and key number */
+    public SlotKeys(BiFunction<String, Long, byte[]> secrets) {
+        this.secrets = secrets;
+    }
+
+    /** A host has been admitted with a certificate that begins then. */
+    public void admitted(String hostId, long beginsWallMillis) {
+        numbers.put(hostId, beginsWallMillis);
+    }
+
+    /** For the Welcome of an admitted host. */
+    SlotKey of(String hostId) {
+        return key(hostId, numbers.getOrDefault(hostId, 0L));
+    }
+
+    private SlotKey key(String hostId, long number) {
+        return SlotKey.newBuilder()
+                .setNumber(number)
+                .setSecret(ByteString.copyFrom(secrets.apply(hostId, number)))
+                .build();
+    }
+
+    /** Checks every slot in the report of one host. */
+    public Checked check(State state, HostId from, Report report) {
+        long known = keyInUse(state, from);
+        Report.Builder sound = report.toBuilder();
+        Set<DatastoreId> forged = new TreeSet<>();
+        for (int at = 0; at < report.getObservationsCount(); at++) {
+            LeaseObservation seen = report.getObservations(at);
+            // An older agent seals nothing itself, and passes no seal on.
+            if (seen.getGeneration() != 0 && (seen.hasSeal() || known != 0) && !genuine(state, seen)) {
+                sound.setObservations(
+                        at,
+                        seen.toBuilder()
+                                .clearGeneration()
+                                .clearSequence()
+                                .clearManagement()
+                                .clearBusiness()
+                                .clearMailboxAcknowledged()
+                                .clearVms());
+                DatastoreId datastore = new DatastoreId(seen.getDatastoreId());
+                Host owner = state.hosts().get(new HostId(seen.getHostId()));
+                // A host that has left a datastore leaves its last slot behind.
+                if (owner != null && owner.datastores().contains(datastore) && seen.getObserverHeld()) {
+                    forged.add(datastore);
+                }
+            }
+        }
+        report.getLeasesList().stream()
+                .filter(LeaseStatus::getForgedRecord)
+                .forEach(lease -> forged.add(new DatastoreId(lease.getDatastoreId())));
+        long inUse = keyInUse(report, known);
+        return new Checked(sound.build(), inUse, List.copyOf(forged), inUse != known || !forged.isEmpty());
+    }
+
+    private boolean genuine(State state, LeaseObservation seen) {
+        long number = seen.getSeal().getKeyNumber();
+        return number >= keyInUse(state, new HostId(seen.getHostId()))
+                && (number == 0 || SlotSeals.holds(key(seen.getHostId(), number), seen));
+    }
+
+    private static long keyInUse(State state, HostId host) {
+        HostFacts facts = state.facts().get(host);
+        return facts == null ? 0 : facts.slotKey();
+    }
+
+    /** A slot that is not being renewed may still bear the key that is known. */
+    private static long keyInUse(Report report, long known) {
+        return report.getLeasesList().stream()
+                .mapToLong(lease -> lease.getHeld() && lease.getSlotKey() >= 0 ? lease.getSlotKey() : known)
+                .min()
+                .orElse(known);
+    }
+}

@@ -1,0 +1,82 @@
+package io.holdfast.protocol.lease;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.protocol.agent.LeaseObservation;
+import io.holdfast.protocol.agent.LeaseObservationOrBuilder;
+import io.holdfast.protocol.agent.SlotKey;
+import io.holdfast.protocol.agent.SlotSeal;
+import io.holdfast.protocol.agent.SlotVm;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.function.Function;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Seals a lease slot with HMAC-SHA-256, cut to 128 bits (RFC 4868). A seal covers what an observer passes on to the
+ * manager. There are two codes, because an observer may leave the runs out.
+ */
+public final class SlotSeals {
+    static final int CODE_BYTES = 16;
+    private static final String ALGORITHM = "HmacSHA256";
+
+    private SlotSeals() {}
+
+    /** The seal that this content must bear. */
+    public static SlotSeal of(SlotKey key, LeaseObservationOrBuilder slot) {
+        StringBuilder text = new StringBuilder();
+        for (Object field : List.of(
+                slot.getDatastoreId(),
+                slot.getHostId(),
+                slot.getGeneration(),
+                slot.getSequence(),
+                slot.getManagementValue(),
+                slot.getBusinessValue(),
+                slot.getMailboxAcknowledged())) {
+            text.append(field).append('\n');
+        }
+        Mac mac = mac(key);
+        ByteString withoutRuns = code(mac, text);
+        text.append("runs");
+        for (SlotVm vm : slot.getVmsList()) {
+            text.append('\n')
+                    .append(vm.getVmId().length())
+                    .append(' ')
+                    .append(vm.getVmId())
+                    .append(' ')
+                    .append(vm.getRun())
+                    .append(' ')
+                    .append(vm.getEnded());
+        }
+        return SlotSeal.newBuilder()
+                .setKeyNumber(key.getNumber())
+                .setWithoutRuns(withoutRuns)
+                .setWithRuns(code(mac, text))
+                .build();
+    }
+
+    /** Whether the owner of this key has written what was seen. */
+    public static boolean holds(SlotKey key, LeaseObservation seen) {
+        Function<SlotSeal, ByteString> code =
+                seen.getRunsLeftOut() && seen.getVmsCount() == 0 ? SlotSeal::getWithoutRuns : SlotSeal::getWithRuns;
+        return MessageDigest.isEqual(
+                code.apply(of(key, seen)).toByteArray(),
+                code.apply(seen.getSeal()).toByteArray());
+    }
+
+    private static ByteString code(Mac mac, StringBuilder text) {
+        return ByteString.copyFrom(mac.doFinal(text.toString().getBytes(StandardCharsets.UTF_8)), 0, CODE_BYTES);
+    }
+
+    private static Mac mac(SlotKey key) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(key.getSecret().toByteArray(), ALGORITHM));
+            return mac;
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException(ALGORITHM + " is missing in this Java runtime", impossible);
+        }
+    }
+}
