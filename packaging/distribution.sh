@@ -43,7 +43,9 @@ cache() {
   made_of=$(cd "$tree/lib/$module" && stat -c '%n %s %Y' -- *.jar | cat - "$kept/java.made-of" "$tree/bin/$program" | sha256sum)
   if [ "$(cat "$kept/$module.made-of" 2>/dev/null)" != "$made_of" ] || [ ! -s "$kept/$module.aot" ]; then
     rm -f "$kept/$module.aot"
-    "$tree/bin/$program" --train "$kept/$module.aot" >"$kept/$module.log" 2>&1 </dev/null || true
+    # A run that fails leaves a cache of nearly nothing. Only the manager's may give up late, on a busy machine.
+    "$tree/bin/$program" --train "$kept/$module.aot" >"$kept/$module.log" 2>&1 </dev/null || [ "$module" = manager ] ||
+      { rm -f "$kept/$module.aot" && fail "the training run of $program has failed; see $kept/$module.log"; }
     [ -s "$kept/$module.aot" ] || fail "no start-up cache of $program came about; see $kept/$module.log"
     printf '%s' "$made_of" >"$kept/$module.made-of"
   fi

@@ -67,7 +67,7 @@ public record AgentConfiguration(
                 keys.file(TLS_CERTIFICATE),
                 keys.file(TLS_KEY),
                 keys.address(PROBE_ADDRESS, "0.0.0.0:7420"),
-                keys.address(MIGRATION_ADDRESS, "0.0.0.0:7421"),
+                keys.addressOrNone(MIGRATION_ADDRESS, "0.0.0.0:7421"),
                 keys.flag(MIGRATION_LIVE_EMULATED, false),
                 keys.uri(LIBVIRT_URI, "qemu:///system"),
                 keys.fileOrNone(WATCHDOG_PATH, "/dev/watchdog"),

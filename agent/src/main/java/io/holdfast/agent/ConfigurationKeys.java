@@ -104,10 +104,17 @@ final class ConfigurationKeys {
         return all;
     }
 
-    /** Address and port to listen on; port 0: any. Empty only where that is the default. */
+    /** Address and port to listen on; port 0: any. */
     String address(String key, String otherwise) {
         String value = take(key, otherwise);
-        if (!value.isEmpty() || !otherwise.isEmpty()) {
+        checkAddress(key, value, 0);
+        return value;
+    }
+
+    /** The same, or empty: none. */
+    String addressOrNone(String key, String otherwise) {
+        String value = take(key, otherwise);
+        if (!value.isEmpty()) {
             checkAddress(key, value, 0);
         }
         return value;

@@ -63,14 +63,14 @@ final class IdentityTest {
         LabHost other = another(real.name());
         String agent = Programs.quoted(SharedLab.lab().programs().agent(Path.of("agent.properties")));
         String pids = other.run("sh", "-ec", """
-    cp -r %s/enrolment /run/clone && cd /run/clone
-    sed -i '/^watchdog\\|^probe\\|^migration\\|^libvirt\\|^state\\|^run/d; s,/etc/holdfast/,,' agent.properties
-    printf '%%s\\n' watchdog.path= probe.address=127.0.0.1:0 migration.address= libvirt.uri=test:///default \\
-      state.dir=. run.dir=. arbiter.program=none >>agent.properties
-    echo '%s' | base64 -d >welcome
-    %s >>log 2>&1 & echo $!
-    %s >>log 2>&1 & echo $!
-    """.formatted(
+                cp -r %s/enrolment /run/clone && cd /run/clone
+                sed -i /^watchdog/d agent.properties
+                printf '%%s\\n' watchdog.path= probe.address=127.0.0.1:0 migration.address= libvirt.uri=test:///default \\
+                  state.dir=. run.dir=. arbiter.program=none >>agent.properties
+                echo '%s' | base64 -d >welcome
+                %s >>log 2>&1 & echo $!
+                %s >>log 2>&1 & echo $!
+                """.formatted(
                         real.folder(),
                         real.run("base64", "/var/lib/holdfast/welcome"),
                         agent,
