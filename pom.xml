@@ -38,6 +38,8 @@
     <jmh.version>1.37</jmh.version>
     <ortools.version>9.15.6755</ortools.version>
     <errorprone.version>2.52.0</errorprone.version>
+    <!-- Warnings fail no build, and cost two fifths of its time. To see them: -Derrorprone.warnings=-XepDisableWarningsInGeneratedCode -->
+    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
     <nullaway.version>0.14.3</nullaway.version>
     <jspecify.version>1.0.0</jspecify.version>
     <pcollections.version>4.0.2</pcollections.version>
@@ -92,7 +94,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
               <arg>-Xlint:all,-processing,-serial,-restricted,-classfile</arg>
             </compilerArgs>
             <annotationProcessorPaths>

@@ -25,11 +25,13 @@ fail() {
 
 runtime() {
   local made_of
-  made_of="$modules $(sha256sum <"$JAVA_HOME/release")"
+  made_of="$modules archive $(sha256sum <"$JAVA_HOME/release")"
   if [ "$(cat "$kept/java.made-of" 2>/dev/null)" != "$made_of" ]; then
     rm -rf "$kept/java" "$kept/java.new" "$kept"/*.aot
-    "$JAVA_HOME/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$kept/java.new" ||
+    "$JAVA_HOME/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --generate-cds-archive --output "$kept/java.new" ||
       fail "the Java runtime can't be made; $JAVA_HOME must be a whole JDK 25"
+    # Programs without a cache of their own start from this class archive. Its variants are of no use here.
+    rm -f "$kept/java.new"/lib/server/classes_*.jsa
     mv "$kept/java.new" "$kept/java"
     printf '%s' "$made_of" >"$kept/java.made-of"
   fi

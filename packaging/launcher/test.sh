@@ -6,9 +6,6 @@ INSTALLED_MODULES=${HOME:-/root}/.m2/repository/io/holdfast
 STAGE_NAMES=() STAGE_RESULTS=() STAGE_SECONDS=()
 # What runs beside something else: name to process group.
 declare -A ASIDE=()
-# The runs of Surefire in lab/pom.xml: a line after the other, the lines side by side. There is one line: on two cores two
-# labs at a time make virtual machines and managers late, and tests fail by chance.
-LAB_RUNS=("default-test installed pair installation")
 TOTAL_PASSED=0 TOTAL_FAILED=0 TOTAL_SKIPPED=0
 
 test_usage() {
@@ -71,18 +68,22 @@ run_stages() {
 
 test_stages() {
   local only=$1 fast=$2 name
+  link_modules
   case $only in
     '')
-      begin_stage formatting one_check maven spotless:check
       begin_stage scripts one_check check_scripts
       begin_stage console console_tests
-      stage modules module_tests
-      for name in formatting scripts console; do end_stage $name; done
+      stage modules module_tests "$(tr ' ' '\n' <<<"$ALL_MODULES" | grep -vx 'simulator\|lab' | xargs)"
+      for name in scripts console; do end_stage $name; done
+      # These only compute, and the first lab mostly waits. The later labs need the processors for themselves.
+      begin_stage formatting when_idle one_check maven spotless:check
+      begin_stage simulator when_idle module_tests simulator
       if [ -z "$fast" ]; then stage lab lab_tests; else printf '\n== lab: left out, as --fast asks\n'; fi
+      for name in formatting simulator; do end_stage $name; done
       ;;
     console) stage console console_tests ;;
     lab) stage lab lab_tests ;;
-    *) stage "$only" module_tests -am -pl "$only" ;;
+    *) stage "$only" module_tests "$(module_dependencies "$only" | xargs)" ;;
   esac
 }
 
@@ -205,27 +206,30 @@ console_tests() {
   if [ "$code" -ne 0 ] && [ "$failed" -eq 0 ]; then failed=1; fi
 }
 
-# module_tests ARGUMENT...: two modules at a time, for many tests run real daemons and wait in real time.
+# when_idle FUNCTION ARGUMENT...: in a stage beside others, with only the processor time that they leave.
+when_idle() {
+  chrt --idle --pid 0 "$BASHPID"
+  "$@"
+}
+
+# module_tests "MODULE...": two modules at a time, for many tests run real daemons and wait in real time.
 module_tests() {
-  link_modules
-  run_surefire "$STAGE_LOG" -T2 surefire:test -Dlab.tests.skip=true "$@" || failed=$((failed + 1))
-  count_reports "${ALL_MODULES% lab}" "$@"
+  run_surefire "$STAGE_LOG" -T2 surefire:test -pl "${1// /,}" || failed=$((failed + 1))
+  count_reports "$1"
 }
 
 # The lab's own tests, after all others, for they measure times on real virtual machines.
 lab_tests() {
-  local runs goals
+  local name
   # Some of these tests look at the console's pages.
   build_console
   # The jars are those of the stage before; with a cache of another build the programs start without one.
   train agent
   train manager
-  link_modules
-  for runs in "${LAB_RUNS[@]}"; do
-    read -ra goals <<<"$runs"
-    aside "lab $runs" run_surefire "$TEST_LOGS/lab-${goals[0]}.log" -pl lab "${goals[@]/#/surefire:test@}" "-DtempDir=surefire-${goals[0]}"
-  done
-  for runs in "${LAB_RUNS[@]}"; do await_aside "lab $runs" || failed=$((failed + 1)); done
+  # The runs of Surefire in lab/pom.xml, one at a time: on two cores a second lab makes managers late.
+  run_surefire "$TEST_LOGS/lab-hosts.log" -pl lab surefire:test@default-test || failed=$((failed + 1))
+  for name in "${!ASIDE[@]}"; do wait "${ASIDE[$name]}" || true; done
+  run_surefire "$TEST_LOGS/lab-management.log" -pl lab surefire:test@{installed,pair,installation} || failed=$((failed + 1))
   count_reports lab
 }
 
@@ -256,8 +260,7 @@ run_surefire() {
 
 # Adds up the reports, and counts every test class without one as failed: none is left out silently.
 count_reports() {
-  local module report class name numbers selected=''
-  [[ "$*" = *" -pl "* ]] && selected=${*##* -pl }
+  local module report class name numbers
   for module in $1; do
     for report in "$HOLDFAST_HOME/$module"/target/surefire-reports/TEST-*.xml; do
       [ -f "$report" ] || continue
@@ -267,7 +270,6 @@ count_reports() {
       failures=$(attribute failures "$numbers") skips=$(attribute skipped "$numbers")
       passed=$((passed + tests - errors - failures - skips)) failed=$((failed + errors + failures)) skipped=$((skipped + skips))
     done
-    if [ -n "$selected" ] && [ "$module" != "$selected" ]; then continue; fi
     while IFS= read -r class; do
       name=${class#"$HOLDFAST_HOME/$module/src/test/java/"}
       name=${name%.java}

@@ -32,7 +32,7 @@ class HistoriesTest {
         }
         Process git = new ProcessBuilder("git", "rev-parse", "HEAD").start();
         String hash = new String(git.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).trim();
-        boolean known = git.waitFor(10, TimeUnit.SECONDS) && git.exitValue() == 0 && hash.length() >= 7;
+        boolean known = git.waitFor(5, TimeUnit.MINUTES) && git.exitValue() == 0 && hash.length() >= 7;
         return known ? Long.parseLong(hash.substring(0, 7), 16) : 1;
     }
 

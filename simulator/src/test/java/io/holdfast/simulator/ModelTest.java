@@ -138,8 +138,8 @@ class ModelTest {
             throw new AssertionError(
                     command.getFirst() + " cannot be run; install the Debian packages spin and gcc", e);
         }
-        assertThat(process.waitFor(5, TimeUnit.MINUTES))
-                .as("five minutes are enough for " + command)
+        assertThat(process.waitFor(20, TimeUnit.MINUTES))
+                .as("twenty minutes are enough for " + command)
                 .isTrue();
         String output = Files.readString(log, StandardCharsets.UTF_8);
         assertThat(process.exitValue()).as(command + "\n" + output).isZero();
