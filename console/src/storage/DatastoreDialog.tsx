@@ -8,7 +8,11 @@ type Datastore = Schemas["Datastore"];
 interface Typed {
   name: string;
   cluster: string;
-  kind: "iscsi" | "directory";
+  kind: keyof typeof fieldsOf;
+  monitors: string;
+  pool: string;
+  cephUsername: string;
+  cephKey: string;
   path: string;
   portal: string;
   target: string;
@@ -17,6 +21,12 @@ interface Typed {
   password?: string;
   inFlightMillis: number;
 }
+
+const fieldsOf = {
+  iscsi: ["portal", "target"],
+  ceph: ["monitors", "pool", "cephUsername"],
+  directory: ["path"],
+} as const;
 
 const required = [{ required: true }];
 
@@ -30,6 +40,11 @@ async function save(store: Datastore | undefined, typed: Typed) {
       await client.PATCH("/datastores/{datastore}", { params, body: { inFlightMillis, ...login } }),
     );
   }
+  if (typed.kind === "ceph") {
+    const monitors = typed.monitors.split(/[\s,，]+/).filter(Boolean);
+    const ceph = { monitors, pool: typed.pool, username: typed.cephUsername, key: typed.cephKey.trim() };
+    return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, ceph } }));
+  }
   const location =
     typed.kind === "iscsi" ? { iscsi: { portal, target, leaseLun, ...login } } : { sharedPath: { path } };
   return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, ...location } }));
@@ -40,8 +55,8 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
   const words = useWords();
   const queries = useQueryClient();
   const [form] = Form.useForm<Typed>();
-  const kind = Form.useWatch("kind", form);
-  const iscsi = store ? store.iscsi !== undefined : kind !== "directory";
+  const kind = Form.useWatch("kind", form) ?? "iscsi";
+  const iscsi = store ? store.iscsi !== undefined : kind === "iscsi";
   const saving = useMutation({
     mutationFn: (typed: Typed) => save(store, typed),
     onSuccess: () => {
@@ -75,7 +90,7 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
             <InputNumber min={0} max={600_000} precision={0} suffix="ms" style={{ width: 160 }} />
           </Form.Item>
         ) : (
-          <Location iscsi={iscsi} />
+          <Location kind={kind} />
         )}
         {iscsi ? (
           <>
@@ -96,7 +111,7 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
   );
 }
 
-function Location({ iscsi }: { iscsi: boolean }) {
+function Location({ kind }: Pick<Typed, "kind">) {
   const words = useWords();
   const clusters = useQuery({
     queryKey: ["cluster-choices"],
@@ -114,16 +129,22 @@ function Location({ iscsi }: { iscsi: boolean }) {
         <Radio.Group
           options={[
             { value: "iscsi", label: "iSCSI" },
+            { value: "ceph", label: "Ceph" },
             { value: "directory", label: words.t("datastores.directory") },
           ]}
         />
       </Form.Item>
-      {(iscsi ? (["portal", "target"] as const) : (["path"] as const)).map((field) => (
+      {fieldsOf[kind].map((field) => (
         <Form.Item key={field} name={field} label={words.t(`datastores.${field}`)} rules={required}>
           <Input />
         </Form.Item>
       ))}
-      {iscsi ? (
+      {kind === "ceph" ? (
+        <Form.Item name="cephKey" label={words.t("datastores.cephKey")} rules={required}>
+          <Input.Password autoComplete="new-password" />
+        </Form.Item>
+      ) : null}
+      {kind === "iscsi" ? (
         <Form.Item name="leaseLun" label={words.t("datastores.leaseLun")} rules={required}>
           <InputNumber min={0} precision={0} />
         </Form.Item>

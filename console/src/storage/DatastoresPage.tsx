@@ -8,6 +8,7 @@ import { LoadFailure } from "../common/LoadFailure";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { CephReplicas } from "./CephReplicas";
 import { DatastoreDialog } from "./DatastoreDialog";
 
 type Datastore = Schemas["Datastore"];
@@ -36,6 +37,7 @@ export function DatastoresPage() {
         </Allowed>
       </div>
       <DatastoreTable datastores={datastores.data} onChange={setEdited} />
+      {datastores.data?.map((store) => (store.ceph ? <CephReplicas key={store.id} store={store} /> : null))}
       {edited ? (
         <DatastoreDialog store={edited === "new" ? undefined : edited} onClose={() => setEdited(undefined)} />
       ) : null}
@@ -58,9 +60,15 @@ export function DatastoreTable({
     {
       title: words.t("datastores.location"),
       key: "location",
-      render: (_, { iscsi, sharedPath }) => (
+      render: (_, { iscsi, ceph, sharedPath }) => (
         <>
           <div>{iscsi ? `${iscsi.portal}/${iscsi.target}` : sharedPath?.path}</div>
+          {ceph ? (
+            <>
+              <div>Ceph {ceph.pool}</div>
+              <Typography.Text type="secondary">{ceph.monitors.join(", ")}</Typography.Text>
+            </>
+          ) : null}
           {iscsi?.chapUsername ? (
             <Typography.Text type="secondary">
               {words.t("datastores.chapUsername")} {iscsi.chapUsername}

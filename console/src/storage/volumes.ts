@@ -24,13 +24,15 @@ export function useVolumesChanged(): () => void {
   return () => void queries.invalidateQueries({ queryKey: ["volumes"] });
 }
 
-/** Shared directories, in which volumes can be made. */
+/** Datastores in which volumes can be made. Shared directories come first, because their discs serve every VM. */
 export function useDirectories() {
   return useQuery({
     queryKey: ["directories"],
     enabled: useMay("viewer", "some-cluster"),
     queryFn: async () =>
-      unwrap("datastores", await client.GET("/datastores")).items.filter((store) => store.sharedPath !== undefined),
+      unwrap("datastores", await client.GET("/datastores"))
+        .items.filter((store) => store.sharedPath || store.ceph)
+        .sort((one, other) => Number(!one.sharedPath) - Number(!other.sharedPath)),
     refetchInterval: 30_000,
   });
 }

@@ -1043,7 +1043,7 @@ paths:
       operationId: changeDatastore
       x-role: administrator
       x-scope: cluster
-      summary: Change the CHAP login, or the wait for writes in flight
+      summary: Change the login, Ceph's monitors, or the wait for writes in flight
       description: Every host tries a new login first. Running VMs keep the login with which they were started.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1118,7 +1118,7 @@ paths:
       operationId: resizeVolume
       x-role: operator
       x-scope: cluster
-      summary: Make a QCOW2 disk larger, also while its VM runs
+      summary: Make a QCOW2 or Ceph disk larger, also while its VM runs
       description: It never becomes smaller. Where its VM is off, the file grows at the next start.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1366,7 +1366,7 @@ paths:
       x-role: operator
       x-scope: group
       summary: Take a snapshot of all disks of a VM at one instant, also while it runs
-      description: Every disk that is written must be a QCOW2 file in a shared directory. The guest's file systems are frozen for it where the guest has an agent.
+      description: Every disk that is written must lie on Ceph, or be a QCOW2 file in a shared directory. The guest's file systems are frozen for it where the guest has an agent.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1959,14 +1959,14 @@ components:
       type: object
       required: [datastore, name]
       properties:
-        datastore: {type: string, description: A shared directory}
+        datastore: {type: string, description: A shared directory or a Ceph pool}
         cluster: {type: string, default: default}
         name: {type: string}
         sizeBytes: {type: integer, description: 'Needed, but for a copy, which is as large as what it is made of, or larger; and for what is fetched'}
         url: {type: string, description: 'Fetch it from this web server, by http or https. Addresses that only this machine reaches are refused.'}
         sha256: {type: string, description: 'What the fetched file must have'}
         copyOf: {type: string, description: 'Name or id of another volume. No VM may write to it until the copy is made.'}
-        format: {type: string, enum: [raw, qcow2], default: qcow2}
+        format: {type: string, enum: [raw, qcow2], description: 'Default: qcow2. On Ceph only raw.'}
         image: {type: boolean, default: false}
         upload: {type: boolean, description: 'Its content is sent afterwards; default: only for an image'}
     NewDisc:
@@ -2832,10 +2832,15 @@ components:
           type: object
           required: [portal, target, leaseLun]
           properties: {portal: {type: string}, target: {type: string}, leaseLun: {type: integer}, chapUsername: {type: [string, 'null']}}
+        ceph:
+          type: object
+          required: [fsid, monitors, pool, username]
+          properties: {fsid: {type: string}, monitors: {type: array, items: {type: string}}, pool: {type: string}, username: {type: string}}
+        cephStatus: {$ref: '#/components/schemas/CephStatus'}
         sharedPath: {type: object, required: [path], properties: {path: {type: string}}}
         space:
           type: object
-          description: Of a shared directory, as a host sees it. Below 10 % free an alarm is raised, below 5 % nothing new is made there.
+          description: Of a shared directory or a Ceph pool, as a host sees it. Below 10 % free an alarm is raised, below 5 % nothing new is made there.
           required: [capacityBytes, freeBytes]
           properties: {capacityBytes: {type: integer}, freeBytes: {type: integer}}
         hosts:
@@ -2858,16 +2863,44 @@ components:
       properties:
         username: {type: string, maxLength: 223}
         password: {type: string, minLength: 12, maxLength: 223}
+    CephStatus:
+      type: object
+      description: Read every 10 s. Only the answers of /datastores have it, and only while Ceph answers.
+      required: [health, reasons, replicas, minReplicas, failureDomain, degradedShare, recoveryBytesPerSecond, osds]
+      properties:
+        health: {$ref: '#/components/schemas/PlaneState'}
+        reasons: {type: array, items: {type: string}, description: In Ceph's own words}
+        replicas: {type: integer}
+        minReplicas: {type: integer, description: With fewer replicas the pool stands still}
+        failureDomain: {type: string}
+        degradedShare: {type: number, description: 'Share of missing replicas in the whole Ceph cluster, 0 to 1'}
+        recoveryBytesPerSecond: {type: integer}
+        osds:
+          type: array
+          items: {type: object, required: [id, host, up], properties: {id: {type: integer}, host: {type: string}, up: {type: boolean}}}
     DatastoreChange:
       type: object
       properties:
+        ceph:
+          type: object
+          description: Other monitors of the same Ceph cluster, or another username with its key
+          properties: {monitors: {type: array, items: {type: string}}, username: {type: string}, key: {type: string}}
         chap: {$ref: '#/components/schemas/Chap'}
         inFlightMillis: {type: integer, minimum: 0, maximum: 600000}
     NewDatastore:
       type: object
       required: [name]
-      description: Exactly one of iscsi and sharedPath.
+      description: Exactly one of iscsi, ceph and sharedPath.
       properties:
+        ceph:
+          type: object
+          description: A pool with three replicas or more, in a Ceph cluster that exists
+          required: [monitors, pool, username, key]
+          properties:
+            monitors: {type: array, minItems: 1, maxItems: 9, items: {type: string}, description: The default port is 3300}
+            pool: {type: string}
+            username: {type: string}
+            key: {type: string, description: Of cephx}
         name: {type: string}
         cluster: {type: string, default: default}
         iscsi:

@@ -10,6 +10,7 @@ import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseAreas;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.libvirt.LibVirtConnection;
+import io.holdfast.agent.link.CephCommands;
 import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.link.DatastoreCommands;
 import io.holdfast.agent.link.DatastoreSpace;
@@ -138,6 +139,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final KeeperView keeper;
     private final AgentStatusWriter status;
     private final DatastoreCommands datastores;
+    private final CephCommands ceph;
+    private final ExecutorService cephWorkers = Workers.bounded("ceph", 8);
     private final DiskInspection disks;
     private final Screens screens;
     private final VolumeFiles volumes;
@@ -213,6 +216,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         copies = new VmCopies(configuration.runDirectory().resolve("vms"), localRuns);
         mailbox = new Mailbox(epochs, welcomes, this::memory, vms, storageWorkers, this::changed);
         datastores = new DatastoreCommands(leases, areas, welcomes::last);
+        ceph = new CephCommands(
+                configuration.hostId(), welcomes::last, localRuns::anyAliveOn, id -> admitted && !leases.held(id));
         disks = new DiskInspection(configuration.hostId());
         volumes = new VolumeFiles(disks, () -> welcomes.last().getDatastoresList());
         slots = new SlotReports(welcomes::last);
@@ -265,6 +270,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("heartbeats", heartbeats);
         daemon("thaw", snapshots.thawing());
         daemon("io-errors", ioErrors);
+        daemon("ceph-return", ceph);
         daemon("routes", managementInterfaces);
         daemon("switches", switches);
         daemon("incoming", target);
@@ -409,6 +415,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case PROBE_PEER -> new CommandDesk.Work(probeWorkers, PeerProbe::ask);
             case WRITE_MAILBOX -> new CommandDesk.Work(storageWorkers, datastores::writeMailbox);
             case PROBE_DATASTORE -> new CommandDesk.Work(storageWorkers, datastores::probe);
+            case CEPH -> new CommandDesk.Work(cephWorkers, ceph::carryOut);
             case INSPECT_DISK -> new CommandDesk.Work(storageWorkers, disks::inspect);
             case PREPARE_INCOMING, MIGRATE_VM, RESUME_VM, CANCEL_MIGRATION ->
                 configuration.migrationAddress().isEmpty()

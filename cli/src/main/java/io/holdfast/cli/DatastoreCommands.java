@@ -2,7 +2,11 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,6 +18,8 @@ final class DatastoreCommands implements Runnable {
 
     private static final String CHAP_HELP =
             "CHAP login at the target; the password is read from HOLDFAST_CHAP_PASSWORD";
+
+    private static final String CEPH_HELP = "User at Ceph; the key is read from HOLDFAST_CEPH_KEY";
 
     private final Holdfast root;
 
@@ -74,14 +80,31 @@ final class DatastoreCommands implements Runnable {
                             description = "Directory that every host sees under the same path")
                     @Nullable
                     String path,
+            @Option(
+                            names = "--ceph",
+                            paramLabel = "MONITORS/POOL",
+                            description = "A Ceph pool, for example 10.0.2.1,10.0.2.2,10.0.2.3/vms")
+                    @Nullable
+                    String ceph,
+            @Option(names = "--ceph-username", paramLabel = "NAME", description = CEPH_HELP) @Nullable String cephUser,
             @Option(names = "--chap-username", paramLabel = "NAME", description = CHAP_HELP) @Nullable
                     String chapUser) {
         ObjectNode body = Json.object().put("name", name);
         if (!cluster.isEmpty()) {
             body.put("cluster", cluster);
         }
-        if ((iscsi == null) == (path == null)) {
-            throw root.wrong("say where the datastore is: either --iscsi with --lease-lun, or --path");
+        if (Stream.of(iscsi, ceph, path).filter(Objects::nonNull).count() != 1) {
+            throw root.wrong("say where the datastore is: either --iscsi with --lease-lun, or --path, or --ceph");
+        }
+        if ((ceph == null) != (cephUser == null)) {
+            throw root.wrong("--ceph and --ceph-username need each other");
+        }
+        if (ceph != null) {
+            if (!ceph.matches("[^/]+/[^/]+")) {
+                throw root.wrong("--ceph is '" + ceph + "', but must be MONITORS/POOL");
+            }
+            int slash = ceph.indexOf('/');
+            putCeph(body.putObject("ceph").put("pool", ceph.substring(slash + 1)), ceph.substring(0, slash), cephUser);
         }
         if (path != null) {
             body.putObject("sharedPath").put("path", path);
@@ -98,11 +121,18 @@ final class DatastoreCommands implements Runnable {
         return session.done(session.api().post("/datastores", body), "datastore.added", name);
     }
 
-    @Command(name = "set", description = "Changes the CHAP login, or how long a restart waits for writes in flight")
+    @Command(name = "set", description = "Changes the login, or how long a restart waits for writes in flight")
     int set(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Option(names = "--chap-username", paramLabel = "NAME", description = CHAP_HELP) @Nullable String chapUser,
             @Option(names = "--no-chap", description = "The target asks for no login any more") boolean noChap,
+            @Option(
+                            names = "--ceph-monitors",
+                            paramLabel = "MONITORS",
+                            description = "Addresses of Ceph's monitors, with commas")
+                    @Nullable
+                    String monitors,
+            @Option(names = "--ceph-username", paramLabel = "NAME", description = CEPH_HELP) @Nullable String cephUser,
             @Option(
                             names = "--in-flight-millis",
                             paramLabel = "N",
@@ -118,15 +148,33 @@ final class DatastoreCommands implements Runnable {
         } else if (chapUser != null) {
             putChap(body, chapUser);
         }
+        if (monitors != null || cephUser != null) {
+            putCeph(body.putObject("ceph"), monitors, cephUser);
+        }
         if (inFlight != null) {
             body.put("inFlightMillis", inFlight);
         }
         if (body.isEmpty()) {
-            throw root.wrong("say what to change: --chap-username, --no-chap or --in-flight-millis");
+            throw root.wrong(
+                    "say what to change: --chap-username, --no-chap, --ceph-monitors, --ceph-username or --in-flight-millis");
         }
         Session session = root.session();
         String answer = session.api().patch(ApiClient.path("datastores", name), body);
-        return session.done(answer, body.has("chap") ? "datastore.loginChanged" : "datastore.changed", name);
+        return session.done(
+                answer, body.has("chap") || cephUser != null ? "datastore.loginChanged" : "datastore.changed", name);
+    }
+
+    private void putCeph(ObjectNode ceph, @Nullable String monitors, @Nullable String user) {
+        if (monitors != null) {
+            List.of(monitors.split(",", -1)).forEach(ceph.putArray("monitors")::add);
+        }
+        if (user != null) {
+            String key = root.environment("HOLDFAST_CEPH_KEY");
+            if (key.isEmpty()) {
+                throw root.wrong("--ceph-username needs the key in HOLDFAST_CEPH_KEY");
+            }
+            ceph.put("username", user).put("key", key);
+        }
     }
 
     private void putChap(ObjectNode parent, String user) {
@@ -166,6 +214,7 @@ final class DatastoreCommands implements Runnable {
                 .add("location", location(datastore))
                 .add("leaseLun", Json.string(datastore, "iscsi", "leaseLun"))
                 .add("chapUsername", Json.string(datastore, "iscsi", "chapUsername"))
+                .add("cephUsername", Json.string(datastore, "ceph", "username"))
                 .add("leaseProfile", Json.string(datastore, "leaseProfile"))
                 .add("survivesMillis", Json.string(datastore, "survivesMillis"))
                 .add("restartWaitMillis", Json.string(datastore, "inFlightMillis"))
@@ -179,9 +228,46 @@ final class DatastoreCommands implements Runnable {
                     View.value(host, "lastWriteMillis"));
         }
         table.print(session.terminal(), session.words().of("none.hosts"));
+        if (datastore.has("cephStatus")) {
+            printCeph(session, datastore.path("cephStatus"));
+        }
+    }
+
+    private static void printCeph(Session session, JsonNode status) {
+        session.terminal().line("");
+        session.details()
+                .add("cephHealth", View.code(session, status, "health"))
+                .add("cephReasons", joined(status.path("reasons"), "; "))
+                .add("replicas", Json.string(status, "replicas"))
+                .add(
+                        "replicasMissing",
+                        (int) Math.ceil(100 * status.path("degradedShare").asDouble()) + " %")
+                .add("recoveryRate", View.size(status, "recoveryBytesPerSecond"))
+                .print();
+        session.terminal().line("");
+        Table table = session.table("host", ">osd", "state");
+        for (JsonNode osd : status.path("osds")) {
+            table.row(
+                    View.value(osd, "host"),
+                    View.value(osd, "id"),
+                    osd.path("up").asBoolean()
+                            ? new Cell(session.words().of("datastore.osdUp"), Style.GOOD)
+                            : new Cell(session.words().of("datastore.osdDown"), Style.BAD));
+        }
+        table.print(session.terminal(), session.words().of("none.hosts"));
+    }
+
+    private static String joined(JsonNode texts, String separator) {
+        StringJoiner result = new StringJoiner(separator);
+        texts.forEach(text -> result.add(text.asText()));
+        return result.toString();
     }
 
     private static String location(JsonNode datastore) {
+        if (datastore.has("ceph")) {
+            return "ceph " + joined(datastore.path("ceph").path("monitors"), ",") + "/"
+                    + Json.string(datastore, "ceph", "pool");
+        }
         JsonNode iscsi = datastore.path("iscsi");
         return iscsi.isObject()
                 ? "iscsi " + Json.string(iscsi, "portal") + "/" + Json.string(iscsi, "target")

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast volume …}. */
-@Command(name = "volume", description = "Disks that Holdfast makes on a shared directory")
+@Command(name = "volume", description = "Disks that Holdfast makes in a shared directory or on Ceph")
 final class VolumeCommands implements Runnable {
     private final Holdfast root;
     private final VolumeWork work;
@@ -35,7 +35,9 @@ final class VolumeCommands implements Runnable {
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "SIZE", description = "For example 20GiB") String size,
             @Option(names = "--datastore", paramLabel = "NAME", required = true) String datastore,
-            @Option(names = "--format", paramLabel = "qcow2|raw", defaultValue = "qcow2") String format) {
+            @Option(names = "--format", paramLabel = "qcow2|raw", description = "Default: qcow2, and raw on Ceph")
+                    @Nullable
+                    String format) {
         long bytes;
         try {
             bytes = Bytes.parse(size);
@@ -43,11 +45,11 @@ final class VolumeCommands implements Runnable {
             throw root.wrong("SIZE: " + wrong.getMessage());
         }
         Session session = root.session();
-        ObjectNode body = Json.object()
-                .put("datastore", datastore)
-                .put("name", name)
-                .put("sizeBytes", bytes)
-                .put("format", format);
+        ObjectNode body =
+                Json.object().put("datastore", datastore).put("name", name).put("sizeBytes", bytes);
+        if (format != null) {
+            body.put("format", format);
+        }
         return session.done(session.api().post("/volumes", body), "volume.created", name);
     }
 

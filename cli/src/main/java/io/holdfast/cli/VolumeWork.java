@@ -117,13 +117,13 @@ record VolumeWork(Holdfast root) {
         return ExitCode.FAILED;
     }
 
-    /** Of the shared directories, when there is one. */
+    /** Of the shared directories and Ceph pools, when there is one. */
     private String onlyDirectory(Session session) {
         String found = "";
         for (JsonNode datastore : session.api().read("/datastores").path("items")) {
-            if (datastore.path("sharedPath").isObject()) {
+            if (datastore.path("sharedPath").isObject() || datastore.has("ceph")) {
                 if (!found.isEmpty()) {
-                    throw root.wrong("there are several shared directories; choose one with --datastore");
+                    throw root.wrong("there are several shared directories or Ceph pools; choose one with --datastore");
                 }
                 found = Json.string(datastore, "name");
             }

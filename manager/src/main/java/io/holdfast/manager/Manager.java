@@ -18,6 +18,7 @@ import io.holdfast.manager.link.AgentConfigurations;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentLinkServer;
 import io.holdfast.manager.link.AgentListener;
+import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.CommandSigner;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostSessions;
@@ -202,13 +203,13 @@ public final class Manager implements AutoCloseable {
         hub = new EventHub(UUID.randomUUID().toString().substring(0, 8));
         live = new LiveView(hub, clusters::states, views.inventory(), views.vms(), views.story());
         PowerRelay relay = new PowerRelay();
-        runner = new CommandRunner(link, signer, world.power(), ledger, relay);
+        DatastoreProbe probe = new DatastoreProbe(link, PROBE_LIMIT);
+        runner = new CommandRunner(link, signer, world.power(), new CephRequests(probe), ledger, relay);
         PowerMonitor monitor =
                 new PowerMonitor(clusters, world.power(), runner::access, sightings, live, this::wallMillis);
         relay.to(monitor);
         DatabaseWatch database = new DatabaseWatch(
                 ledger, clusters, live, this::wallMillis, () -> world.end().accept(End.DATABASE_REFUSES));
-        DatastoreProbe probe = new DatastoreProbe(link, PROBE_LIMIT);
         HostSessions sessions = new HostSessions(link, PROBE_LIMIT);
         AgentRouter router = new AgentRouter(configurations, clusters, probe, sessions, arbiters, hostSights, ledger);
         router.results(runner);

@@ -7,11 +7,13 @@ import io.holdfast.manager.access.FourEyes;
 import io.holdfast.manager.access.People;
 import io.holdfast.manager.access.WebCertificate;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
+import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.PowerScheduleTimer;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentLink;
+import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.link.VmCopies;
@@ -140,6 +142,12 @@ final class ManagerRoutes {
                 parts.identity().wallMillis(),
                 (alarm, active) -> tell(parts, alarm, active)));
         Writes writes = new Writes(parts.ledger(), second, parts.people().secret());
+        CephWatch ceph = new CephWatch(
+                parts.clusters(),
+                new CephRequests(parts.probe()),
+                parts.identity().wallMillis(),
+                (alarm, active) -> tell(parts, alarm, active));
+        ceph.start(parts.timers());
         StoryRoutes story = new StoryRoutes(
                 parts.clusters(),
                 directory,
@@ -147,7 +155,7 @@ final class ManagerRoutes {
                 parts.views().story(),
                 parts.monitor(),
                 parts.database(),
-                () -> alarms(parts, new OwnFiles(settings.state())));
+                () -> alarms(parts, ceph, new OwnFiles(settings.state())));
         GrantWords words = new GrantWords(parts.clusters());
         Doorkeeper doorkeeper = new Doorkeeper(parts.people().signIn(), parts.audit(), words, settings.signIn());
         List<Route> routes = new ArrayList<>();
@@ -217,7 +225,13 @@ final class ManagerRoutes {
                         directory, writes, parts.authority(), new HostCertificates(parts.ledger()), advertised)
                 .routes());
         routes.addAll(new DatastoreRoutes(
-                        parts.clusters(), directory, writes, parts.views().inventory(), parts.probe(), parts.box())
+                        parts.clusters(),
+                        directory,
+                        writes,
+                        parts.views().inventory(),
+                        parts.probe(),
+                        parts.box(),
+                        ceph)
                 .routes());
         SnapshotWorks snapshots = new SnapshotWorks(parts.probe());
         var unused = new SnapshotTimer(parts.clusters(), snapshots, parts.timers());
@@ -279,11 +293,12 @@ final class ManagerRoutes {
     }
 
     /** Those that belong to no cluster. */
-    private static List<Alarm> alarms(Parts parts, OwnFiles files) {
+    private static List<Alarm> alarms(Parts parts, CephWatch ceph, OwnFiles files) {
         List<Alarm> all = new ArrayList<>(parts.notifier().alarms());
         all.addAll(parts.people().accounts().alarms());
         all.addAll(parts.people().forwarder().alarms());
         all.addAll(parts.renewal().alarms());
+        all.addAll(ceph.alarms());
         all.addAll(files.alarms(parts.identity().wallMillis().getAsLong()));
         all.addAll(parts.readiness().alarms());
         return all;

@@ -18,6 +18,8 @@ public interface LeaseAreas {
                 int seconds = Math.clamp(times.lossNanos() / 2_000_000_000L, 1, 5);
                 yield new IscsiLeaseArea(datastore.getIscsi(), InitiatorName.of(hostId), seconds);
             }
+            case CEPH ->
+                new RadosLeaseArea(datastore.getCeph(), hostId, Math.clamp(times.lossNanos() / 2_000_000_000L, 2, 5));
             case SHARED_PATH ->
                 new FileLeaseArea(Path.of(datastore.getSharedPath().getPath()));
             case LOCATION_NOT_SET ->

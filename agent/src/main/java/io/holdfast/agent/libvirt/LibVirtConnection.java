@@ -235,15 +235,15 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
     }
 
     @Override
-    public void setSecret(String xml, String value) throws Failure {
+    public void setSecret(String xml, byte[] value) throws Failure {
         use("keep", (borrowed, arena) -> {
             var secret = (MemorySegment) LibVirt.DEFINE_SECRET.invokeExact(borrowed, arena.allocateFrom(xml), 0);
             if (secret.address() == 0) {
                 throw failure("keep a password", borrowed);
             }
             try {
-                MemorySegment text = arena.allocateFrom(value);
-                int result = (int) LibVirt.SET_SECRET.invokeExact(secret, text, text.byteSize() - 1, 0);
+                MemorySegment bytes = arena.allocateFrom(ValueLayout.JAVA_BYTE, value);
+                int result = (int) LibVirt.SET_SECRET.invokeExact(secret, bytes, bytes.byteSize(), 0);
                 check(result, "keep a password", borrowed);
                 return true;
             } finally {

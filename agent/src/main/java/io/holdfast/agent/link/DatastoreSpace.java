@@ -3,9 +3,6 @@ package io.holdfast.agent.link;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.LeaseStatus;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -16,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How much room there is on shared directories. A storage that hangs holds up one reader of its own, and neither the
- * reports nor the leases.
+ * How much room there is in shared directories and Ceph pools. A storage that hangs holds up one reader of its own, and
+ * neither the reports nor the leases.
  */
 public final class DatastoreSpace {
     private static final Logger LOG = LoggerFactory.getLogger(DatastoreSpace.class);
@@ -47,7 +44,7 @@ public final class DatastoreSpace {
         }
         lastLook = System.nanoTime();
         for (Datastore datastore : datastores.get()) {
-            if (datastore.hasSharedPath() && reading.add(datastore.getDatastoreId())) {
+            if (!datastore.hasIscsi() && reading.add(datastore.getDatastoreId())) {
                 readers.execute(() -> read(datastore));
             }
         }
@@ -55,11 +52,8 @@ public final class DatastoreSpace {
 
     private void read(Datastore datastore) {
         try {
-            FileStore store =
-                    Files.getFileStore(Path.of(datastore.getSharedPath().getPath()));
-            seen.put(
-                    datastore.getDatastoreId(),
-                    new Seen(store.getTotalSpace(), store.getUsableSpace(), System.nanoTime()));
+            VolumeStore.Usage usage = VolumeStore.of(datastore).usage();
+            seen.put(datastore.getDatastoreId(), new Seen(usage.capacity(), usage.free(), System.nanoTime()));
         } catch (IOException | RuntimeException e) {
             LOG.debug("space of {} can't be read", datastore.getDatastoreId(), e);
         } finally {

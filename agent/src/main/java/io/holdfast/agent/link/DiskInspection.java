@@ -1,7 +1,10 @@
 package io.holdfast.agent.link;
 
-import io.holdfast.agent.vm.ChapLogin;
+import io.holdfast.agent.ceph.Rados;
+import io.holdfast.agent.ceph.RbdImage;
+import io.holdfast.agent.vm.RbdDisks;
 import io.holdfast.agent.vm.Results;
+import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
@@ -56,6 +59,17 @@ public final class DiskInspection {
      * @throws IOException it isn't there, can't be read, or a QEMU has it open
      */
     DiskContent content(Datastore datastore, String volume, boolean boots) throws IOException, InterruptedException {
+        if (datastore.hasCeph()) {
+            try (Rados rados = Rados.connect(datastore.getCeph());
+                    RbdImage image = new RbdImage(rados, volume)) {
+                image.checkFree();
+                return DiskContent.newBuilder()
+                        .setFormat("raw")
+                        .setSizeBytes(image.sizeBytes())
+                        .setBootRecord(boots && bootRecord(datastore, RbdDisks.image(datastore, volume)))
+                        .build();
+            }
+        }
         String place = place(datastore, volume);
         String said = run(List.of("qemu-img", "info", "json:{\"file\":" + place + "}"), LIMIT_SECONDS, datastore);
         String format = found(FORMAT, said);
@@ -71,6 +85,9 @@ public final class DiskInspection {
 
     /** A volume for QEMU's tools, opened in this format and never in one that they guess. */
     String image(Datastore datastore, String volume, DiskFormat format) throws IOException {
+        if (datastore.hasCeph()) {
+            return RbdDisks.image(datastore, volume);
+        }
         String driver = format == DiskFormat.DISK_QCOW2 ? "qcow2" : "raw";
         return "json:{\"driver\":\"" + driver + "\",\"file\":" + place(datastore, volume) + "}";
     }
@@ -91,8 +108,8 @@ public final class DiskInspection {
             return "{\"driver\":\"" + driver + "\",\"filename\":" + quoted(file.toString()) + "}";
         }
         Iscsi iscsi = datastore.getIscsi();
-        String login = ChapLogin.needed(datastore)
-                ? ",\"user\":" + quoted(iscsi.getChapUser()) + ",\"password-secret\":" + quoted(ChapLogin.SECRET)
+        String login = StorageLogin.needed(datastore)
+                ? ",\"user\":" + quoted(iscsi.getChapUser()) + ",\"password-secret\":" + quoted(StorageLogin.SECRET)
                 : "";
         return "{\"driver\":\"iscsi\",\"transport\":\"tcp\",\"portal\":" + quoted(iscsi.getPortal()) + ",\"target\":"
                 + quoted(iscsi.getTarget()) + ",\"lun\":" + Integer.parseInt(volume) + ",\"initiator-name\":"
@@ -129,7 +146,7 @@ public final class DiskInspection {
         return run(command, limitSeconds, Datastore.getDefaultInstance());
     }
 
-    private static String run(List<String> command, long limitSeconds, Datastore datastore)
+    static String run(List<String> command, long limitSeconds, Datastore datastore)
             throws IOException, InterruptedException {
         Path output = Files.createTempFile("holdfast-disk", "");
         try {
@@ -137,7 +154,7 @@ public final class DiskInspection {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             builder.environment().put("LC_ALL", "C");
-            Process process = ChapLogin.start(builder, datastore);
+            Process process = StorageLogin.start(builder, datastore);
             if (!process.waitFor(limitSeconds, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new IOException("the storage doesn't answer within " + limitSeconds + " s");

@@ -86,7 +86,7 @@ public final class Uploads {
             expected = asked.getSha256();
             this.draft = draft;
             this.from = from;
-            file = FileChannel.open(draft.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            file = FileChannel.open(draft.path(size), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             try {
                 digest = MessageDigest.getInstance("SHA-256");
             } catch (NoSuchAlgorithmException impossible) {

@@ -3,14 +3,15 @@ package io.holdfast.agent.link;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.holdfast.agent.vm.ChapLogin;
 import io.holdfast.agent.vm.Results;
+import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CopyVolume;
 import java.io.IOException;
 import java.io.Reader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -70,25 +71,7 @@ final class VolumeCopy implements ClientResponseObserver<Carried, Carried>, Runn
     private CommandResult copied() throws IOException, InterruptedException {
         String source = volumes.source(asked);
         try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id)) {
-            String file = draft.path().toString();
-            // Past the cache: a flood of dirty pages would hold up the leases on the same storage.
-            String clusters = "cluster_size=" + VolumeFiles.clusterBytes(asked.getSizeBytes());
-            convert(List.of(
-                    "qemu-img",
-                    "convert",
-                    "-p",
-                    "-t",
-                    "none",
-                    "-T",
-                    "none",
-                    "-O",
-                    "qcow2",
-                    "-o",
-                    clusters,
-                    source,
-                    file));
-            DiskInspection.run(
-                    List.of("qemu-img", "resize", "-q", "-f", "qcow2", file, String.valueOf(asked.getSizeBytes())));
+            draft.copy(source, asked.getSizeBytes(), this::convert);
             if (!asked.getVariablesOf().isEmpty()) {
                 volumes.copyVariables(asked);
             }
@@ -96,7 +79,10 @@ final class VolumeCopy implements ClientResponseObserver<Carried, Carried>, Runn
         }
     }
 
-    private void convert(List<String> command) throws IOException, InterruptedException {
+    private void convert(List<String> arguments) throws IOException, InterruptedException {
+        // Past the cache: a flood of dirty pages would hold up the leases on the same storage.
+        List<String> command = new ArrayList<>(List.of("qemu-img", "convert", "-p", "-t", "none", "-T", "none"));
+        command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("LC_ALL", "C");
         Process process = begun(builder);
@@ -128,7 +114,7 @@ final class VolumeCopy implements ClientResponseObserver<Carried, Carried>, Runn
         if (givenUp) {
             throw new IOException("the copy was given up");
         }
-        Process process = ChapLogin.start(builder, asked.getSourceDatastore());
+        Process process = StorageLogin.start(builder, asked.getSourceDatastore(), asked.getDatastore());
         running = process;
         return process;
     }

@@ -15,25 +15,21 @@ import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.MakeSeed;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and removes volumes in the directory of a shared path. A volume is made under another name, and gets its own
- * when it is whole and on the disk: what breaks off leaves nothing that anybody takes for a volume, and no file is ever
+ * Makes and removes volumes in a {@link VolumeStore}. A volume is made under another name, and gets its own when it is
+ * whole and on the disk: what breaks off leaves nothing that anybody takes for a volume, and no file is ever
  * overwritten.
  */
 public final class VolumeFiles {
-    private static final String UNFINISHED = ".holdfast-new-";
+
     private static final String VARIABLES = ".holdfast-uefi-";
     /** The guest's writes wait while a snapshot goes through them all: about half a second for so many. */
     private static final long MOST_CLUSTERS = 1L << 20;
@@ -55,37 +51,42 @@ public final class VolumeFiles {
     final class Draft implements AutoCloseable {
         private final Datastore datastore;
         private final String file;
-        private final Path path;
+        private final String name;
+        private final VolumeStore store;
 
-        private Draft(Datastore datastore, String file, Path path) {
+        private Draft(Datastore datastore, String file, String name) {
             this.datastore = datastore;
             this.file = file;
-            this.path = path;
+            this.name = name;
+            store = VolumeStore.of(datastore);
         }
 
-        Path path() {
-            return path;
+        /** The file that takes its content. */
+        Path path() throws IOException {
+            return path(0);
+        }
+
+        /** The same, for so many bytes. */
+        Path path(long sizeBytes) throws IOException {
+            return store.inbox(name, sizeBytes);
+        }
+
+        void copy(String source, long sizeBytes, VolumeStore.Converter converter)
+                throws IOException, InterruptedException {
+            store.copy(source, name, sizeBytes, converter);
         }
 
         /** Gives the volume its name, and says what it holds. */
         CommandResult.Builder finish(String operationId) throws IOException, InterruptedException {
-            try (FileChannel written = FileChannel.open(path, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
-            var content = inspection.content(datastore, path.getFileName().toString(), false);
-            Path directory = directory(datastore);
-            try {
-                Files.createLink(directory.resolve(file), path);
-            } catch (FileAlreadyExistsException taken) {
-                throw new IOException("there is a file " + directory.resolve(file) + " already", taken);
-            }
-            sync(directory);
+            store.complete(name, inspection);
+            var content = inspection.content(datastore, name, false);
+            store.publish(name, file);
             return Results.done(operationId).toBuilder().setDiskContent(content);
         }
 
         @Override
         public void close() throws IOException {
-            Files.deleteIfExists(path);
+            store.discard(name);
         }
     }
 
@@ -134,7 +135,7 @@ public final class VolumeFiles {
     CommandResult present(Datastore datastore, String file, String operationId)
             throws IOException, InterruptedException {
         String name = checked(datastore, file);
-        return Files.exists(directory(datastore).resolve(name))
+        return VolumeStore.of(datastore).has(name)
                 ? Results.done(operationId).toBuilder()
                         .setDiskContent(inspection.content(datastore, name, false))
                         .build()
@@ -144,17 +145,14 @@ public final class VolumeFiles {
     /** @throws IllegalArgumentException it can't be a volume there */
     Draft draft(Datastore datastore, String file, String operationId) throws IOException {
         String name = checked(datastore, file);
-        Path directory = directory(datastore);
-        if (Files.exists(directory.resolve(name))) {
-            throw new IOException("there is a file " + directory.resolve(name) + " already");
+        if (VolumeStore.of(datastore).has(name)) {
+            throw new IOException("there is a volume " + name + " already");
         }
-        return new Draft(datastore, name, directory.resolve(UNFINISHED + name + "-" + operationId));
+        return new Draft(datastore, name, VolumeStore.DRAFT + name + "-" + operationId);
     }
 
     private String checked(Datastore datastore, String file) {
-        if (!datastore.hasSharedPath()) {
-            throw new IllegalArgumentException("volumes are made in a shared path only");
-        }
+
         if (file.startsWith(".")) {
             throw new IllegalArgumentException(file + " isn't the name of a volume");
         }
@@ -168,12 +166,6 @@ public final class VolumeFiles {
 
     private static Path directory(Datastore datastore) {
         return Path.of(datastore.getSharedPath().getPath());
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
-        }
     }
 
     /**
@@ -199,18 +191,18 @@ public final class VolumeFiles {
                 asked.getDatastore(),
                 asked.getFile(),
                 Seed.BYTES,
-                draft -> Seed.write(draft, asked.getContentsMap()));
+                draft -> Seed.write(draft.path(), asked.getContentsMap()));
     }
 
-    /** Writes what a volume is to hold. */
-    private interface Content {
-        void write(Path draft) throws IOException, InterruptedException;
+    /** Gives a draft its content. */
+    private interface Making {
+        void make(Draft draft) throws IOException, InterruptedException;
     }
 
     /**
      * @param sizeBytes of the volume: one of this name and size has been made by a former try, whose answer was lost
      */
-    private CommandResult made(Command command, Datastore datastore, String file, long sizeBytes, Content content) {
+    private CommandResult made(Command command, Datastore datastore, String file, long sizeBytes, Making making) {
         String id = command.getOperationId();
         try {
             CommandResult earlier = present(datastore, file, id);
@@ -218,7 +210,7 @@ public final class VolumeFiles {
                 return earlier;
             }
             try (Draft draft = draft(datastore, file, id)) {
-                content.write(draft.path());
+                making.make(draft);
                 return draft.finish(id).build();
             }
         } catch (IOException | IllegalArgumentException e) {
@@ -231,15 +223,12 @@ public final class VolumeFiles {
 
     private CommandResult empty(Command command) {
         CreateVolume asked = command.getCreateVolume();
-        List<String> tool = new ArrayList<>(List.of("qemu-img", "create", "-q"));
-        tool.addAll(
-                asked.getFormat() == DiskFormat.DISK_QCOW2
-                        ? List.of("-f", "qcow2", "-o", "cluster_size=" + clusterBytes(asked.getSizeBytes()))
-                        : List.of("-f", "raw"));
-        return made(command, asked.getDatastore(), asked.getFile(), asked.getSizeBytes(), draft -> {
-            tool.addAll(List.of(draft.toString(), String.valueOf(asked.getSizeBytes())));
-            DiskInspection.run(tool);
-        });
+        return made(
+                command,
+                asked.getDatastore(),
+                asked.getFile(),
+                asked.getSizeBytes(),
+                draft -> draft.store.create(draft.name, asked.getSizeBytes(), asked.getFormat()));
     }
 
     public CommandResult delete(Command command) {
@@ -253,22 +242,15 @@ public final class VolumeFiles {
             if (name.contains("/")) {
                 throw new IllegalArgumentException(name + " isn't the name of a volume");
             }
-            if (Files.exists(directory.resolve(name))) {
-                // Fails while a QEMU has it open, here or elsewhere: the last line behind the manager's own rule.
-                inspection.content(asked.getDatastore(), name, false);
-                Files.delete(directory.resolve(name));
+            VolumeStore store = VolumeStore.of(asked.getDatastore());
+            if (store.has(name)) {
+                store.delete(name, inspection);
             }
             if (name.startsWith(VARIABLES)) {
                 // The VM is gone, and its keys go with it.
                 new TpmStore(directory.resolve(TpmStore.PREFIX + name.substring(VARIABLES.length()))).delete();
             }
-            try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(
-                    directory, each -> String.valueOf(each.getFileName()).startsWith(UNFINISHED + name + "-"))) {
-                for (Path left : unfinished) {
-                    Files.deleteIfExists(left);
-                }
-            }
-            sync(directory);
+            store.discardAll(name);
             return Results.done(id);
         } catch (IOException | IllegalArgumentException e) {
             return Results.refused(id, "volume", String.valueOf(e.getMessage()));

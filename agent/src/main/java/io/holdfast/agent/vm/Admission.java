@@ -59,7 +59,7 @@ final class Admission {
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
         String xml = DomainXml.of(start, environment);
         try {
-            ChapLogin.tell(parts.hypervisor(), localRun.datastores(), environment.datastores());
+            StorageLogin.tell(parts.hypervisor(), localRun.datastores(), environment.datastores());
         } catch (Hypervisor.Failure e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -80,6 +80,7 @@ final class Admission {
         }
         TpmWorkingCopy.prepare(start, environment.datastores(), parts.hypervisor());
         if (phase == RunJournal.Phase.STARTING) {
+            RbdDisks.takeOver(start.getDisksList(), environment.datastores());
             diskWork.grow(localRun, start.getDisksList());
         }
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());

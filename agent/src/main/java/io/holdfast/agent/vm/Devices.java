@@ -73,7 +73,7 @@ public final class Devices {
                     .isPresent()) {
                 return Results.done(id);
             }
-            ChapLogin.tell(parts.hypervisor(), run.datastores(), environment.datastores());
+            StorageLogin.tell(parts.hypervisor(), run.datastores(), environment.datastores());
             parts.hypervisor()
                     .plug(
                             run.uuid(),

@@ -25,6 +25,12 @@ public final class DiskVolumes {
      * @throws IllegalArgumentException it is no volume of this datastore, or a lease area
      */
     public static String name(Disk disk, Datastore datastore, Collection<Datastore> all) {
+        if (datastore.hasCeph()) {
+            if (!disk.getVolume().matches("[^/@:]+")) {
+                throw refused(disk, "is no RBD image; give the image's name alone");
+            }
+            return disk.getVolume();
+        }
         return datastore.hasIscsi() ? lun(disk, datastore, all) : file(disk, datastore, all);
     }
 

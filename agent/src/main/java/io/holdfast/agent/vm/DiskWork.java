@@ -62,25 +62,28 @@ final class DiskWork {
 
     private void carryOut(LocalRun localRun, SnapshotWork work, Disk disk) throws IOException, InterruptedException {
         String image = image(disk, parts.environment().get().datastores());
-        boolean there = run(localRun, "-l", image).contains(" " + work.getTag() + " ");
+        boolean there = run(localRun, disk, "-l", image).contains(" " + work.getTag() + " ");
         switch (work.getAction()) {
             case SNAPSHOT_CREATE -> {
                 if (!there) {
-                    run(localRun, "-c", work.getTag(), image);
+                    run(localRun, disk, "-c", work.getTag(), image);
                 }
             }
             case SNAPSHOT_DELETE -> {
                 if (there) {
-                    run(localRun, "-d", work.getTag(), image);
+                    run(localRun, disk, "-d", work.getTag(), image);
                 }
             }
-            case SNAPSHOT_REVERT -> run(localRun, "-a", work.getTag(), image);
+            case SNAPSHOT_REVERT -> run(localRun, disk, "-a", work.getTag(), image);
             case UNRECOGNIZED -> throw new IOException("this agent doesn't know the work; upgrade it");
         }
     }
 
     /** In JSON, since a file's name could hold what QEMU takes for a protocol or an option. */
     static String image(Disk disk, Map<String, Datastore> datastores) {
+        if (datastore(disk, datastores).hasCeph()) {
+            return RbdDisks.image(datastore(disk, datastores), disk.getVolume());
+        }
         JsonObject file = new JsonObject();
         file.addProperty("driver", "file");
         file.addProperty("aio", "native");
@@ -103,21 +106,17 @@ final class DiskWork {
     }
 
     /**
-     * Gives each QCOW2 disk of a VM that is about to start the room that it is to have. One that can't get it starts as
-     * it is: a guest with a small disk is better than none.
+     * Gives each QCOW2 or RBD disk of a VM that is about to start the room that it is to have. One that can't get it
+     * starts as it is: a guest with a small disk is better than none.
      */
     void grow(LocalRun localRun, List<Disk> disks) {
         Map<String, Datastore> datastores = parts.environment().get().datastores();
         for (Disk disk : disks) {
             try {
-                Datastore datastore = datastores.get(disk.getDatastoreId());
-                if (disk.getFormat() == DiskFormat.DISK_QCOW2
-                        && !disk.getReadOnly()
-                        && datastore != null
-                        && datastore.hasSharedPath()
-                        && size(file(disk, datastores)) < disk.getSizeBytes()) {
+                if (!disk.getReadOnly() && tooSmall(disk, datastores)) {
                     tool(
                             localRun,
+                            disk,
                             List.of("resize", "-q", image(disk, datastores), String.valueOf(disk.getSizeBytes())));
                 }
             } catch (IOException | IllegalArgumentException e) {
@@ -126,6 +125,20 @@ final class DiskWork {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private static boolean tooSmall(Disk disk, Map<String, Datastore> datastores) throws IOException {
+        Datastore datastore = datastore(disk, datastores);
+        if (datastore.hasCeph()) {
+            return RbdDisks.sizeBytes(datastore, disk.getVolume()) < disk.getSizeBytes();
+        }
+        return datastore.hasSharedPath()
+                && disk.getFormat() == DiskFormat.DISK_QCOW2
+                && size(file(disk, datastores)) < disk.getSizeBytes();
+    }
+
+    private static Datastore datastore(Disk disk, Map<String, Datastore> datastores) {
+        return datastores.getOrDefault(disk.getDatastoreId(), Datastore.getDefaultInstance());
     }
 
     /** What a guest sees of a QCOW2 file, in bytes: its header tells, and no process is needed to read it. */
@@ -140,13 +153,13 @@ final class DiskWork {
         }
     }
 
-    private String run(LocalRun localRun, String... arguments) throws IOException, InterruptedException {
+    private String run(LocalRun localRun, Disk disk, String... arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("snapshot"));
         all.addAll(List.of(arguments));
-        return tool(localRun, all);
+        return tool(localRun, disk, all);
     }
 
-    private String tool(LocalRun localRun, List<String> arguments) throws IOException, InterruptedException {
+    private String tool(LocalRun localRun, Disk disk, List<String> arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL", "--", "qemu-img"));
         command.addAll(arguments);
         Path output = Files.createTempFile("holdfast-disk", "");
@@ -154,7 +167,8 @@ final class DiskWork {
             ProcessBuilder builder =
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().put("LC_ALL", "C");
-            Process process = builder.start();
+            Process process = StorageLogin.start(
+                    builder, datastore(disk, parts.environment().get().datastores()));
             int code;
             try {
                 follow(localRun, (int) process.pid());

@@ -147,10 +147,12 @@ public final class DomainXml {
         }
         String volume =
                 DiskVolumes.name(disk, datastore, environment.datastores().values());
-        return (datastore.hasIscsi()
-                        ? iscsi(datastore, volume, environment.initiator())
-                        : file(datastore.getSharedPath().getPath() + "/" + volume))
-                + driver(disk)
+        String source = switch (datastore.getLocationCase()) {
+            case ISCSI -> iscsi(datastore, volume, environment.initiator());
+            case CEPH -> "<disk type='network' device='disk'>" + RbdDisks.source(datastore, volume);
+            case SHARED_PATH, LOCATION_NOT_SET -> file(datastore.getSharedPath().getPath() + "/" + volume);
+        };
+        return source + driver(disk)
                 + "<target dev='" + target + "' bus='virtio'/>"
                 + (disk.getReadOnly() ? "<readonly/>" : "")
                 + "</disk>";
@@ -164,7 +166,7 @@ public final class DomainXml {
                 + escape(lun) + "'><host name='"
                 + escape(iscsi.getPortal().substring(0, colon)) + "' port='"
                 + escape(iscsi.getPortal().substring(colon + 1)) + "'/><initiator><iqn name='" + escape(initiator)
-                + "'/></initiator>" + ChapLogin.xml(datastore) + "</source>";
+                + "'/></initiator>" + StorageLogin.xml(datastore) + "</source>";
     }
 
     private static String file(String path) {

@@ -9,6 +9,7 @@ import io.holdfast.protocol.agent.StartVm;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What kind of computer a domain is: machine, firmware, CD-ROM drive, mouse. */
 final class HardwareXml {
@@ -110,8 +111,7 @@ final class HardwareXml {
     static String devices(StartVm start, Map<String, Datastore> datastores) {
         Hardware hardware = start.getHardware();
         String drive = hardware.getDrive()
-                ? "    " + drive(hardware.getMachine(), hardware.hasDisc() ? hardware.getDisc() : null, datastores)
-                        + "\n"
+                ? "    " + drive(hardware.getMachine(), disc(start, datastores), datastores) + "\n"
                 : "";
         // Persistent, or libvirt would delete the state before its last change is saved.
         String tpm = tpm(hardware)
@@ -132,8 +132,7 @@ final class HardwareXml {
      *
      * @throws IllegalArgumentException the disc can't be one
      */
-    static String drive(
-            Machine machine, @org.jspecify.annotations.Nullable Disc disc, Map<String, Datastore> datastores) {
+    static String drive(Machine machine, @Nullable Disc disc, Map<String, Datastore> datastores) {
         String source = "";
         Datastore datastore = disc == null ? null : datastores.get(disc.getDatastoreId());
         if (disc != null && datastore != null && datastore.hasSharedPath()) {
@@ -146,8 +145,22 @@ final class HardwareXml {
                     datastore.getSharedPath().getPath() + "/" + DiskVolumes.name(read, datastore, datastores.values());
             source = "<source file='" + DomainXml.escape(file) + "' startupPolicy='optional'/>";
         }
+        String type = "file";
+        if (disc != null && datastore != null && datastore.hasCeph()) {
+            type = "network";
+            source = RbdDisks.source(datastore, disc.getVolume());
+        }
         String target = machine != Machine.PC ? "<target dev='sda' bus='sata'/>" : "<target dev='hda' bus='ide'/>";
-        return "<disk type='file' device='cdrom'><driver name='qemu' type='raw'/>" + source + target
+        return "<disk type='" + type + "' device='cdrom'><driver name='qemu' type='raw'/>" + source + target
                 + "<readonly/></disk>";
+    }
+
+    /** A disc on Ceph can't be optional. It is left out unless a disk's lease shows that this host reaches the pool. */
+    private static @Nullable Disc disc(StartVm start, Map<String, Datastore> datastores) {
+        Disc disc = start.getHardware().getDisc();
+        Datastore datastore = datastores.get(disc.getDatastoreId());
+        boolean besideDisk = start.getDisksList().stream()
+                .anyMatch(disk -> disk.getDatastoreId().equals(disc.getDatastoreId()));
+        return datastore == null || (datastore.hasCeph() && !besideDisk) ? null : disc;
     }
 }

@@ -128,7 +128,7 @@ public interface Hypervisor {
     }
 
     /** Defines a secret of libvirt, or replaces its value. */
-    default void setSecret(String xml, String value) throws Failure {
+    default void setSecret(String xml, byte[] value) throws Failure {
         throw new Failure("no secrets are kept here", false, false);
     }
 

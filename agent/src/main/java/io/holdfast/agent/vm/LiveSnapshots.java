@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.Outcome;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,22 +190,31 @@ public final class LiveSnapshots {
         JsonArray devices = ask(uuid, "query-block", new JsonObject()).getAsJsonArray("return");
         List<Node> result = new ArrayList<>();
         for (Disk disk : disks) {
-            Path file = DiskWork.file(disk, parts.environment().get().datastores());
-            result.add(node(devices, file));
+            Map<String, Datastore> datastores = parts.environment().get().datastores();
+            Datastore datastore = datastores.get(disk.getDatastoreId());
+            if (datastore != null && datastore.hasCeph()) {
+                result.add(node(
+                        devices,
+                        disk.getVolume(),
+                        open -> RbdDisks.names(open, datastore.getCeph().getPool(), disk.getVolume())));
+            } else {
+                String file = DiskWork.file(disk, datastores).toString();
+                result.add(node(devices, file, file::equals));
+            }
         }
         return result;
     }
 
-    private static Node node(JsonArray devices, Path file) {
+    private static Node node(JsonArray devices, String file, Predicate<String> meant) {
         for (JsonElement device : devices) {
             JsonObject inserted = device.getAsJsonObject().getAsJsonObject("inserted");
-            if (inserted != null && inserted.get("file").getAsString().equals(file.toString())) {
+            if (inserted != null && meant.test(inserted.get("file").getAsString())) {
                 JsonObject image = inserted.getAsJsonObject("image");
                 JsonElement cluster = image.get("cluster-size");
                 long size = image.get("virtual-size").getAsLong();
                 return new Node(
                         inserted.get("node-name").getAsString(),
-                        file.toString(),
+                        file,
                         cluster == null ? 0 : size / cluster.getAsLong(),
                         snapshots(image));
             }

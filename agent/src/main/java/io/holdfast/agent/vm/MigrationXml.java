@@ -82,7 +82,7 @@ public final class MigrationXml {
                     source.setAttribute("bridge", bridge(source.getAttribute("bridge"), destination, networks));
                 }
             }
-            ChapLogin.renew(document.getDocumentElement(), datastores);
+            StorageLogin.renew(document.getDocumentElement(), datastores);
             return text(document);
         } catch (ParserConfigurationException | SAXException | IOException | TransformerException e) {
             throw new IllegalArgumentException("libvirt's definition of the VM can't be read: " + e.getMessage(), e);

@@ -27,7 +27,7 @@ final class OpenDisks {
         Matcher open = FILE.matcher(answer);
         while (open.find()) {
             String one = plain(open.group(1));
-            if (file.isEmpty() ? isLun(one, name) : one.equals(file) || one.contains('"' + file + '"')) {
+            if (file.isEmpty() ? isNetworkDisk(one, name) : one.equals(file) || one.contains('"' + file + '"')) {
                 return false;
             }
         }
@@ -43,10 +43,10 @@ final class OpenDisks {
                                 : String.valueOf((char) Integer.parseInt(found.group(1), 16))));
     }
 
-    /** {@code name}: target and LUN, as in {@code iqn.2026-01.test:san/1}. */
-    private static boolean isLun(String open, String name) {
+    /** {@code name}: pool and image, or target and LUN, as in {@code iqn.2026-01.test:san/1}. */
+    private static boolean isNetworkDisk(String open, String name) {
         int slash = name.lastIndexOf('/');
-        if (open.endsWith(name)) {
+        if (open.endsWith(name) || RbdDisks.names(open, name.substring(0, slash), name.substring(slash + 1))) {
             return true;
         }
         Matcher lun = LUN.matcher(open);

@@ -370,6 +370,10 @@ public final class VmCommands {
             Disc disc = change.hasDisc() ? change.getDisc() : null;
             String drive = HardwareXml.drive(
                     change.getMachine(), disc, parts.environment().get().datastores());
+            StorageLogin.tell(
+                    parts.hypervisor(),
+                    List.of(change.getDisc().getDatastoreId()),
+                    parts.environment().get().datastores());
             parts.hypervisor().changeDevice(run.get().uuid(), drive, change.getForce());
             return Results.done(id);
         } catch (Hypervisor.Failure | IllegalArgumentException e) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Switches and an iSCSI server between {@link TestHost}s, each on two cables that can be cut. Needs root. */
+@SuppressWarnings("try")
 public final class TestNetwork implements AutoCloseable {
     /** What a cable carries; the prefix of its name. */
     public enum Cable {
@@ -95,5 +96,20 @@ public final class TestNetwork implements AutoCloseable {
     public void close() throws InterruptedException {
         process.children().forEach(ProcessHandle::destroyForcibly);
         process.waitFor(10, TimeUnit.SECONDS);
+    }
+
+    /** Runs a shell command on the storage server, and gives its standard output. */
+    public String run(String command) throws IOException, InterruptedException {
+        String init = Long.toString(process.children().findFirst().orElseThrow().pid());
+        Path errors = directory.resolve("errors");
+        Process ran = new ProcessBuilder(
+                        "nsenter", "-t", init, "-m", "-p", "-n", "timeout", "300", "sh", "-ec", command)
+                .redirectError(errors.toFile())
+                .start();
+        String said = new String(ran.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (ran.waitFor() != 0) {
+            throw new AssertionError(command + ": " + said + Files.readString(errors));
+        }
+        return said.strip();
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +29,24 @@ public record Datastore(
         this(id, name, location, lockOutDriver, expiryProves, 0);
     }
 
-    /** Storage that cannot refuse a host, and on which an expired lease is a proof. */
+    /** With the proofs of its kind: Ceph locks a host out, and elsewhere an expired lease is a proof. */
     public Datastore(DatastoreId id, String name, Location location) {
-        this(id, name, location, null, true);
+        this(
+                id,
+                name,
+                location,
+                location instanceof Location.Ceph ? "ceph" : null,
+                !(location instanceof Location.Ceph));
+    }
+
+    /** The format that a new volume gets here. An RBD image is thin and has snapshots by itself, so it is raw. */
+    public DiskFormat formatFor(DiskFormat wanted) {
+        return location instanceof Location.Ceph ? DiskFormat.RAW : wanted;
+    }
+
+    /** Whether a disk of this format can grow and keep snapshots here. */
+    public boolean growsAndSnapshots(DiskFormat format) {
+        return !(location instanceof Location.Iscsi) && format == formatFor(DiskFormat.QCOW2);
     }
 
     /**
@@ -64,5 +80,23 @@ public record Datastore(
          * A directory or block device that every host of the cluster sees under the same path; disks are files in it.
          */
         record SharedPath(String path) implements Location {}
+
+        /**
+         * A pool of a Ceph cluster; disks are raw RBD images.
+         *
+         * @param fsid the cluster's identity, as its monitors have told it
+         * @param monitors address:port of each
+         * @param user of cephx, without "client."
+         * @param sealedKey encrypted by the manager; the core never sees the key
+         */
+        record Ceph(String fsid, List<String> monitors, String pool, String user, String sealedKey)
+                implements Location {
+            /** The form of the names of pools, users and images. Ceph's tools give other characters a meaning. */
+            public static final String NAME = "[\\p{L}\\p{N}_.][\\p{L}\\p{N}_. -]{0,127}";
+
+            public Ceph {
+                monitors = List.copyOf(monitors);
+            }
+        }
     }
 }

@@ -384,6 +384,26 @@ public enum Message implements Wording {
             WARNING,
             "The disk with Holdfast's data on {0} is nearly full: {1} MiB are free. Make room, or enlarge it: on a full disk nothing can be stored.",
             "{0} 上存放 Holdfast 数据的磁盘即将写满：仅剩 {1} MiB。请清理或扩容，磁盘写满后将无法保存任何数据。"),
+    ALARM_CEPH_HEALTH(
+            WARNING,
+            "Ceph is not healthy under datastore {0}: {1}. Look at ceph health detail.",
+            "数据存储 {0} 所在的 Ceph 集群状态异常：{1}。请在 Ceph 节点上查看详情。"),
+    ALARM_CEPH_UNKNOWN(
+            ERROR,
+            "The state of Ceph under datastore {0} can't be read: {1}. Check the monitors and the user's rights.",
+            "无法读取数据存储 {0} 的 Ceph 状态：{1}。请检查监视器和用户权限。"),
+    ALARM_CEPH_REPLICAS(
+            ERROR,
+            "The pool of datastore {0} has size {1}, min_size {2} and failure domain {3}. It needs three replicas on different hosts, and min_size 2.",
+            "数据存储 {0} 的存储池 size 为 {1}，min_size 为 {2}，故障域为 {3}。需要分布在不同主机上的三个副本，且 min_size 为 2。"),
+    ALARM_CEPH_PAUSE(
+            ERROR,
+            "Datastore {0} may pause for {1} ms when a Ceph host dies, but virtual machines survive only {2} ms. Choose a longer lease profile, such as array.",
+            "Ceph 主机故障时，数据存储 {0} 可能中断 {1} 毫秒，而虚拟机只能承受 {2} 毫秒。请改用更长的租约配置，例如 array。"),
+    ALARM_CEPH_ADDRESS(
+            ERROR,
+            "Several hosts reach datastore {0} from {1}, so Ceph can't lock one of them out. Give each host its own address, without NAT.",
+            "多台主机通过同一地址 {1} 访问数据存储 {0}，Ceph 无法单独隔离其中一台。请为每台主机分配独立地址，不要使用 NAT。"),
     ALARM_TPM_UNSAVED(
             ERROR,
             "The TPM of {0} can't be saved on its datastore: {1}. Mend that before the virtual machine stops, or it loses its newest keys.",

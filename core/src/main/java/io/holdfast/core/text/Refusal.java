@@ -94,14 +94,20 @@ public enum Refusal implements Text {
             "Datastore {0} has too little free space for {1}: what is left belongs to the disks that are there. Delete volumes or snapshots, enlarge it, or use another one.",
             "数据存储 {0} 的可用空间不足以创建 {1}：剩余空间留给现有磁盘。请删除卷或快照、扩容，或使用其他数据存储。"),
     REJECT_VOLUME_FIXED(
-            "Volume {0} can't become larger: it is an image or a raw disk. Only QCOW2 disks can.",
-            "卷 {0} 无法扩容：它是镜像或 raw 磁盘。只有 QCOW2 磁盘可以扩容。"),
+            "Volume {0} can't become larger: it is an image or a raw disk. Only QCOW2 disks and disks on Ceph can.",
+            "卷 {0} 无法扩容：它是镜像或 raw 磁盘。只有 QCOW2 磁盘和 Ceph 上的磁盘可以扩容。"),
     REJECT_VOLUME_UNUSED(
             "No virtual machine has volume {0}. Give it to one first: its host makes the disk larger.",
             "没有虚拟机使用卷 {0}。请先将其分配给虚拟机，由其主机完成扩容。"),
     REJECT_VOLUME_STORE(
-            "Datastore {0} is no shared directory. Volumes are made in one; of an iSCSI target use a LUN.",
-            "数据存储 {0} 不是共享目录。只能在共享目录中创建卷；iSCSI 请使用 LUN。"),
+            "Datastore {0} is an iSCSI target. Use one of its LUNs, or make the volume in a shared directory or on Ceph.",
+            "数据存储 {0} 是 iSCSI 目标。请使用它的 LUN，或在共享目录、Ceph 上创建卷。"),
+    REJECT_CEPH_FORMAT(
+            "This needs a QCOW2 file, but datastore {0} is a Ceph pool. Choose a shared directory.",
+            "此操作需要 QCOW2 文件，而数据存储 {0} 是 Ceph 存储池。请选择共享目录。"),
+    REJECT_CEPH_DISC(
+            "A disc on Ceph datastore {0} serves only virtual machines with a disk there. Upload the disc to a shared directory.",
+            "Ceph 数据存储 {0} 上的光盘只能供在该存储上有磁盘的虚拟机使用。请将光盘上传到共享目录。"),
     REJECT_VOLUME_RESERVED("{0} is a file of Holdfast itself. Use another volume.", "{0} 是 Holdfast 自身的文件。请使用其他卷。"),
     REJECT_SECURE_BOOT("Secure Boot needs a machine of today. Choose q35.", "安全启动需要较新的机器类型。请选择 q35。"),
     REJECT_SCHEDULE(
@@ -121,8 +127,8 @@ public enum Refusal implements Text {
             "There is no snapshot {0} of this virtual machine. List its snapshots and use a name from there.",
             "该虚拟机没有快照 {0}。请先列出其快照。"),
     REJECT_SNAPSHOT_DISK(
-            "Volume {0} of {1} on datastore {2} can hold no snapshots: that needs a QCOW2 file in a shared directory, for every disk that is written.",
-            "{1} 在数据存储 {2} 上的卷 {0} 无法保存快照：每个可写磁盘都必须是共享目录中的 QCOW2 文件。"),
+            "Volume {0} of {1} on datastore {2} can hold no snapshots: that needs Ceph or a QCOW2 file in a shared directory, for every disk that is written.",
+            "{1} 在数据存储 {2} 上的卷 {0} 无法保存快照：每个可写磁盘都必须位于 Ceph 上，或是共享目录中的 QCOW2 文件。"),
     REJECT_SNAPSHOT_NO_DISK(
             "{0} has no disk that is written: there is nothing to take a snapshot of.", "{0} 没有可写磁盘，无需创建快照。"),
     REJECT_SNAPSHOT_MANY("{0} has {1} snapshots already. Delete one first.", "{0} 已有 {1} 个快照。请先删除一个。"),

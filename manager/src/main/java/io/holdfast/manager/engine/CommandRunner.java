@@ -2,14 +2,18 @@ package io.holdfast.manager.engine;
 
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
+import io.holdfast.core.State;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.Bmc;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentReports;
+import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.CommandSigner;
+import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
@@ -34,6 +38,7 @@ public final class CommandRunner {
     private final CommandSigner signer;
     private final PowerControl power;
     private final Ledger ledger;
+    private final CephRequests ceph;
     private final BiConsumer<HostId, PowerReading> readings;
     /** The contract's answer to a probe doesn't repeat whom it was about. */
     private final Map<OperationId, Command.ProbePeer> probes = new ConcurrentHashMap<>();
@@ -43,11 +48,13 @@ public final class CommandRunner {
             AgentLink link,
             CommandSigner signer,
             PowerControl power,
+            CephRequests ceph,
             Ledger ledger,
             BiConsumer<HostId, PowerReading> readings) {
         this.link = link;
         this.signer = signer;
         this.power = power;
+        this.ceph = ceph;
         this.ledger = ledger;
         this.readings = readings;
     }
@@ -64,12 +71,11 @@ public final class CommandRunner {
                     loop.learn(now ->
                             new Event.PowerRead(now, read.host(), read.operation(), reading.state(), reading.detail()));
                 });
-            case Command.LockOut lock ->
-                loop.learn(now -> new Event.LockOutDone(
-                        now, lock.host(), lock.datastore().id(), lock.operation(), false, noDriver(lock)));
-            case Command.LetIn let ->
-                loop.learn(now -> new Event.LetInDone(
-                        now, let.host(), let.datastore().id(), let.operation(), false, noDriver(let)));
+            case Command.ToStorage toStorage -> {
+                // The state of now, so that the request bears the epoch in which it was decided.
+                State state = loop.state();
+                Thread.ofVirtual().name("storage-fence").start(() -> toStorage(loop, state, toStorage));
+            }
             case Command.PowerOff off ->
                 Thread.ofVirtual().name("power-off").start(() -> {
                     LOG.info("Power-off of {} by its BMC", off.host());
@@ -81,8 +87,24 @@ public final class CommandRunner {
         }
     }
 
-    private static String noDriver(Command.ToStorage command) {
-        return "this manager has no lock-out driver " + command.datastore().lockOutDriver();
+    /** Ceph is the only kind of datastore with a lock-out driver. */
+    private void toStorage(ClusterLoop loop, State state, Command.ToStorage command) {
+        HostId host = command.host();
+        Datastore datastore = command.datastore();
+        boolean out = command instanceof Command.LockOut;
+        DatastoreProbe.Work work = out ? ceph.lockOut(state, host, datastore) : ceph.letIn(state, host, datastore);
+        boolean done = work instanceof DatastoreProbe.Work.Done;
+        String detail = CephRequests.detail(work);
+        LOG.info(
+                "{} of {} on {} {}: {}",
+                command.getClass().getSimpleName(),
+                host,
+                datastore.name(),
+                done ? "done" : "failed",
+                detail);
+        loop.learn(now -> out
+                ? new Event.LockOutDone(now, host, datastore.id(), command.operation(), done, detail)
+                : new Event.LetInDone(now, host, datastore.id(), command.operation(), done, detail));
     }
 
     private void toAgent(Command.ToAgent command, long commit) {

@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.Boot;
 import io.holdfast.protocol.agent.CancelMigration;
+import io.holdfast.protocol.agent.CephPool;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
@@ -270,7 +271,7 @@ public final class AgentCommands {
         return result.build();
     }
 
-    /** A datastore as agents know it. Its CHAP password is still sealed; {@link ChapPasswords} opens it. */
+    /** A datastore as agents know it. Its password or key is still sealed; {@link DatastoreSecrets} opens it. */
     public static io.holdfast.protocol.agent.Datastore datastore(Datastore datastore) {
         var result = io.holdfast.protocol.agent.Datastore.newBuilder()
                 .setDatastoreId(datastore.id().value());
@@ -283,6 +284,13 @@ public final class AgentCommands {
                         .setChapUser(iscsi.chap() == null ? "" : iscsi.chap().user())
                         .setChapPassword(
                                 iscsi.chap() == null ? "" : iscsi.chap().sealedPassword()));
+            case Datastore.Location.Ceph ceph ->
+                result.setCeph(CephPool.newBuilder()
+                        .setFsid(ceph.fsid())
+                        .addAllMonitors(ceph.monitors())
+                        .setPool(ceph.pool())
+                        .setUser(ceph.user())
+                        .setKey(ceph.sealedKey()));
             case Datastore.Location.SharedPath shared ->
                 result.setSharedPath(SharedPath.newBuilder().setPath(shared.path()));
         }

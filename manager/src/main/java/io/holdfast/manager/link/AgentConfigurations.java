@@ -87,7 +87,7 @@ public final class AgentConfigurations {
                 state.datastores().values())
                 .toBuilder();
         welcome.setWitnesses(LeaseView.witnesses(state.hosts().size()));
-        ChapPasswords.open(welcome, box);
+        DatastoreSecrets.open(welcome, box);
         if (state.leading()) {
             welcome.setMailboxKey(mailboxKey).setSlotKey(slotKeys.of(id.value()));
             welcome.setCommit(state.stored().commit());

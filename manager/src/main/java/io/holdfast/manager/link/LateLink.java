@@ -21,7 +21,7 @@ public final class LateLink implements AgentLink {
     @Override
     public boolean send(String hostId, ManagerMessage message) {
         AgentLink opened = link;
-        return opened != null && opened.send(hostId, ChapPasswords.opened(message, box));
+        return opened != null && opened.send(hostId, DatastoreSecrets.opened(message, box));
     }
 
     @Override

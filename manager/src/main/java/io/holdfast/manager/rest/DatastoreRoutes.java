@@ -2,6 +2,7 @@ package io.holdfast.manager.rest;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
@@ -10,6 +11,7 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.VolumeIdentity;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
@@ -42,6 +44,7 @@ public final class DatastoreRoutes {
     private final InventoryView view;
     private final DatastoreProbe probe;
     private final SecretBox box;
+    private final CephWatch ceph;
 
     public DatastoreRoutes(
             Clusters clusters,
@@ -49,7 +52,9 @@ public final class DatastoreRoutes {
             Writes writes,
             InventoryView view,
             DatastoreProbe probe,
-            SecretBox box) {
+            SecretBox box,
+            CephWatch ceph) {
+        this.ceph = ceph;
         this.clusters = clusters;
         this.directory = directory;
         this.writes = writes;
@@ -71,14 +76,19 @@ public final class DatastoreRoutes {
     private void list(Context context) {
         ArrayNode items = JsonNodeFactory.instance.arrayNode();
         ClusterRoutes.asked(context, clusters, directory)
-                .forEach(state ->
-                        state.datastores().values().forEach(datastore -> items.add(view.datastore(state, datastore))));
+                .forEach(state -> state.datastores().values().forEach(datastore -> items.add(view(state, datastore))));
         ClusterRoutes.json(context, ClusterRoutes.items(items));
+    }
+
+    private ObjectNode view(State state, Datastore datastore) {
+        ObjectNode result = view.datastore(state, datastore);
+        ceph.addStatus(datastore.id(), result);
+        return result;
     }
 
     private void show(Context context) {
         var found = directory.datastore(context.pathParam("datastore"));
-        ClusterRoutes.json(context, view.datastore(found.loop().state(), found.thing()));
+        ClusterRoutes.json(context, view(found.loop().state(), found.thing()));
     }
 
     private void create(Context context) {
@@ -88,8 +98,9 @@ public final class DatastoreRoutes {
         Fields fields = Fields.of(context.body());
         String name = fields.text("name");
         ClusterLoop loop = directory.cluster("cluster", fields.text("cluster", "default"));
-        Datastore datastore = new Datastore(new DatastoreId(UUID.randomUUID().toString()), name, location(fields));
+        Datastore asked = new Datastore(new DatastoreId(UUID.randomUUID().toString()), name, location(fields));
         fields.end();
+        Datastore datastore = CephFields.checked(loop.state(), asked, probe);
         clusters.all().forEach(other -> refuseTaken(other.state(), datastore, other == loop));
         refuseUncheckedLogin(loop.state(), datastore);
         prove(loop.state(), datastore);
@@ -99,8 +110,7 @@ public final class DatastoreRoutes {
                 WriteRequest.of(
                         "AddDatastore",
                         state -> added(state, datastore),
-                        state ->
-                                new Answer(201, view.datastore(state, datastore).toString())));
+                        state -> new Answer(201, view(state, datastore).toString())));
     }
 
     private void change(Context context) {
@@ -113,8 +123,12 @@ public final class DatastoreRoutes {
         @Nullable Integer inFlight = fields.has("inFlightMillis") ? fields.integer("inFlightMillis") : null;
         boolean chapNamed = fields.has("chap");
         Datastore.Chap chap = chap(fields.object("chap"));
+        Fields pool = fields.object("ceph");
+        Datastore.Location next = pool == null ? null : CephFields.changed(seen, pool, box);
         fields.end();
-        Datastore.Location location = chapNamed ? triedLogin(found.loop().state(), seen, chap) : null;
+        Datastore.Location location = chapNamed
+                ? triedLogin(found.loop().state(), seen, chap)
+                : next == null ? null : CephFields.tried(found.loop().state(), seen, next, probe);
         writes.submit(
                 context,
                 found.loop(),
@@ -132,7 +146,7 @@ public final class DatastoreRoutes {
                         },
                         state -> new Answer(
                                 200,
-                                view.datastore(state, state.datastores().getOrDefault(seen.id(), seen))
+                                view(state, state.datastores().getOrDefault(seen.id(), seen))
                                         .toString())));
     }
 
@@ -174,7 +188,7 @@ public final class DatastoreRoutes {
             }
             if (VolumeIdentity.overlap(other.location(), datastore.location())) {
                 throw ProblemException.about(
-                        datastore.location() instanceof Datastore.Location.Iscsi ? "iscsi" : "sharedPath.path",
+                        field(datastore),
                         ProblemText.LOCATION_TAKEN,
                         other.name(),
                         state.cluster().name());
@@ -210,7 +224,11 @@ public final class DatastoreRoutes {
     }
 
     private static String field(Datastore datastore) {
-        return datastore.location() instanceof Datastore.Location.Iscsi ? "iscsi" : "sharedPath.path";
+        return switch (datastore.location()) {
+            case Datastore.Location.Iscsi ignored -> "iscsi";
+            case Datastore.Location.Ceph ignored -> "ceph";
+            case Datastore.Location.SharedPath ignored -> "sharedPath.path";
+        };
     }
 
     /**
@@ -305,6 +323,13 @@ public final class DatastoreRoutes {
     private Datastore.Location location(Fields fields) {
         @Nullable Fields iscsi = fields.object("iscsi");
         @Nullable Fields shared = fields.object("sharedPath");
+        @Nullable Fields pool = fields.object("ceph");
+        if (pool != null) {
+            if (iscsi != null || shared != null) {
+                throw ProblemException.of(ProblemText.LOCATION);
+            }
+            return CephFields.read(pool, box);
+        }
         if (iscsi != null && shared == null) {
             Datastore.Location result = new Datastore.Location.Iscsi(
                     Addresses.withPort(iscsi.path("portal"), iscsi.text("portal")),

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -231,7 +232,9 @@ final class NewVm {
     private Volume volume(DatastoreId datastore, String disk, boolean image, DiskFormat format, long sizeBytes) {
         String unique = UUID.nameUUIDFromBytes((id + "/" + disk).getBytes(StandardCharsets.UTF_8))
                 .toString();
-        return VolumeWorks.volume(unique, datastore, name + "-" + disk, image, format, sizeBytes);
+        DiskFormat there =
+                Objects.requireNonNull(state.datastores().get(datastore)).formatFor(format);
+        return VolumeWorks.volume(unique, datastore, name + "-" + disk, image, there, sizeBytes);
     }
 
     /**

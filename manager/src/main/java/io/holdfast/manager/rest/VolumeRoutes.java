@@ -95,22 +95,18 @@ public final class VolumeRoutes {
 
     private static Volume volume(String id, DatastoreId datastore, boolean image, Fields fields, State state) {
         String name = fields.text("name");
+        DiskFormat thin =
+                Objects.requireNonNull(state.datastores().get(datastore)).formatFor(DiskFormat.QCOW2);
         if (fields.has("copyOf")) {
             Volume source = Directory.volumeIn(state, "copyOf", fields.text("copyOf"));
-            return VolumeWorks.volume(
-                            id,
-                            datastore,
-                            name,
-                            image,
-                            DiskFormat.QCOW2,
-                            fields.number("sizeBytes", source.sizeBytes()))
+            return VolumeWorks.volume(id, datastore, name, image, thin, fields.number("sizeBytes", source.sizeBytes()))
                     .madeOf(new Volume.Source.Copy(source.datastore(), source.file(), source.format()));
         }
         if (fields.has("url")) {
             return download(id, datastore, image, fields);
         }
         // What an image holds is seen when it has come.
-        DiskFormat usual = image ? DiskFormat.RAW : DiskFormat.QCOW2;
+        DiskFormat usual = image ? DiskFormat.RAW : thin;
         DiskFormat format = fields.has("format") ? fields.constant("format", DiskFormat.values()) : usual;
         return VolumeWorks.volume(id, datastore, name, image, format, fields.number("sizeBytes"));
     }

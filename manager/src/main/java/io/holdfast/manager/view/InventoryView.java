@@ -283,6 +283,13 @@ public final class InventoryView {
                         .put(
                                 "chapUsername",
                                 iscsi.chap() == null ? null : iscsi.chap().user());
+            case Datastore.Location.Ceph ceph -> {
+                ObjectNode pool = result.putObject("ceph")
+                        .put("fsid", ceph.fsid())
+                        .put("pool", ceph.pool())
+                        .put("username", ceph.user());
+                ceph.monitors().forEach(pool.putArray("monitors")::add);
+            }
             case Datastore.Location.SharedPath shared ->
                 result.putObject("sharedPath").put("path", shared.path());
         }

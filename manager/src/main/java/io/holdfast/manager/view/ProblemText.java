@@ -204,8 +204,8 @@ public enum ProblemText {
     PARAMETER(400, "The parameter {0} is {1}, but must be {2}.", "参数 {0} 的值为 {1}，但必须是 {2}。"),
     LOCATION(
             400,
-            "A datastore needs exactly one of iscsi and sharedPath. Send one of them.",
-            "数据存储必须在 iscsi 和 sharedPath 中二选一。请只发送其中一个。"),
+            "A datastore needs exactly one of iscsi, ceph and sharedPath. Send one of them.",
+            "数据存储必须在 iscsi、ceph 和 sharedPath 中三选一。请只发送其中一个。"),
     LOCATION_TAKEN(
             409,
             "That storage already belongs to datastore {0} of cluster {1}, whatever the portal or the path by which it is reached. Use that datastore, or another storage.",
@@ -237,10 +237,20 @@ public enum ProblemText {
             422,
             "CHAP needs a user name without spaces and a password of at least 12 characters. Both are ASCII, up to 223 characters.",
             "CHAP 用户名不能含空格，密码至少 12 个字符；两者均须为 ASCII 字符，最长 223 个。"),
+    CEPH_MALFORMED(
+            400,
+            "Ceph needs 1 to 9 monitors, the plain names of a pool and a user, and the key that ceph auth get-key prints.",
+            "请填写 1 至 9 个 Ceph 监视器、存储池名称、用户名，以及 ceph auth get-key 输出的密钥。"),
+    CEPH_OTHER_KIND(422, "Datastore {0} is no Ceph pool. Leave ceph out.", "数据存储 {0} 不是 Ceph 存储池。请去掉 ceph 字段。"),
+    CEPH_UNREACHED(
+            422,
+            "Ceph can't be used for datastore {0}: {1}. Check the monitors, the key and the user's rights. Nothing was changed.",
+            "数据存储 {0} 无法使用 Ceph：{1}。请检查监视器、密钥和用户权限。未做任何更改。"),
+    CEPH_UNFIT(422, "{0} Nothing was changed.", "{0}未做任何更改。"),
     CHAP_NEEDS_ISCSI(
             422,
-            "Datastore {0} is a shared directory. Only iSCSI has a CHAP login.",
-            "数据存储 {0} 是共享目录。只有 iSCSI 支持 CHAP 认证。"),
+            "Datastore {0} is no iSCSI target. Only iSCSI has a CHAP login.",
+            "数据存储 {0} 不是 iSCSI 目标。只有 iSCSI 支持 CHAP 认证。"),
     CHAP_NOT_DEMANDED(
             422,
             "The target of datastore {0} admits hosts without a login, so the password cannot be checked. Have the array demand CHAP first. Nothing was changed.",

@@ -93,6 +93,11 @@ final class DiskValidation {
         if (identity.volume().startsWith(VolumeIdentity.OWN_FILES)) {
             return reject(Rejected.Code.INVALID, "hardware.disc", Refusal.REJECT_VOLUME_RESERVED, disc.volume());
         }
+        // QEMU does not start without a disc on Ceph, and only disks make a VM wait for a host that reaches the pool.
+        if (datastore.location() instanceof Datastore.Location.Ceph
+                && vm.disks().stream().noneMatch(disk -> disk.datastore().equals(datastore.id()))) {
+            return reject(Rejected.Code.INVALID, "hardware.disc", Refusal.REJECT_CEPH_DISC, datastore.name());
+        }
         // As a disk that is read only: nobody may write to it, this VM neither.
         Disk read = new Disk("disc", disc.datastore(), disc.volume(), 0, true);
         for (Vm other : turn.vms().values()) {

@@ -9,7 +9,6 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
-import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Snapshot;
 import io.holdfast.core.inventory.SnapshotId;
@@ -207,9 +206,7 @@ final class SnapshotRequests {
     private static @Nullable Rejected unfit(StepDraft turn, Vm vm) {
         for (Disk disk : written(vm)) {
             Datastore datastore = turn.datastores().get(disk.datastore());
-            boolean fit = disk.format() == DiskFormat.QCOW2
-                    && datastore != null
-                    && datastore.location() instanceof Datastore.Location.SharedPath;
+            boolean fit = datastore != null && datastore.growsAndSnapshots(disk.format());
             if (!fit) {
                 return reject(
                         Rejected.Code.CONFLICT,

@@ -213,6 +213,8 @@ public final class Validation {
                 shared.path().matches("/\\P{Cntrl}{1,1000}")
                         ? null
                         : Rejected.reject(Rejected.Code.INVALID, "location", Refusal.REJECT_PATH, shared.path());
+            case Datastore.Location.Ceph ceph ->
+                range("monitors", ceph.monitors().size(), 1, 9);
         };
     }
 

@@ -42,8 +42,11 @@ final class VolumeRequests {
                     Refusal.REJECT_UNKNOWN_DATASTORE,
                     volume.datastore().value());
         }
-        if (!(datastore.location() instanceof Datastore.Location.SharedPath)) {
+        if (datastore.location() instanceof Datastore.Location.Iscsi) {
             return reject(Rejected.Code.INVALID, "datastore", Refusal.REJECT_VOLUME_STORE, datastore.name());
+        }
+        if (datastore.formatFor(volume.format()) != volume.format()) {
+            return reject(Rejected.Code.INVALID, "datastore", Refusal.REJECT_CEPH_FORMAT, datastore.name());
         }
         Rejected wrong = Rejected.first(
                 Validation.name(volume.name()),
@@ -118,7 +121,8 @@ final class VolumeRequests {
         if (volume.stage() != Volume.Stage.READY) {
             return unfinished(turn, volume);
         }
-        if (volume.image() || volume.format() != DiskFormat.QCOW2) {
+        Datastore datastore = turn.datastores().get(volume.datastore());
+        if (volume.image() || datastore == null || !datastore.growsAndSnapshots(volume.format())) {
             return reject(Rejected.Code.INVALID, "volume", Refusal.REJECT_VOLUME_FIXED, volume.name());
         }
         long size = (resize.sizeBytes() + SECTOR - 1) / SECTOR * SECTOR;

@@ -1,0 +1,84 @@
+package io.holdfast.agent.lease;
+
+import io.holdfast.agent.ceph.HostAddresses;
+import io.holdfast.agent.ceph.Rados;
+import io.holdfast.protocol.agent.CephPool;
+import io.holdfast.protocol.lease.LeaseAreaLayout;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A lease area in RADOS objects of a Ceph pool. They are no RBD image, so no VM can get them as a disk. */
+final class RadosLeaseArea implements LeaseArea {
+    /** Sixteen slots. An OSD carries out the writes to one object one after another. */
+    private static final int OBJECT_BYTES = 1 << 16;
+
+    private final CephPool pool;
+    private final String hostId;
+    private final int timeoutSeconds;
+    private @Nullable Rados rados;
+    private boolean addressRecorded;
+
+    RadosLeaseArea(CephPool pool, String hostId, int timeoutSeconds) {
+        this.pool = pool;
+        this.hostId = hostId;
+        this.timeoutSeconds = timeoutSeconds;
+    }
+
+    @Override
+    public synchronized byte[] read(long offset, int length) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        try {
+            while (bytes.hasRemaining()) {
+                long at = offset + bytes.position();
+                int within = (int) (at % OBJECT_BYTES);
+                bytes.put(connected().read(object(at), within, Math.min(bytes.remaining(), OBJECT_BYTES - within)));
+            }
+            return bytes.array();
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    @Override
+    public synchronized void write(long offset, byte[] data, Durability durability) throws IOException {
+        if (offset % OBJECT_BYTES + data.length > OBJECT_BYTES) {
+            throw new IllegalArgumentException("a record at " + offset + " would lie in two objects");
+        }
+        long slot = Math.floorDiv(offset - LeaseAreaLayout.slotOffset(0), LeaseAreaLayout.SECTOR_BYTES);
+        try {
+            if (!addressRecorded && slot >= 0 && slot < LeaseAreaLayout.SLOTS) {
+                HostAddresses.record(connected(), hostId, (int) slot);
+                addressRecorded = true;
+            }
+            connected().write(object(offset), offset % OBJECT_BYTES, data);
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static String object(long offset) {
+        return "holdfast.leases." + offset / OBJECT_BYTES;
+    }
+
+    private Rados connected() throws IOException {
+        Rados open = rados;
+        if (open == null) {
+            open = Rados.connect(pool, timeoutSeconds);
+            open.writeEvenIfFull();
+            rados = open;
+        }
+        return open;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (rados != null) {
+            rados.close();
+        }
+        rados = null;
+        addressRecorded = false;
+    }
+}

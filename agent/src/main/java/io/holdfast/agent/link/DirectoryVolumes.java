@@ -1,0 +1,109 @@
+package io.holdfast.agent.link;
+
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.SharedPath;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Volumes as files in a directory. */
+record DirectoryVolumes(Path directory) implements VolumeStore {
+    @Override
+    public boolean has(String name) {
+        return Files.exists(directory.resolve(name));
+    }
+
+    @Override
+    public void create(String draft, long sizeBytes, DiskFormat format) throws IOException, InterruptedException {
+        List<String> tool = new ArrayList<>(List.of("qemu-img", "create", "-q"));
+        tool.addAll(
+                format == DiskFormat.DISK_QCOW2
+                        ? List.of("-f", "qcow2", "-o", clusters(sizeBytes))
+                        : List.of("-f", "raw"));
+        tool.addAll(List.of(directory.resolve(draft).toString(), String.valueOf(sizeBytes)));
+        DiskInspection.run(tool);
+    }
+
+    @Override
+    public void copy(String source, String draft, long sizeBytes, Converter converter)
+            throws IOException, InterruptedException {
+        String file = directory.resolve(draft).toString();
+        converter.convert(List.of("-O", "qcow2", "-o", clusters(sizeBytes), source, file));
+        DiskInspection.run(List.of("qemu-img", "resize", "-q", "-f", "qcow2", file, String.valueOf(sizeBytes)));
+    }
+
+    private static String clusters(long sizeBytes) {
+        return "cluster_size=" + VolumeFiles.clusterBytes(sizeBytes);
+    }
+
+    @Override
+    public Path inbox(String draft, long sizeBytes) {
+        return directory.resolve(draft);
+    }
+
+    @Override
+    public void complete(String draft, DiskInspection inspection) throws IOException {
+        try (FileChannel written = FileChannel.open(directory.resolve(draft), StandardOpenOption.WRITE)) {
+            written.force(true);
+        }
+    }
+
+    @Override
+    public void publish(String draft, String name) throws IOException {
+        try {
+            Files.createLink(directory.resolve(name), directory.resolve(draft));
+        } catch (FileAlreadyExistsException taken) {
+            throw new IOException("there is a file " + directory.resolve(name) + " already", taken);
+        }
+        sync();
+    }
+
+    @Override
+    public void discard(String draft) throws IOException {
+        Files.deleteIfExists(directory.resolve(draft));
+    }
+
+    @Override
+    public void discardAll(String name) throws IOException {
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(
+                directory, each -> String.valueOf(each.getFileName()).startsWith(DRAFT + name + "-"))) {
+            for (Path left : drafts) {
+                Files.deleteIfExists(left);
+            }
+        }
+        sync();
+    }
+
+    @Override
+    public void delete(String name, DiskInspection inspection) throws IOException, InterruptedException {
+        inspection.content(asDatastore(), name, false);
+        Files.delete(directory.resolve(name));
+        sync();
+    }
+
+    Datastore asDatastore() {
+        return Datastore.newBuilder()
+                .setSharedPath(SharedPath.newBuilder().setPath(directory.toString()))
+                .build();
+    }
+
+    @Override
+    public Usage usage() throws IOException {
+        FileStore store = Files.getFileStore(directory);
+        return new Usage(store.getTotalSpace(), store.getUsableSpace());
+    }
+
+    private void sync() throws IOException {
+        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
+            names.force(true);
+        }
+    }
+}

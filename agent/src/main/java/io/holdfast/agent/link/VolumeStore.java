@@ -1,0 +1,65 @@
+package io.holdfast.agent.link;
+
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.DiskFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The volumes of one datastore; each kind of datastore has its own. A volume is made under the name of a draft, and
+ * gets its own name when it is whole. Growth and snapshots are not here: they belong to a VM's run, and are fenced with
+ * it.
+ */
+interface VolumeStore {
+    /** A draft's name is this, the volume's name, a dash and the operation's id. */
+    String DRAFT = ".holdfast-new-";
+
+    /** In bytes; a capacity of 0 means unknown. */
+    record Usage(long capacity, long free) {}
+
+    /** Runs {@code qemu-img convert} with these further arguments. */
+    interface Converter {
+        void convert(List<String> arguments) throws IOException, InterruptedException;
+    }
+
+    /** @throws IllegalArgumentException Holdfast makes no volumes on this kind */
+    static VolumeStore of(Datastore datastore) {
+        return switch (datastore.getLocationCase()) {
+            case SHARED_PATH ->
+                new DirectoryVolumes(Path.of(datastore.getSharedPath().getPath()));
+            case CEPH -> new RbdVolumes(datastore);
+            case ISCSI, LOCATION_NOT_SET ->
+                throw new IllegalArgumentException("volumes are made in a shared path or on Ceph only");
+        };
+    }
+
+    boolean has(String name) throws IOException;
+
+    /** Makes an empty, thin draft. */
+    void create(String draft, long sizeBytes, DiskFormat format) throws IOException, InterruptedException;
+
+    /** Makes a draft from an image as qemu-img names it. */
+    void copy(String source, String draft, long sizeBytes, Converter converter)
+            throws IOException, InterruptedException;
+
+    /** The file that takes a draft's content, such as an upload of this size. */
+    Path inbox(String draft, long sizeBytes) throws IOException;
+
+    /** Makes a draft durable, with what its inbox holds. */
+    void complete(String draft, DiskInspection inspection) throws IOException, InterruptedException;
+
+    /** Gives a complete draft its name. Fails if the name is taken. */
+    void publish(String draft, String name) throws IOException;
+
+    /** Removes what is left of a draft. */
+    void discard(String draft) throws IOException;
+
+    /** Removes every draft of a volume. */
+    void discardAll(String name) throws IOException;
+
+    /** Removes a volume. Fails while a QEMU has it open, on any host: the last line behind the manager's own rule. */
+    void delete(String name, DiskInspection inspection) throws IOException, InterruptedException;
+
+    Usage usage() throws IOException;
+}

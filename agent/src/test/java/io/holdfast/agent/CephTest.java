@@ -1,0 +1,380 @@
+package io.holdfast.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonParser;
+import io.holdfast.agent.testing.AgentProcess;
+import io.holdfast.agent.testing.FakeManager;
+import io.holdfast.agent.testing.TestAuthority;
+import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.testing.TestNetwork;
+import io.holdfast.protocol.agent.CephOsd;
+import io.holdfast.protocol.agent.CephPool;
+import io.holdfast.protocol.agent.CephRequest;
+import io.holdfast.protocol.agent.CephStatus;
+import io.holdfast.protocol.agent.ChangeDisc;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.CopyVolume;
+import io.holdfast.protocol.agent.CreateVolume;
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.DeleteVolume;
+import io.holdfast.protocol.agent.Disc;
+import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.GrowDisk;
+import io.holdfast.protocol.agent.Hardware;
+import io.holdfast.protocol.agent.InspectDisk;
+import io.holdfast.protocol.agent.LeaseGeneration;
+import io.holdfast.protocol.agent.LeaseProfile;
+import io.holdfast.protocol.agent.MakeSeed;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.Peer;
+import io.holdfast.protocol.agent.ProbeDatastore;
+import io.holdfast.protocol.agent.SharedPath;
+import io.holdfast.protocol.agent.SnapshotAction;
+import io.holdfast.protocol.agent.SnapshotRun;
+import io.holdfast.protocol.agent.SnapshotWork;
+import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.agent.StopVm;
+import io.holdfast.protocol.agent.VirtualMachine;
+import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.agent.WorkOnDisks;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two real agents on a real Ceph. The tests build on each other. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class CephTest {
+    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final String VM = "6f9619ff-8b86-4d01-b42d-00c04fc964ff";
+    private static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();
+    private static final CephPool POOL = CephPool.newBuilder()
+            .setFsid("11111111-2222-3333-4444-555555555555")
+            .addMonitors("10.99.2.2:3300")
+            .setPool("vms")
+            .setUser("holdfast")
+            .setKey("AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ==")
+            .build();
+    private static final Datastore STORE =
+            Datastore.newBuilder().setDatastoreId("fast").setCeph(POOL).build();
+    private static final Disk DISK = Disk.newBuilder()
+            .setDiskId("disk0")
+            .setDatastoreId("fast")
+            .setVolume("web")
+            .build();
+
+    @TempDir(factory = DiskDirectory.class)
+    static Path directory;
+
+    private record Side(FakeManager manager, TestHost host, AgentProcess agent) {
+        CommandResult ask(Command.Builder command) {
+            return manager.ask(command, SOON);
+        }
+
+        CommandResult done(Command.Builder command) {
+            CommandResult result = ask(command);
+            assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
+            return result;
+        }
+
+        StartVm.Builder vm(long run) {
+            long generation = manager.awaitReport(
+                            "lease held",
+                            SOON,
+                            r -> r.getInventoryComplete()
+                                    && r.getLeasesCount() == 1
+                                    && r.getLeases(0).getHeld())
+                    .getLeases(0)
+                    .getGeneration();
+            return StartVm.newBuilder()
+                    .setVmId(VM)
+                    .setVmName("vm1")
+                    .setRun(run)
+                    .setMemoryBytes(32L << 20)
+                    .addDisks(DISK)
+                    .setHardware(Hardware.newBuilder().setDrive(true))
+                    .addGenerations(
+                            LeaseGeneration.newBuilder().setDatastoreId("fast").setGeneration(generation));
+        }
+
+        void kill(long run) {
+            done(Command.newBuilder()
+                    .setStopVm(StopVm.newBuilder().setVmId(VM).setRun(run).setForce(true)));
+        }
+
+        void awaitRun(long run, Predicate<VirtualMachine> fits) {
+            manager.awaitReport(
+                    "run " + run,
+                    SOON,
+                    r -> r.getVmsList().stream().anyMatch(vm -> vm.getRun() == run && fits.test(vm)));
+        }
+    }
+
+    private final List<AutoCloseable> started = new ArrayList<>();
+    private TestNetwork network;
+    private Side one;
+    private Side two;
+
+    @BeforeAll
+    void start() throws Exception {
+        TestAuthority authority = new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1");
+        authority.issueAgent("host-2");
+        network = new TestNetwork(directory.resolve("net"), "guest.bin");
+        started.add(network);
+        network.run(RESOURCES.resolve("ceph.sh") + " 10.99.2.2");
+        one = side(1, authority);
+        two = side(2, authority);
+        one.manager().awaitReport("linked", SOON, r -> r.getLeasesCount() == 1);
+        one.done(Command.newBuilder()
+                .setProbeDatastore(
+                        ProbeDatastore.newBuilder().setDatastore(STORE).setInitialise(true)));
+    }
+
+    /** The lease is so long that no host ends its VMs by itself: only Ceph stops a writer here. */
+    private Side side(int number, TestAuthority authority) throws Exception {
+        FakeManager manager = new FakeManager(
+                authority,
+                "127.0.0.1",
+                Welcome.newBuilder()
+                        .setClusterId("cluster-1")
+                        .setLeaseSlot(number)
+                        .setLease(LeaseProfile.newBuilder()
+                                .setRenewMillis(1000)
+                                .setLossMillis(300_000)
+                                .setKillMillis(500)
+                                .setWatchdogMillis(3000)
+                                .setInFlightMillis(1000)
+                                .setExpiryMillis(400_000)
+                                .setClockRateErrorPpm(10_000))
+                        .addPeers(Peer.newBuilder()
+                                .setHostId("host-" + (3 - number))
+                                .setLeaseSlot(3 - number))
+                        .addDatastores(STORE)
+                        .build());
+        TestHost host = new TestHost(directory.resolve("h" + number), manager.port(), network, number);
+        AgentProcess agent =
+                new AgentProcess(directory.resolve("a" + number), authority, "host-" + number, 7443, host.enter());
+        if (number == 2) {
+            agent.with("tls.certificate", authority.file("host-2.pem").toString())
+                    .with("tls.key", authority.file("host-2.key").toString());
+        }
+        started.addAll(List.of(manager, host, agent));
+        return new Side(manager, host, agent.start());
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        for (AutoCloseable part : started.reversed()) {
+            part.close();
+        }
+    }
+
+    private String ceph(String command) throws Exception {
+        return network.run("export CEPH_CONF=/run/ceph-test/ceph.conf; " + command);
+    }
+
+    /** The number that the guest counts up on its disk. */
+    private int count() throws Exception {
+        return Integer.parseInt(ceph("rbd export vms/web - | od -An -j512 -N4 -td4"));
+    }
+
+    private void awaitWrites() throws Exception {
+        int before = count();
+        await("the guest writes").atMost(SOON).until(() -> count() != before);
+    }
+
+    private static Command.Builder request(CephRequest.Builder request) {
+        return Command.newBuilder().setCeph(request.setDatastore(STORE));
+    }
+
+    private CommandResult status(CephPool.Builder pool) {
+        return one.ask(Command.newBuilder()
+                .setCeph(CephRequest.newBuilder()
+                        .setStatus(true)
+                        .setDatastore(STORE.toBuilder().setCeph(pool))));
+    }
+
+    private static Command.Builder delete(String name) {
+        return Command.newBuilder()
+                .setDeleteVolume(DeleteVolume.newBuilder().setDatastore(STORE).setFile(name));
+    }
+
+    private static Command.Builder copy(Datastore from, String source, String name) {
+        return Command.newBuilder()
+                .setCopyVolume(CopyVolume.newBuilder()
+                        .setDatastore(STORE)
+                        .setFile(name)
+                        .setSourceDatastore(from)
+                        .setSourceVolume(source)
+                        .setSizeBytes(1 << 20));
+    }
+
+    private static SnapshotWork.Builder snapshot(SnapshotAction action, String tag) {
+        return SnapshotWork.newBuilder().setAction(action).setTag(tag).addDisks(DISK);
+    }
+
+    @Test
+    @Order(1)
+    void statusNamesTheReplicasAndFailsForWhatCouldNotFence() {
+        CommandResult result = status(POOL.toBuilder());
+        CephStatus status = result.getCephStatus();
+        assertThat(status.getReplicas()).as(result.getMessage()).isEqualTo(3);
+        assertThat(status.getFailureDomain()).isEqualTo("host");
+        assertThat(status.getPauseMillis()).isEqualTo(1500);
+        assertThat(status.getOsdsList()).extracting(CephOsd::getHost).containsExactly("store0", "store1", "store2");
+        assertThat(status(POOL.toBuilder().setUser("weak")).getMessage()).contains("osd blocklist", "lacks the right");
+        assertThat(status(POOL.toBuilder().setKey(POOL.getKey().replace('d', 'e')))
+                        .getMessage())
+                .contains("can't log in");
+        assertThat(status(POOL.toBuilder().setFsid("another")).getMessage()).contains("not another");
+    }
+
+    @Test
+    @Order(2)
+    void volumesAreMadeCopiedAndRemovedAndNoDraftStays() throws Exception {
+        Path files = Files.createDirectory(directory.resolve("files"));
+        Files.copy(RESOURCES.resolve("guest.bin"), files.resolve("guest"));
+        one.done(copy(
+                Datastore.newBuilder()
+                        .setSharedPath(SharedPath.newBuilder().setPath(files.toString()))
+                        .build(),
+                "guest",
+                "model"));
+        one.done(copy(STORE, "model", "web"));
+        one.done(Command.newBuilder()
+                .setCreateVolume(CreateVolume.newBuilder()
+                        .setDatastore(STORE)
+                        .setFile("empty")
+                        .setSizeBytes(1 << 30)));
+        assertThat(one.ask(copy(STORE, "empty", "too-small")).getOutcome()).isEqualTo(Outcome.FAILED);
+        one.done(Command.newBuilder()
+                .setMakeSeed(MakeSeed.newBuilder()
+                        .setDatastore(STORE)
+                        .setFile("seed")
+                        .putContents("meta-data", "hello")));
+        one.done(delete("model"));
+        assertThat(ceph("rbd ls vms").lines()).containsExactly("empty", "seed", "web");
+        assertThat(one.done(Command.newBuilder()
+                                .setInspectDisk(InspectDisk.newBuilder()
+                                        .setDatastore(STORE)
+                                        .setDisk(DISK)
+                                        .setBoots(true)))
+                        .getDiskContent()
+                        .getBootRecord())
+                .isTrue();
+    }
+
+    @Test
+    @Order(3)
+    void diskOfARunningGuestGrowsKeepsSnapshotsAndIsNotDeleted() throws Exception {
+        one.done(Command.newBuilder().setStartVm(one.vm(1)));
+        awaitWrites();
+        assertThat(one.host().run("cat", "/var/log/libvirt/qemu/vm1.log"))
+                .contains("key-secret")
+                .doesNotContain(POOL.getKey());
+        for (var work : List.of(
+                snapshot(SnapshotAction.SNAPSHOT_CREATE, "dropped"),
+                snapshot(SnapshotAction.SNAPSHOT_CREATE, "kept"),
+                snapshot(SnapshotAction.SNAPSHOT_DELETE, "dropped"))) {
+            one.done(Command.newBuilder()
+                    .setSnapshotRun(
+                            SnapshotRun.newBuilder().setVmId(VM).setRun(1).setWork(work)));
+        }
+        one.done(Command.newBuilder()
+                .setGrowDisk(GrowDisk.newBuilder()
+                        .setVmId(VM)
+                        .setRun(1)
+                        .setDisk(DISK.toBuilder().setSizeBytes(2 << 20))));
+        assertThat(ceph("rbd info vms/web; rbd snap ls vms/web"))
+                .contains("size 2 MiB", "kept")
+                .doesNotContain("dropped");
+        one.done(Command.newBuilder()
+                .setChangeDisc(ChangeDisc.newBuilder()
+                        .setVmId(VM)
+                        .setRun(1)
+                        .setDisc(Disc.newBuilder().setDatastoreId("fast").setVolume("seed"))));
+        assertThat(one.ask(delete("seed")).getMessage()).contains("in use");
+        assertThat(one.ask(delete("web")).getMessage()).contains("in use");
+        awaitWrites();
+    }
+
+    @Test
+    @Order(4)
+    void lockedOutWriterGetsAnErrorAndOverwritesNothing() throws Exception {
+        two.vm(2);
+        network.cut(TestNetwork.Cable.STORAGE, 1);
+        assertThat(two.done(request(CephRequest.newBuilder().setLockOutHostId("host-1")))
+                        .getMessage())
+                .isEqualTo("Ceph blocklist 10.99.2.11");
+        int last = count();
+        network.join(TestNetwork.Cable.STORAGE, 1);
+        one.awaitRun(1, VirtualMachine::getIoError);
+        assertThat(one.ask(request(CephRequest.newBuilder().setLetIn(true))).getMessage())
+                .contains("still lives");
+        assertThat(count()).isEqualTo(last);
+
+        one.kill(1);
+        one.done(request(CephRequest.newBuilder().setLetIn(true)));
+        assertThat(ceph("ceph osd blocklist ls")).doesNotContain(":0/0 ");
+    }
+
+    /** The new run has another ownership record here, or the old host would see it and kill its QEMU. */
+    @Test
+    @Order(5)
+    void newRunShutsOutAWriterThatNoLockOutHasReached() throws Exception {
+        two.done(Command.newBuilder().setStartVm(two.vm(2)));
+        awaitWrites();
+        one.done(Command.newBuilder()
+                .setWorkOnDisks(WorkOnDisks.newBuilder()
+                        .setVm(one.vm(3).setOwnershipIndex(1))
+                        .addWork(snapshot(SnapshotAction.SNAPSHOT_REVERT, "kept"))));
+        one.awaitRun(3, vm -> vm.getEndCause() == EndCause.END_CAUSE_DISKS_DONE);
+        two.awaitRun(2, VirtualMachine::getIoError);
+        assertThat(ceph("rbd export vms/web - | cksum")).isEqualTo(ceph("rbd export vms/web@kept - | cksum"));
+        two.kill(2);
+    }
+
+    @Test
+    @Order(6)
+    void diskGrowsAtAStartAndCanBeDeletedRightAfterItsQemuWasKilled() throws Exception {
+        two.done(Command.newBuilder()
+                .setStartVm(two.vm(4).setDisks(0, DISK.toBuilder().setSizeBytes(3 << 20))));
+        awaitWrites();
+        assertThat(ceph("rbd info vms/web")).contains("size 3 MiB");
+        two.kill(4);
+        two.done(delete("web"));
+        assertThat(ceph("rbd ls vms")).doesNotContain("web");
+    }
+
+    @Test
+    @Order(7)
+    void lockOutIsNotConfirmedForAnUnknownHostOrWhileALiveOsdIsSilent() throws Exception {
+        assertThat(two.ask(request(CephRequest.newBuilder().setLockOutHostId("host-9")))
+                        .getMessage())
+                .contains("no address");
+        int needed = JsonParser.parseString(ceph("ceph osd map vms holdfast.addresses -f json"))
+                .getAsJsonObject()
+                .get("acting_primary")
+                .getAsInt();
+        ceph("kill -STOP $(cat /run/ceph-test/osd." + (needed + 1) % 3 + ".pid)");
+        assertThat(two.ask(request(CephRequest.newBuilder().setLockOutHostId("host-1")))
+                        .getMessage())
+                .contains("does not answer");
+        assertThat(ceph("ceph osd blocklist ls")).contains("10.99.2.11:0/0 ");
+    }
+}

@@ -1,0 +1,70 @@
+import { Card, Flex, Progress, Typography } from "antd";
+import type { Schemas } from "../api/client";
+import { StatusGlyph } from "../common/StatusGlyph";
+import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
+
+type Status = Schemas["CephStatus"];
+
+/** The Ceph cluster under a datastore: its hosts with their disks, and how many replicas are in place. */
+export function CephReplicas({ store }: { store: Schemas["Datastore"] }) {
+  const words = useWords();
+  const status = store.cephStatus;
+  const light = status?.health ?? "unknown";
+  return (
+    <Card
+      size="small"
+      title={words.t("datastores.cephOf", { name: store.name })}
+      extra={
+        <span className="with-glyph">
+          <StatusGlyph light={light} />
+          {words.t(`light.${light}`)}
+        </span>
+      }
+    >
+      {status ? <Replicas status={status} /> : words.t("datastores.cephUnknown")}
+    </Card>
+  );
+}
+
+function Replicas({ status }: { status: Status }) {
+  const words = useWords();
+  const formats = useFormats();
+  const hosts = [...new Set(status.osds.map((osd) => osd.host))].sort();
+  const inPlace = words.t("datastores.inPlace");
+  return (
+    <Flex vertical gap="small">
+      <span>{words.t("datastores.replicas", { replicas: status.replicas, least: status.minReplicas })}</span>
+      <Flex wrap gap="small">
+        {hosts.map((host) => (
+          <Card key={host} size="small" type="inner" title={host} style={{ minWidth: 160 }}>
+            <Flex vertical>
+              {status.osds
+                .filter((osd) => osd.host === host)
+                .map(({ id, up }) => (
+                  <span key={id} className="with-glyph">
+                    <StatusGlyph light={up ? "ok" : "fault"} />
+                    {words.t(up ? "datastores.osdUp" : "datastores.osdDown", { id })}
+                  </span>
+                ))}
+            </Flex>
+          </Card>
+        ))}
+      </Flex>
+      {status.degradedShare > 0 ? (
+        <div style={{ maxWidth: 496 }}>
+          {inPlace}
+          <Progress aria-label={inPlace} percent={Math.floor(100 * (1 - status.degradedShare))} />
+          {status.recoveryBytesPerSecond > 0
+            ? words.t("datastores.recovery", { rate: formats.bytes(status.recoveryBytesPerSecond) })
+            : null}
+        </div>
+      ) : null}
+      {status.reasons.map((reason) => (
+        <Typography.Text key={reason} type="secondary" lang="en">
+          {reason}
+        </Typography.Text>
+      ))}
+    </Flex>
+  );
+}

@@ -1,0 +1,157 @@
+package io.holdfast.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The real manager and agents on a real Ceph, from adding the pool to a failover by lock-out. */
+@ExtendWith(SharedLab.class)
+final class CephFailoverTest {
+    /** The agent's tests own the small Ceph and the smallest guest. */
+    private static final Path RESOURCES = Path.of("../agent/src/test/resources").toAbsolutePath();
+
+    private static final String KEY = "AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ==";
+    private static final String MONITOR = Network.STORAGE.address(2);
+    private static final String VM = "squid";
+    private static final long LIMIT_MILLIS = 90_000;
+
+    @BeforeEach
+    void startCeph() {
+        ceph(RESOURCES.resolve("ceph.sh") + " " + MONITOR);
+        ceph("ceph auth get-or-create mgr.a mon 'allow *' osd 'allow *' >>/run/ceph-test/keyring");
+        ceph("nice ceph-mgr -i a --keyring /run/ceph-test/keyring >/dev/null 2>&1");
+    }
+
+    @AfterEach
+    void removeAll() {
+        try {
+            if (holdfast("vm", "stop", VM, "--force").code() == 0) {
+                await("the VM stops", () -> vm().path("host").isNull());
+            }
+            holdfast("vm", "delete", VM);
+            holdfast("volume", "delete", VM + "-disk0");
+            holdfast("volume", "delete", "counter");
+            done("datastore", "remove", "fast");
+            await("the alarms end", () -> !text("/alarms").contains("alarm-ceph"));
+        } finally {
+            ceph("kill -KILL $(cat /run/ceph-test/*.pid)");
+        }
+    }
+
+    @Test
+    void vmOfAHostThatLostPowerAndBmcComesBackAfterALockOut() {
+        ManagerClient manager = SharedLab.lab().client();
+        assertThatThrownBy(() -> add("pair", "admin")).hasMessageContaining("three replicas");
+        add("vms", "holdfast");
+        assertThatThrownBy(
+                        () -> manager.patch("/datastores/fast", Map.of("ceph", Map.of("username", "weak", "key", KEY))))
+                .hasMessageContaining("lacks the right");
+        awaitLeases();
+        done("image", "upload", RESOURCES.resolve("guest.bin").toString(), "--name=counter", "--datastore=fast");
+        manager.post(
+                "/vms",
+                Map.of(
+                        "name",
+                        VM,
+                        "cpuCores",
+                        1,
+                        "memoryBytes",
+                        64 << 20,
+                        "disks",
+                        List.of(Map.of("datastore", "fast", "image", "counter", "sizeBytes", 1 << 20))));
+        await("a host takes the VM", () -> holdfast("vm", "start", VM).code() == 0);
+        LabHost first = awaitRun(1);
+        manager.post("/vms/" + VM + "/snapshots", Map.of("name", "before"));
+        manager.post("/volumes/" + VM + "-disk0/actions/resize", Map.of("sizeBytes", 2 << 20));
+        LabHost second = SharedLab.lab().hosts().stream()
+                .filter(host -> !host.equals(first))
+                .findFirst()
+                .orElseThrow();
+        await("the VM may move", () -> holdfast("vm", "move", VM, second.name()).code() == 0);
+        assertThat(awaitRun(2)).isSameAs(second);
+        assertThat(second.run("cat", "/var/log/libvirt/qemu/" + VM + ".log")).contains("-incoming");
+
+        SharedLab.lab().apply(SharedLab.call(Fault.BMC_DEAD, second));
+        SharedLab.lab().apply(SharedLab.call(Fault.POWER_CUT, second));
+        assertThat(awaitRun(3)).isNotSameAs(second);
+        assertThat(text("/events?limit=200")).contains("Ceph blocklist " + second.address(Network.STORAGE));
+        SharedLab.lab().restore();
+        awaitLeases();
+
+        await(
+                "usage and health are shown",
+                () -> text("/datastores/fast").contains("freeBytes")
+                        && text("/alarms").contains("alarm-ceph-health")
+                        && holdfast("datastore", "show", "fast").out().contains("store2"));
+        assertThat(text("/datastores") + text("/audit")).doesNotContain(KEY);
+    }
+
+    private static void add(String pool, String user) {
+        SharedLab.lab()
+                .client()
+                .post(
+                        "/datastores",
+                        Map.of(
+                                "name",
+                                "fast",
+                                "ceph",
+                                Map.of("monitors", List.of(MONITOR), "pool", pool, "username", user, "key", KEY)));
+    }
+
+    private static void awaitLeases() {
+        await(
+                "every host holds a lease",
+                () -> SharedLab.lab()
+                                .client()
+                                .get("/datastores/fast")
+                                .findValues("lastWriteMillis")
+                                .size()
+                        == 3);
+    }
+
+    /** Waits until this run's guest changes its disk. */
+    private static LabHost awaitRun(long run) {
+        await("run " + run, () -> {
+            JsonNode vm = vm();
+            return vm.path("run").asLong() >= run && vm.path("state").asText().equals("running");
+        });
+        String sum =
+                "$(rbd export --no-progress vms/" + vm().at("/disks/0/volume").asText() + " - | cksum)";
+        ceph("timeout 90 sh -c 'was=" + sum + "; while [ \"$was\" = \"" + sum + "\" ]; do sleep 0.2; done'");
+        return SharedLab.lab().host(vm().at("/host/name").asText());
+    }
+
+    private static void ceph(String command) {
+        SharedLab.lab().storage().administer("export CEPH_CONF=/run/ceph-test/ceph.conf; " + command);
+    }
+
+    private static void await(String what, BooleanSupplier condition) {
+        Waiting.until(condition, 300, LIMIT_MILLIS, () -> "waited in vain: " + what);
+    }
+
+    private static String text(String path) {
+        return SharedLab.lab().client().get(path).toString();
+    }
+
+    private static JsonNode vm() {
+        return SharedLab.lab().client().vm(VM);
+    }
+
+    private static void done(String... arguments) {
+        Typed.Said said = holdfast(arguments);
+        assertThat(said.code()).as(said.all()).isZero();
+    }
+
+    private static Typed.Said holdfast(String... arguments) {
+        return Typed.cli(SharedLab.lab().manager().address(), arguments);
+    }
+}

@@ -1,0 +1,158 @@
+package io.holdfast.manager.ceph;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.core.Alarm;
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.text.Message;
+import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.link.CephRequests;
+import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.protocol.agent.CephStatus;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Has a host read the state of each Ceph datastore while this manager leads. Nothing is decided by it. */
+public final class CephWatch {
+    private static final long PERIOD_SECONDS = 10;
+
+    /** @param status null: the last question failed */
+    private record Sight(@Nullable CephStatus status, List<Alarm> alarms) {}
+
+    private final Clusters clusters;
+    private final CephRequests requests;
+    private final LongSupplier wallMillis;
+    private final BiConsumer<Alarm, Boolean> told;
+    private final Map<DatastoreId, Sight> sights = new ConcurrentHashMap<>();
+
+    /** @param told hears of each alarm that begins (true) or ends */
+    public CephWatch(
+            Clusters clusters, CephRequests requests, LongSupplier wallMillis, BiConsumer<Alarm, Boolean> told) {
+        this.clusters = clusters;
+        this.requests = requests;
+        this.wallMillis = wallMillis;
+        this.told = told;
+    }
+
+    /** Looks until the timers are shut down. */
+    public void start(ScheduledExecutorService timers) {
+        var unused = timers.scheduleWithFixedDelay(this::look, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void look() {
+        Set<DatastoreId> gone = new HashSet<>(sights.keySet());
+        for (State state : clusters.states()) {
+            for (Datastore datastore : state.datastores().values()) {
+                if (state.leading() && datastore.location() instanceof Datastore.Location.Ceph) {
+                    gone.remove(datastore.id());
+                    Thread.ofVirtual()
+                            .name("ceph-status")
+                            .start(() -> seen(state, datastore, requests.status(state, datastore)));
+                }
+            }
+        }
+        for (DatastoreId id : gone) {
+            Sight last = sights.remove(id);
+            if (last != null) {
+                last.alarms().forEach(alarm -> told.accept(alarm, false));
+            }
+        }
+    }
+
+    private void seen(State state, Datastore datastore, DatastoreProbe.Work answer) {
+        Sight before = sights.get(datastore.id());
+        List<PoolRules.Breach> found = new ArrayList<>();
+        CephStatus status =
+                answer instanceof DatastoreProbe.Work.Done done ? done.result().getCephStatus() : null;
+        if (status != null) {
+            found.addAll(PoolRules.breaches(
+                    datastore.name(), status, state.cluster().settings().lease()));
+            if (!health(status).equals("ok")) {
+                found.add(new PoolRules.Breach(
+                        Message.ALARM_CEPH_HEALTH,
+                        List.of(datastore.name(), String.join("; ", status.getReasonsList()))));
+            }
+        } else if (before != null && before.status() == null) {
+            // The second failure in a row: the first may only mean that the asked host has died.
+            found.add(new PoolRules.Breach(
+                    Message.ALARM_CEPH_UNKNOWN, List.of(datastore.name(), CephRequests.detail(answer))));
+        }
+        store(datastore.id(), status, found);
+    }
+
+    /** Only an answer ends an alarm. */
+    private synchronized void store(DatastoreId id, @Nullable CephStatus status, List<PoolRules.Breach> found) {
+        Map<Message, Alarm> former = new EnumMap<>(Message.class);
+        sights.getOrDefault(id, new Sight(null, List.of()))
+                .alarms()
+                .forEach(alarm -> former.put(alarm.message(), alarm));
+        List<Alarm> alarms = new ArrayList<>();
+        for (PoolRules.Breach breach : found) {
+            Alarm old = former.remove(breach.message());
+            alarms.add(new Alarm(
+                    breach.message(),
+                    id.value(),
+                    breach.arguments(),
+                    old == null ? wallMillis.getAsLong() : old.sinceWallMillis()));
+            if (old == null) {
+                told.accept(alarms.getLast(), true);
+            }
+        }
+        if (status == null) {
+            alarms.addAll(former.values());
+        } else {
+            former.values().forEach(alarm -> told.accept(alarm, false));
+        }
+        sights.put(id, new Sight(status, alarms));
+    }
+
+    public List<Alarm> alarms() {
+        return sights.values().stream()
+                .flatMap(sight -> sight.alarms().stream())
+                .toList();
+    }
+
+    /** Adds the CephStatus of openapi.yaml to the view of a datastore, if one is known. */
+    public void addStatus(DatastoreId id, ObjectNode view) {
+        Sight sight = sights.get(id);
+        CephStatus status = sight == null ? null : sight.status();
+        if (sight == null || status == null) {
+            return;
+        }
+        String health = health(status);
+        ObjectNode node = view.putObject("cephStatus")
+                .put("health", health.equals("ok") && !sight.alarms().isEmpty() ? "degraded" : health)
+                .put("replicas", status.getReplicas())
+                .put("minReplicas", status.getMinReplicas())
+                .put("failureDomain", status.getFailureDomain())
+                .put("degradedShare", status.getDegradedShare())
+                .put("recoveryBytesPerSecond", status.getRecoveryBytesPerSecond());
+        status.getReasonsList().forEach(node.putArray("reasons")::add);
+        ArrayNode osds = node.putArray("osds");
+        status.getOsdsList()
+                .forEach(osd -> osds.addObject()
+                        .put("id", osd.getId())
+                        .put("host", osd.getHost())
+                        .put("up", osd.getUp()));
+    }
+
+    private static String health(CephStatus status) {
+        return switch (status.getHealth()) {
+            case "HEALTH_OK" -> "ok";
+            case "HEALTH_WARN" -> "degraded";
+            default -> "fault";
+        };
+    }
+}

@@ -1,0 +1,84 @@
+package io.holdfast.manager.link;
+
+import io.holdfast.core.State;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.manager.store.StorageException;
+import io.holdfast.protocol.agent.CephRequest;
+import io.holdfast.protocol.agent.Command;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Has hosts talk to Ceph, because a manager need not reach the storage network. Each method waits for the answer. */
+public record CephRequests(DatastoreProbe probe) {
+    /** Done with a CephStatus. The datastore need not be in the inventory yet. */
+    public DatastoreProbe.Work status(State state, Datastore datastore) {
+        Host holder = leaseHolder(state, datastore);
+        return ask(
+                state,
+                holder != null ? holder : DatastoreProbe.reaching(state),
+                datastore,
+                CephRequest.newBuilder().setStatus(true));
+    }
+
+    /** Done when the whole pool refuses the host. */
+    public DatastoreProbe.Work lockOut(State state, HostId host, Datastore datastore) {
+        return ask(
+                state,
+                leaseHolder(state, datastore),
+                datastore,
+                CephRequest.newBuilder().setLockOutHostId(host.value()));
+    }
+
+    /** Goes to the host itself, which alone knows that none of its VMs lives at that moment. */
+    public DatastoreProbe.Work letIn(State state, HostId host, Datastore datastore) {
+        return ask(
+                state,
+                state.hosts().get(host),
+                datastore,
+                CephRequest.newBuilder().setLetIn(true));
+    }
+
+    /** Any of them, so that a second try need not fail as the first did. */
+    private static @Nullable Host leaseHolder(State state, Datastore datastore) {
+        List<HostHealth> holders = state.health().values().stream()
+                .filter(health -> {
+                    LeaseStatus lease = health.lease(datastore.id());
+                    return health.reporting() && lease != null && lease.held();
+                })
+                .toList();
+        return holders.isEmpty()
+                ? null
+                : state.hosts()
+                        .get(holders.get(ThreadLocalRandom.current().nextInt(holders.size()))
+                                .host());
+    }
+
+    private DatastoreProbe.Work ask(
+            State state, @Nullable Host host, Datastore datastore, CephRequest.Builder request) {
+        if (host == null) {
+            return new DatastoreProbe.Work.NoHost();
+        }
+        try {
+            return probe.work(
+                    state,
+                    host,
+                    Command.newBuilder().setCeph(request.setDatastore(AgentCommands.datastore(datastore))));
+        } catch (StorageException wrongKey) {
+            return new DatastoreProbe.Work.Failed(host.name(), String.valueOf(wrongKey.getMessage()));
+        }
+    }
+
+    /** What was done, or why not. */
+    public static String detail(DatastoreProbe.Work work) {
+        return switch (work) {
+            case DatastoreProbe.Work.Done done -> done.result().getMessage();
+            case DatastoreProbe.Work.Failed failed -> failed.host() + ": " + failed.reason();
+            case DatastoreProbe.Work.NoHost none -> "no connected host reaches Ceph";
+        };
+    }
+}
