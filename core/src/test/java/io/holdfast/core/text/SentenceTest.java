@@ -54,7 +54,13 @@ class SentenceTest {
     }
 
     private static void isInOneLanguage(Text message, List<String> arguments) {
-        String chinese = QUOTATION.matcher(message.chinese(arguments)).replaceAll("");
+        String whole = message.chinese(arguments);
+        // Inner quotations go first, because an argument may itself stand between quotation marks.
+        for (String argument : arguments) {
+            String inner = Sentence.fill("{0}", List.of(argument), true);
+            whole = whole.replace(inner, QUOTATION.matcher(inner).replaceAll(""));
+        }
+        String chinese = QUOTATION.matcher(whole).replaceAll("");
         assertThat(LATIN_SENTENCE.matcher(chinese).results().map(found -> found.group()))
                 .as(message + ": " + chinese)
                 .isEmpty();
