@@ -67,6 +67,7 @@ lab_packages() {
   case ${1:-} in fault | status | down) return ;; esac
   printf 'agent\nmanager\nlab\n'
   [ "${1:-}" != installation ] || echo installation
+  [ "${2:-}" != planes ] || echo planes
   case " $* " in " bench management "* | *" --management pair "* | *" --management=pair "*) echo management ;; esac
 }
 

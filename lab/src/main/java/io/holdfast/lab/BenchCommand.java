@@ -10,18 +10,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ./holdfast lab bench failover}, {@code migration} and {@code management}. */
+/** {@code ./holdfast lab bench failover}, {@code migration}, {@code planes} and {@code management}. */
 @Command(
         name = "bench",
         description = "Measures.",
         mixinStandardHelpOptions = true,
-        subcommands = {BenchCommand.Failover.class, BenchCommand.Migration.class, BenchCommand.ManagementFaults.class})
+        subcommands = {
+            BenchCommand.Failover.class,
+            BenchCommand.Migration.class,
+            PlanesBench.class,
+            BenchCommand.ManagementFaults.class
+        })
 final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
         throw new LabException(
-                "what shall be measured? There are: ./holdfast lab bench failover --trials 10, ./holdfast lab bench migration --moves 30 and ./holdfast lab bench management --trials 10");
+                "what shall be measured? There are: ./holdfast lab bench failover --trials 10, ./holdfast lab bench migration --moves 30, ./holdfast lab bench planes and ./holdfast lab bench management --trials 10");
     }
 
     @Command(

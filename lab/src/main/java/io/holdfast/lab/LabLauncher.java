@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
             LabLauncher.Up.class,
             DemoCommand.class,
             BenchCommand.class,
+            PlanesBench.Scenarios.class,
             InstallationCommand.class,
             LabLauncher.FaultCommand.class,
             LabLauncher.StatusCommand.class,

@@ -74,6 +74,11 @@ final class Beacons {
         return heard.contains(card);
     }
 
+    /** Comes a round before silence: a needless change to a member that hears does no harm. */
+    boolean doubtful(String card) {
+        return missed.getOrDefault(card, 0) >= SILENT_ROUNDS - 1;
+    }
+
     boolean silent(String card) {
         return missed.getOrDefault(card, 0) >= SILENT_ROUNDS;
     }

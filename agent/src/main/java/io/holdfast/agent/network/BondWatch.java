@@ -43,7 +43,7 @@ final class BondWatch {
         // Without LACP, Open vSwitch leaves a member only when its carrier goes.
         if (!config.getLacp()
                 && config.getUplinksList().stream()
-                        .anyMatch(card -> beacons.silent(card) && chosen(config, database, card))) {
+                        .anyMatch(card -> beacons.doubtful(card) && chosen(config, database, card))) {
             config.getUplinksList().stream()
                     .filter(beacons::hears)
                     .findFirst()
