@@ -12,6 +12,7 @@ export const readinessEn = {
       management: "Managers",
       arbiter: "Arbiter",
       backup: "Backup",
+      "vm-backup": "VM backups",
       cpu: "CPU model",
       disk: "Disk",
       certificate: "Certificate",

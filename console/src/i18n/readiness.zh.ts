@@ -12,6 +12,7 @@ export const readinessZh = {
       management: "管理节点",
       arbiter: "仲裁服务",
       backup: "备份",
+      "vm-backup": "虚拟机备份",
       cpu: "CPU 型号",
       disk: "磁盘",
       certificate: "证书",

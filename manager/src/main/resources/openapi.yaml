@@ -1654,6 +1654,176 @@ paths:
       responses:
         '200': {description: Alarms, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Alarm'}}}}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories:
+    get:
+      operationId: listBackupRepositories
+      x-role: viewer
+      summary: The repositories for backups of virtual machines
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/BackupRepository'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}]
+    put:
+      operationId: putBackupRepository
+      x-role: administrator
+      summary: Add a repository or replace its settings. An empty location gets a new repository. Every connected host must reach it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BackupRepositoryChange'}
+            example: {location: /mnt/backup, password: a long passphrase}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRepository'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteBackupRepository
+      x-role: administrator
+      summary: Forget a repository and its password. Its backups stay.
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/actions/prune:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: pruneBackups
+      x-role: administrator
+      summary: Delete the backups that the policies no longer keep
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/backups:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: listVmBackups
+      x-role: viewer
+      summary: The backups in a repository, the newest first. A host reads them, which takes seconds.
+      parameters: [{name: vm, in: query, description: Name or id that the virtual machine had, schema: {type: string}}]
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/VmBackup'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/backups/{backup}/actions/restore:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: restoreVmBackup
+      x-role: operator
+      summary: Restore a virtual machine or one disk into new volumes. The volumes show the progress.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RestoreRequest'}
+            example: {name: web1-restored}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {type: object, required: [volumes], properties: {vm: {$ref: '#/components/schemas/Reference'}, volumes: {type: array, items: {$ref: '#/components/schemas/Reference'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/backups/{backup}/actions/test:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: testVmBackup
+      x-role: operator
+      summary: Restore a backup without a network, wait for its guest agent, and remove the copy
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, properties: {cluster: {type: string}}}
+            example: {cluster: default}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/backups/{backup}/actions/delete:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: deleteVmBackup
+      x-role: administrator
+      summary: Delete one backup. All others can still be restored.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/backups:
+    parameters: [{name: vm, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: createVmBackup
+      x-role: operator
+      summary: Back a virtual machine up now. The backup gets the id of the job.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [repository], properties: {repository: {type: string}, full: {type: boolean, description: Read all data}}}
+            example: {repository: nas}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-jobs:
+    get:
+      operationId: listBackupJobs
+      x-role: viewer
+      summary: The jobs of this leader, the newest first
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/BackupJob'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-jobs/{job}:
+    parameters: [{name: job, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: getBackupJob
+      x-role: viewer
+      summary: How far a job is
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: cancelBackupJob
+      x-role: operator
+      summary: Cancel a job
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-policies:
+    get:
+      operationId: listBackupPolicies
+      x-role: viewer
+      summary: The backup policies
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/BackupPolicy'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-policies/{policy}:
+    parameters: [{name: policy, in: path, required: true, schema: {type: string}}]
+    put:
+      operationId: putBackupPolicy
+      x-role: administrator
+      summary: Add a backup policy, or replace the one of this name
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BackupPolicyChange'}
+            example: {repository: nas, start: '01:00', timeZone: Asia/Shanghai, windowHours: 5}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/BackupPolicy'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteBackupPolicy
+      x-role: administrator
+      summary: Remove a backup policy. Its backups stay.
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-status:
+    get:
+      operationId: getBackupStatus
+      x-role: viewer
+      summary: The last backup and restore test of each virtual machine under each of its policies
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/BackupStatus'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /receivers:
     get:
       operationId: listReceivers
@@ -1939,6 +2109,101 @@ components:
             percent: {type: integer}
             failure: {type: [object, 'null'], description: 'Why the last try failed; the next one follows, until it is deleted', required: [code, text], properties: {code: {type: string}, text: {type: object, required: [en, zh], properties: {en: {type: string}, zh: {type: string}}}}}
         vms: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: VMs that have it}
+    BackupRepository:
+      type: object
+      required: [name, location, appendOnly]
+      properties:
+        name: {type: string}
+        location: {type: string}
+        appendOnly: {type: boolean}
+    BackupRepositoryChange:
+      type: object
+      required: [location, password]
+      properties:
+        location: {type: string, description: 'A directory, s3:URL or rest:URL, without a login'}
+        password: {type: string, description: 'Encrypts the repository; 8 to 500 characters'}
+        login: {type: string, description: 'Access key of S3, or user of a REST server'}
+        loginSecret: {type: string}
+        appendOnly: {type: boolean, description: 'Holdfast deletes nothing there'}
+    BackupPolicyChange:
+      type: object
+      required: [repository]
+      properties:
+        repository: {type: string}
+        tag: {type: string, description: 'Empty: all virtual machines'}
+        start: {type: string, description: 'Time of day. Default 01:00'}
+        timeZone: {type: string, description: 'Default UTC'}
+        everyHours: {type: integer, minimum: 1, maximum: 24, description: 'A divisor of 24. Default 24'}
+        windowHours: {type: integer, minimum: 1, maximum: 24, description: 'So long after each start, backups may begin. Default everyHours'}
+        keepLast: {type: integer, minimum: 1, maximum: 999, description: 'Default 3'}
+        keepDaily: {type: integer, minimum: 0, maximum: 999, description: 'Default 7'}
+        keepWeekly: {type: integer, minimum: 0, maximum: 999, description: 'Default 4'}
+        keepMonthly: {type: integer, minimum: 0, maximum: 999, description: 'Default 6'}
+        keepYearly: {type: integer, minimum: 0, maximum: 999, description: 'Default 0'}
+        bytesPerSecond: {type: integer, format: int64, description: 'For each backup, at least 1 MiB. 0: no limit'}
+        testEveryDays: {type: integer, minimum: 0, maximum: 365, description: '0: no restore tests'}
+    BackupPolicy:
+      type: object
+      required: [name, repository, tag, start, timeZone, everyHours, windowHours, keepLast, keepDaily, keepWeekly, keepMonthly, keepYearly, bytesPerSecond, testEveryDays]
+      properties:
+        name: {type: string}
+        repository: {type: string}
+        tag: {type: string}
+        start: {type: string}
+        timeZone: {type: string}
+        everyHours: {type: integer}
+        windowHours: {type: integer}
+        keepLast: {type: integer}
+        keepDaily: {type: integer}
+        keepWeekly: {type: integer}
+        keepMonthly: {type: integer}
+        keepYearly: {type: integer}
+        bytesPerSecond: {type: integer, format: int64}
+        testEveryDays: {type: integer}
+    BackupJob:
+      type: object
+      required: [id, kind, repository, vm, queuedAt, stage, percent, failure]
+      properties:
+        id: {type: string}
+        kind: {type: string, enum: [backup, prune, test]}
+        repository: {type: string}
+        vm: {type: string, description: 'Name, or empty'}
+        queuedAt: {type: [string, 'null'], format: date-time}
+        stage: {type: string, enum: [waiting, running, done, failed]}
+        percent: {type: integer}
+        failure: {type: string, description: 'In English; empty: none'}
+    BackupStatus:
+      type: object
+      required: [vm, policy, recent, takenAt, failure, testedAt, testFailure]
+      properties:
+        vm: {$ref: '#/components/schemas/Reference'}
+        policy: {type: string, description: 'Empty: no policy covers it'}
+        recent: {type: boolean, description: 'It has a backup, and the next one is not overdue'}
+        takenAt: {type: [string, 'null'], format: date-time}
+        failure: {type: string}
+        testedAt: {type: [string, 'null'], format: date-time}
+        testFailure: {type: string}
+    VmBackup:
+      type: object
+      required: [id, vm, takenAt, policy, frozen, incremental, damaged, readBytes, disks]
+      properties:
+        id: {type: string}
+        vm: {$ref: '#/components/schemas/Reference'}
+        takenAt: {type: [string, 'null'], format: date-time}
+        policy: {type: string, description: 'Empty: a person asked for it'}
+        frozen: {type: boolean, description: 'The guest agent froze the file systems'}
+        incremental: {type: boolean}
+        damaged: {type: boolean, description: 'The repository lacks a layer'}
+        readBytes: {type: integer, format: int64}
+        disks: {type: array, items: {type: object, required: [id, sizeBytes], properties: {id: {type: string}, sizeBytes: {type: integer, format: int64}}}}
+    RestoreRequest:
+      type: object
+      properties:
+        cluster: {type: string}
+        name: {type: string, description: 'Default: the former name'}
+        disk: {type: string, description: 'Only this disk, as a volume'}
+        datastore: {type: string, description: 'Default: the datastore of the former name'}
+        network: {type: string, description: 'For all interfaces. Default: the former networks'}
     SnapshotPlan:
       type: object
       required: [everyMinutes, keep]
@@ -3144,7 +3409,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, cpu, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, cpu, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:

@@ -2,6 +2,7 @@ package io.holdfast.agent;
 
 import io.grpc.ChannelCredentials;
 import io.holdfast.agent.arbiter.ArbiterKeeper;
+import io.holdfast.agent.backup.BackupJobs;
 import io.holdfast.agent.fence.AgentStatusWriter;
 import io.holdfast.agent.fence.LostRuns;
 import io.holdfast.agent.fence.Mailbox;
@@ -130,6 +131,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final ManagementInterfaces managementInterfaces;
     private final VmCommands vms;
     private final LiveSnapshots snapshots;
+    private final BackupJobs backups;
     private final Devices devices;
     private final Switches switches;
     private final MigrationTarget target;
@@ -202,6 +204,12 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::changed);
         vms = new VmCommands(parts);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
+        backups = new BackupJobs(
+                parts,
+                snapshots,
+                configuration.libvirtUri(),
+                configuration.runDirectory(),
+                configuration.stateDirectory());
         devices = new Devices(parts);
         switches = new Switches(
                 configuration.stateDirectory(), links::linked, to -> channels != null && channels.reachesAnew(to));
@@ -212,7 +220,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 welcomes::networksByBridge,
                 migrationWorkers,
                 kvm || configuration.migrationLiveEmulated(),
-                snapshots::freezing);
+                backups::giveWayToMove);
         copies = new VmCopies(configuration.runDirectory().resolve("vms"), localRuns);
         mailbox = new Mailbox(epochs, welcomes, this::memory, vms, storageWorkers, this::changed);
         datastores = new DatastoreCommands(leases, areas, welcomes::last);
@@ -268,6 +276,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("inventory", inventory);
         daemon("libvirtd-watch", libvirtd);
         daemon("heartbeats", heartbeats);
+        daemon("backup-sweep", backups);
         daemon("thaw", snapshots.thawing());
         daemon("io-errors", ioErrors);
         daemon("ceph-return", ceph);
@@ -389,6 +398,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     public void commanded(Command command, ManagerLink from) {
         slots.heard(command);
         switch (command.getKindCase()) {
+            case BACKUP_WORK -> from.result(backups.answer(command));
             case OPEN_SCREEN -> screens.open(command, from);
             case RECEIVE_VOLUME, COPY_VOLUME -> uploads.begin(command, from);
             default -> desk.handle(command, from);
@@ -429,7 +439,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case SNAPSHOT_RUN, GROW_DISK -> new CommandDesk.Work(diskWorkers, snapshots::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
-            case OPEN_SCREEN, RECEIVE_VOLUME, COPY_VOLUME, KIND_NOT_SET ->
+            case OPEN_SCREEN, RECEIVE_VOLUME, COPY_VOLUME, BACKUP_WORK, KIND_NOT_SET ->
                 new CommandDesk.Work(
                         Runnable::run,
                         c -> Results.refused(

@@ -72,6 +72,9 @@ public final class Main {
         commands.put("host", () -> new HostCommands(root));
         commands.put("vm", () -> new VmCommands(root));
         commands.put("snapshot", () -> new SnapshotCommands(root));
+        commands.put("vm-backup", () -> new VmBackupCommands(root));
+        commands.put("vm-backup-policy", () -> new BackupPolicyCommands(root));
+        commands.put("repository", () -> new RepositoryCommands(root));
         commands.put("datastore", () -> new DatastoreCommands(root));
         commands.put("switch", () -> new SwitchCommands(root));
         commands.put("port-group", () -> new PortGroupCommands(root));

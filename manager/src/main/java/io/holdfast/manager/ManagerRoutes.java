@@ -7,6 +7,12 @@ import io.holdfast.manager.access.FourEyes;
 import io.holdfast.manager.access.People;
 import io.holdfast.manager.access.WebCertificate;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
+import io.holdfast.manager.backups.BackupQueue;
+import io.holdfast.manager.backups.BackupRecords;
+import io.holdfast.manager.backups.BackupScheduler;
+import io.holdfast.manager.backups.BackupTasks;
+import io.holdfast.manager.backups.RepositoryClient;
+import io.holdfast.manager.backups.RestoreTests;
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.PowerScheduleTimer;
@@ -35,6 +41,8 @@ import io.holdfast.manager.rest.ArbiterRoutes;
 import io.holdfast.manager.rest.AuditRoutes;
 import io.holdfast.manager.rest.AuthorityRoutes;
 import io.holdfast.manager.rest.AvailabilityRoutes;
+import io.holdfast.manager.rest.BackupRoutes;
+import io.holdfast.manager.rest.BackupSettingsRoutes;
 import io.holdfast.manager.rest.BalanceRoutes;
 import io.holdfast.manager.rest.CertificateRoutes;
 import io.holdfast.manager.rest.ClusterRoutes;
@@ -93,6 +101,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -148,6 +157,7 @@ final class ManagerRoutes {
                 parts.identity().wallMillis(),
                 (alarm, active) -> tell(parts, alarm, active));
         ceph.start(parts.timers());
+        VmBackups backups = backups(parts);
         StoryRoutes story = new StoryRoutes(
                 parts.clusters(),
                 directory,
@@ -155,7 +165,7 @@ final class ManagerRoutes {
                 parts.views().story(),
                 parts.monitor(),
                 parts.database(),
-                () -> alarms(parts, ceph, new OwnFiles(settings.state())));
+                () -> alarms(parts, ceph, backups.scheduler(), new OwnFiles(settings.state())));
         GrantWords words = new GrantWords(parts.clusters());
         Doorkeeper doorkeeper = new Doorkeeper(parts.people().signIn(), parts.audit(), words, settings.signIn());
         List<Route> routes = new ArrayList<>();
@@ -236,7 +246,9 @@ final class ManagerRoutes {
         SnapshotWorks snapshots = new SnapshotWorks(parts.probe());
         var unused = new SnapshotTimer(parts.clusters(), snapshots, parts.timers());
         routes.addAll(new SnapshotRoutes(directory, writes, snapshots).routes());
-        VolumeMaker volumes = new VolumeMaker(parts.clusters(), parts.sessions(), parts.timers());
+        VolumeMaker volumes = backups.volumes();
+        routes.addAll(new BackupRoutes(directory, writes, second, backups.tasks(), backups.tests()).routes());
+        routes.addAll(new BackupSettingsRoutes(backups.tasks(), backups.scheduler(), parts.box()).routes());
         VolumeWorks works = new VolumeWorks(writes, parts.probe(), new Reception(parts.sessions()));
         routes.addAll(new VolumeRoutes(parts.clusters(), directory, writes, works, volumes).routes());
         PowerScheduleTimer.start(parts.clusters(), parts.identity().wallMillis(), parts.timers());
@@ -292,11 +304,28 @@ final class ManagerRoutes {
         return server;
     }
 
+    private record VmBackups(BackupTasks tasks, VolumeMaker volumes, RestoreTests tests, BackupScheduler scheduler) {}
+
+    private static VmBackups backups(Parts parts) {
+        BackupRecords records = new BackupRecords(parts.ledger(), parts.leadership());
+        RepositoryClient client = new RepositoryClient(parts.clusters(), parts.probe(), parts.box(), records);
+        LongSupplier clock = parts.identity().wallMillis();
+        BackupTasks tasks =
+                new BackupTasks(parts.clusters(), records, client, new BackupQueue(parts.clusters(), clock), clock);
+        VolumeMaker volumes = new VolumeMaker(parts.clusters(), parts.sessions(), client, parts.timers());
+        RestoreTests tests = new RestoreTests(tasks, volumes, parts.probe(), parts.readiness());
+        BackupScheduler scheduler = new BackupScheduler(tests, (alarm, active) -> tell(parts, alarm, active));
+        parts.readiness().judgeBackupsBy(scheduler::readiness);
+        scheduler.start(parts.timers());
+        return new VmBackups(tasks, volumes, tests, scheduler);
+    }
+
     /** Those that belong to no cluster. */
-    private static List<Alarm> alarms(Parts parts, CephWatch ceph, OwnFiles files) {
+    private static List<Alarm> alarms(Parts parts, CephWatch ceph, BackupScheduler backups, OwnFiles files) {
         List<Alarm> all = new ArrayList<>(parts.notifier().alarms());
         all.addAll(parts.people().accounts().alarms());
         all.addAll(parts.people().forwarder().alarms());
+        all.addAll(backups.alarms());
         all.addAll(parts.renewal().alarms());
         all.addAll(ceph.alarms());
         all.addAll(files.alarms(parts.identity().wallMillis().getAsLong()));

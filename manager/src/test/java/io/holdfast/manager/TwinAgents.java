@@ -29,6 +29,8 @@ final class TwinAgents implements AutoCloseable {
     /** Volumes that hosts have made. */
     final Set<String> files = ConcurrentHashMap.newKeySet();
 
+    final TwinRepository repository = new TwinRepository(files);
+
     /** What hosts have done with snapshots, and of how many disks. */
     final List<String> snapshots = new CopyOnWriteArrayList<>();
 

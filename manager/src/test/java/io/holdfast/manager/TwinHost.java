@@ -286,6 +286,7 @@ final class TwinHost {
                 var volume = command.getCopyVolume();
                 make(volume.getFile(), volume.getSizeBytes(), result);
             }
+            case BACKUP_WORK -> world.repository.answer(command.getBackupWork(), result);
             case MAKE_SEED -> {
                 world.seeds.putAll(command.getMakeSeed().getContentsMap());
                 make(command.getMakeSeed().getFile(), 2880 * 1024, result);

@@ -84,7 +84,7 @@ public final class DiskInspection {
     }
 
     /** A volume for QEMU's tools, opened in this format and never in one that they guess. */
-    String image(Datastore datastore, String volume, DiskFormat format) throws IOException {
+    public String image(Datastore datastore, String volume, DiskFormat format) throws IOException {
         if (datastore.hasCeph()) {
             return RbdDisks.image(datastore, volume);
         }

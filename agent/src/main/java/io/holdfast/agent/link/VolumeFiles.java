@@ -221,6 +221,27 @@ public final class VolumeFiles {
         }
     }
 
+    /** Writes into an empty QCOW2 file. */
+    public interface Content {
+        void write(Path draft) throws IOException, InterruptedException;
+    }
+
+    /** Makes a volume of this size and content, unless a former try has. */
+    public void fill(Datastore datastore, String file, long sizeBytes, String operationId, Content content)
+            throws IOException, InterruptedException {
+        if (present(datastore, file, operationId) != null) {
+            return;
+        }
+        try (Draft draft = draft(datastore, file, operationId)) {
+            // What a killed agent has left can be as large as the disk. A try that still runs loses its draft, and
+            // fails.
+            draft.store.discardAll(file);
+            draft.store.create(draft.name, sizeBytes, DiskFormat.DISK_QCOW2);
+            content.write(draft.path());
+            draft.finish(operationId);
+        }
+    }
+
     private CommandResult empty(Command command) {
         CreateVolume asked = command.getCreateVolume();
         return made(

@@ -218,6 +218,22 @@ public final class Devices {
                 .findFirst();
     }
 
+    /** Libvirt's names of a disk, such as vda and virtio-disk0. */
+    public record DiskNames(String target, String alias) {}
+
+    /** Finds a disk in a running VM, and throws when the VM does not have it. */
+    public static DiskNames names(String liveXml, Disk disk, DomainXml.Environment environment) throws IOException {
+        try {
+            Element found = find(MigrationXml.parse(liveXml), disk, Nic.getDefaultInstance(), true, environment)
+                    .orElseThrow(() -> new IOException("the running VM does not have disk " + disk.getDiskId()));
+            return new DiskNames(
+                    MigrationXml.elements(found, "target").getFirst().getAttribute("dev"),
+                    MigrationXml.elements(found, "alias").getFirst().getAttribute("name"));
+        } catch (ParserConfigurationException | SAXException e) {
+            throw new IOException("libvirt's description of the VM can't be read", e);
+        }
+    }
+
     /** Where a disk lies, as libvirt describes it. */
     private static Element source(Disk disk, DomainXml.Environment environment) {
         try {

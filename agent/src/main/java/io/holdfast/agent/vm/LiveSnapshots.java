@@ -54,6 +54,34 @@ public final class LiveSnapshots {
         return freeze;
     }
 
+    /** Something short that needs consistent disks. */
+    public interface FrozenWork {
+        void run() throws IOException, Hypervisor.Failure, InterruptedException;
+    }
+
+    /**
+     * Freezes the guest for some work. False: the guest could not be frozen, and the work was done all the same.
+     *
+     * @throws IOException the run is not here, or is being moved
+     */
+    public boolean whileFrozen(String vmId, long run, FrozenWork work)
+            throws IOException, Hypervisor.Failure, InterruptedException {
+        String uuid = DomainXml.uuid(vmId);
+        synchronized (turns.computeIfAbsent(vmId, vm -> new Object())) {
+            try {
+                freeze.announce(uuid);
+                if (running(vmId, run) == null) {
+                    throw new IOException("the VM is being started, stopped or moved");
+                }
+                boolean frozen = freeze.freeze(uuid);
+                work.run();
+                return frozen;
+            } finally {
+                freeze.thaw(uuid);
+            }
+        }
+    }
+
     /** Takes or deletes a snapshot, or gives a disk more room. */
     public CommandResult carryOut(Command command) {
         return command.hasGrowDisk() ? grow(command) : snapshot(command);
@@ -208,6 +236,9 @@ public final class LiveSnapshots {
     private static Node node(JsonArray devices, String file, Predicate<String> meant) {
         for (JsonElement device : devices) {
             JsonObject inserted = device.getAsJsonObject().getAsJsonObject("inserted");
+            if (inserted != null && inserted.get("drv").getAsString().equals("copy-before-write")) {
+                throw new IllegalArgumentException("a backup of the VM is being made; try again afterwards");
+            }
             if (inserted != null && meant.test(inserted.get("file").getAsString())) {
                 JsonObject image = inserted.getAsJsonObject("image");
                 JsonElement cluster = image.get("cluster-size");

@@ -52,6 +52,17 @@ public record Volume(
          * @param sha256 what it must have; empty: nobody knows
          */
         record Download(String url, String sha256) implements Source {}
+
+        /**
+         * A disk of a VM's backup.
+         *
+         * @param firmwareFor gets the backup's UEFI variables and TPM state; null: no VM does
+         */
+        record Restore(
+                String repository,
+                String backup,
+                String disk,
+                @Nullable VmId firmwareFor) implements Source {}
     }
 
     /** How far it is. */

@@ -56,6 +56,13 @@ public enum Finding {
     BACKUP_UNKNOWN(
             "No backup of the manager's data is known. Have one made every night: \"holdfast backup schedule FOLDER\".",
             "没有管理节点数据的备份记录。请安排每晚备份：\"holdfast backup schedule 目录\"。"),
+    VM_BACKUPS_FRESH("Every virtual machine has a recent backup.", "所有虚拟机都有近期备份。"),
+    VM_BACKUPS_LACKING(
+            "Virtual machines without a recent backup by a policy: {0}, such as {1}. Look at \"holdfast vm-backup status\".",
+            "有 {0} 台虚拟机（如 {1}）没有按策略生成的近期备份。请查看 \"holdfast vm-backup status\"。"),
+    VM_BACKUPS_UNPROVEN(
+            "The last restore test of {0} has failed. Look at \"holdfast vm-backup status\".",
+            "{0} 最近一次恢复演练失败。请查看 \"holdfast vm-backup status\"。"),
     CPU_COMMON(
             "Every host has the CPU model of every virtual machine. New ones get {0}.",
             "所有主机都支持各虚拟机的 CPU 型号。新建虚拟机将使用 {0}。"),

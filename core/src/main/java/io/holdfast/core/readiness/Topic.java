@@ -8,6 +8,7 @@ public enum Topic {
     MANAGEMENT,
     ARBITER,
     BACKUP,
+    VM_BACKUP,
     CPU,
     // Of the manager or of a host
     DISK,

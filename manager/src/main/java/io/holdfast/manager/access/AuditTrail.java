@@ -253,7 +253,8 @@ public final class AuditTrail {
                 if (SECRET.stream().anyMatch(name::endsWith)) {
                     field.setValue(TextNode.valueOf("…"));
                 } else if (field.getValue().isTextual()) {
-                    field.setValue(TextNode.valueOf(cut(field.getValue().asText())));
+                    field.setValue(
+                            TextNode.valueOf(withoutLogin(cut(field.getValue().asText()))));
                 } else {
                     hide(field.getValue());
                 }
@@ -261,6 +262,11 @@ public final class AuditTrail {
         } else {
             node.forEach(AuditTrail::hide);
         }
+    }
+
+    /** People write passwords into addresses. */
+    private static String withoutLogin(String text) {
+        return text.replaceAll("://[^/\\s]*@", "://…@");
     }
 
     private static String cut(String text) {

@@ -64,6 +64,23 @@ public final class Permissions {
             viewer            GET    /failovers/{failover}                           cluster
             viewer            GET    /clusters/{cluster}/availability                cluster
 
+            viewer            GET    /backup-repositories
+            administrator     PUT    /backup-repositories/{repository}
+            administrator     DELETE /backup-repositories/{repository}
+            administrator     POST   /backup-repositories/{repository}/actions/prune
+            viewer            GET    /backup-repositories/{repository}/backups
+            operator          POST   /backup-repositories/{repository}/backups/{backup}/actions/restore
+            operator          POST   /backup-repositories/{repository}/backups/{backup}/actions/test
+            administrator     POST   /backup-repositories/{repository}/backups/{backup}/actions/delete
+            operator          POST   /vms/{vm}/backups
+            viewer            GET    /backup-jobs
+            viewer            GET    /backup-jobs/{job}
+            operator          DELETE /backup-jobs/{job}
+            viewer            GET    /backup-policies
+            administrator     PUT    /backup-policies/{policy}
+            administrator     DELETE /backup-policies/{policy}
+            viewer            GET    /backup-status
+
             viewer            GET    /receivers
             viewer            GET    /receivers/{receiver}
             administrator     PUT    /receivers/{receiver}

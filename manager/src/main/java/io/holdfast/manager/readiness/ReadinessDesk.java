@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,7 @@ public final class ReadinessDesk implements AutoCloseable {
     private final MachineAlarms machines;
     private final ReserveWatch reserves = new ReserveWatch();
     private final Map<ClusterId, Readiness> latest = new ConcurrentHashMap<>();
+    private volatile Function<State, Optional<Check>> backups = state -> Optional.empty();
     private final Thread thread = Thread.ofPlatform().name("readiness").daemon().unstarted(this::run);
 
     /**
@@ -89,6 +91,11 @@ public final class ReadinessDesk implements AutoCloseable {
     /** What the hosts show of themselves. */
     public HostSights hosts() {
         return parts.hosts();
+    }
+
+    /** Names the source of the line about the backups of VMs. */
+    public void judgeBackupsBy(Function<State, Optional<Check>> line) {
+        backups = line;
     }
 
     /** Begins to judge. */
@@ -147,6 +154,7 @@ public final class ReadinessDesk implements AutoCloseable {
         int ofCluster =
                 (int) checks.stream().takeWhile(check -> check.host() == null).count();
         CpuModelCheck.of(state, cpus(state)).ifPresent(line -> checks.add(ofCluster, line));
+        backups.apply(state).ifPresent(line -> checks.add(ofCluster, line));
         Readiness readiness = new Readiness(checks, judged.vms());
         latest.put(state.cluster().id(), readiness);
         return readiness;

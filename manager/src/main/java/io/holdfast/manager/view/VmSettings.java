@@ -81,7 +81,8 @@ public final class VmSettings {
                         : present.hungAction());
     }
 
-    static void put(ObjectNode into, Vm vm) {
+    /** Adds the fields of the schedule and of HA. */
+    public static void put(ObjectNode into, Vm vm) {
         PowerSchedule schedule = vm.schedule();
         if (schedule != null) {
             ArrayNode days = into.putObject("schedule")

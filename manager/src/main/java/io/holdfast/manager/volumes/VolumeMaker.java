@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,14 @@ public final class VolumeMaker {
     private final HostSessions sessions;
     private final Map<VolumeId, Work> works = new ConcurrentHashMap<>();
 
+    private final Restorer restorer;
+
+    /** Has a host make a volume of a backup, and throws {@link ProblemException} when that fails. */
+    public interface Restorer {
+        Request.FinishVolume restore(State state, Volume volume, Volume.Source.Restore source, IntConsumer percent)
+                throws InterruptedException;
+    }
+
     /** How far a volume is. */
     public record Progress(int percent, @Nullable ProblemException failure) {}
 
@@ -65,7 +74,8 @@ public final class VolumeMaker {
     }
 
     /** @param timers have it look for work, until they are shut down */
-    public VolumeMaker(Clusters clusters, HostSessions sessions, ScheduledExecutorService timers) {
+    public VolumeMaker(Clusters clusters, HostSessions sessions, Restorer restorer, ScheduledExecutorService timers) {
+        this.restorer = restorer;
         this.clusters = clusters;
         this.sessions = sessions;
         var unused = timers.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -134,6 +144,8 @@ public final class VolumeMaker {
         try {
             Request.FinishVolume made = switch (Objects.requireNonNull(volume.source())) {
                 case Volume.Source.Copy copy -> copied(loop.state(), volume, copy, work);
+                case Volume.Source.Restore restore ->
+                    restorer.restore(loop.state(), volume, restore, percent -> work.percent = percent);
                 case Volume.Source.Download download -> downloaded(loop.state(), volume, download, work);
             };
             store(loop, made);

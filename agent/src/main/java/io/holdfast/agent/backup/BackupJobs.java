@@ -1,0 +1,232 @@
+package io.holdfast.agent.backup;
+
+import io.holdfast.agent.link.DiskInspection;
+import io.holdfast.agent.link.VolumeFiles;
+import io.holdfast.agent.state.TpmStore;
+import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.agent.vm.Hypervisor;
+import io.holdfast.agent.vm.LiveSnapshots;
+import io.holdfast.agent.vm.Results;
+import io.holdfast.agent.vm.VmCommands;
+import io.holdfast.protocol.agent.BackupProgress;
+import io.holdfast.protocol.agent.BackupWork;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.RestoreDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out {@code BackupWork}. Each job has a thread that works and a thread that watches, so a hung repository
+ * holds up nothing else.
+ */
+public final class BackupJobs implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupJobs.class);
+    private static final long WATCH_MILLIS = 250;
+    private static final long SWEEP_MILLIS = 5000;
+    private static final int MOST_JOBS = 32;
+
+    /** The parts of the agent that jobs use. */
+    record Host(VmCommands.Parts vms, LiveSnapshots snapshots, DiskInspection disks, PullBackups pulls) {}
+
+    private final Host host;
+    private final VolumeFiles volumes;
+    private final Path folders;
+    private final Path cache;
+    private final Map<String, Job> jobs = new ConcurrentHashMap<>();
+    private final Semaphore threads = new Semaphore(MOST_JOBS);
+
+    public BackupJobs(
+            VmCommands.Parts vms, LiveSnapshots snapshots, String libvirtUri, Path runDirectory, Path stateDirectory) {
+        host = new Host(
+                vms, snapshots, new DiskInspection(vms.hostId()), new PullBackups(vms.hypervisor(), libvirtUri));
+        volumes = new VolumeFiles(
+                host.disks(), () -> vms.environment().get().datastores().values());
+        folders = runDirectory.resolve("jobs");
+        cache = stateDirectory.resolve("restic-cache");
+    }
+
+    /** A live move comes first: gives up the VM's backup. True: the guest may be frozen, and must not move now. */
+    public boolean giveWayToMove(String uuid) {
+        // In this order: a backup that begins later sees the move, and one that is beginning counts as frozen.
+        if (host.snapshots().freezing(uuid)) {
+            return true;
+        }
+        host.pulls().cancel(uuid, "the VM is being moved to another host");
+        return false;
+    }
+
+    /** Never waits. */
+    public CommandResult answer(Command command) {
+        BackupWork work = command.getBackupWork();
+        String id = command.getOperationId();
+        if (command.getEpoch() < host.vms().epochs().highest()) {
+            return Results.refused(id, "epoch-old", "a manager of a higher epoch leads now");
+        }
+        Job job = work.hasSignal()
+                ? jobs.get(work.getJobId())
+                : jobs.computeIfAbsent(work.getJobId(), key -> begin(work));
+        if (job == null) {
+            return Results.failed(id, "the agent has restarted, or has given the job up");
+        }
+        switch (work.getSignal()) {
+            case BACKUP_COMMIT -> job.commit();
+            case BACKUP_CANCEL -> job.fail("the job was cancelled");
+            case BACKUP_POLL, UNRECOGNIZED -> {}
+        }
+        CommandResult result = job.asked(id);
+        if (work.hasSignal() && result.getBackupProgress().getFinished()) {
+            jobs.remove(work.getJobId());
+        }
+        return result;
+    }
+
+    private Job begin(BackupWork work) {
+        Job job = new Job(folders.resolve(UUID.randomUUID().toString().substring(0, 8)));
+        if (threads.tryAcquire()) {
+            Thread worker = Thread.ofPlatform().daemon().name("backup").start(() -> carryOut(job, work));
+            Thread.ofPlatform().daemon().name("backup-watch").start(() -> watch(job, work, worker));
+        } else {
+            job.fail("this host has " + MOST_JOBS + " backup jobs already; see whether a repository hangs");
+        }
+        return job;
+    }
+
+    private void carryOut(Job job, BackupWork work) {
+        try {
+            Files.createDirectories(
+                    job.folder(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            job.finish(result(job, work, new Restic(work.getRepository(), job, cache)));
+        } catch (IOException | Hypervisor.Failure | IllegalArgumentException e) {
+            LOG.warn("backup job {} ({}) failed: {}", work.getJobId(), work.getKindCase(), e.getMessage());
+            job.fail(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            job.fail("the agent is being stopped");
+        } catch (RuntimeException | Error e) {
+            LOG.error("backup job {} failed", work.getJobId(), e);
+            job.fail("the agent met an error of its own; its log says more: journalctl -u 'holdfast-agent*'");
+        } finally {
+            remove(job.folder());
+            threads.release();
+        }
+    }
+
+    private BackupProgress.Builder result(Job job, BackupWork work, Restic restic)
+            throws IOException, InterruptedException, Hypervisor.Failure {
+        Nbd.library();
+        BackupProgress.Builder result = BackupProgress.newBuilder();
+        switch (work.getKindCase()) {
+            case OPEN -> restic.open(work.getOpen().getCreate());
+            case LIST -> list(restic, work.getList().getBackupId(), result);
+            case TAKE -> result.addBackups(new BackupWriter(host, job, restic, work).write());
+            case RESTORE -> restore(job, restic, work.getRestore(), work.getJobId());
+            case PRUNE ->
+                Catalogue.read(restic, "").prune(Set.copyOf(work.getPrune().getBackupIdsList()));
+            case SIGNAL, KIND_NOT_SET -> throw new IOException("this agent doesn't know the job; upgrade it");
+        }
+        return result;
+    }
+
+    private static void list(Restic restic, String backupId, BackupProgress.Builder result)
+            throws IOException, InterruptedException {
+        if (backupId.isEmpty()) {
+            Catalogue all = Catalogue.read(restic, "");
+            all.entries().forEach(entry -> result.addBackups(all.judged(entry)));
+            return;
+        }
+        Catalogue catalogue = Catalogue.around(restic, backupId);
+        Catalogue.Entry entry = catalogue.find(backupId);
+        result.addBackups(catalogue.judged(entry))
+                .setDefinition(String.valueOf(catalogue.manifest(entry).get("definition")));
+    }
+
+    private void restore(Job job, Restic restic, RestoreDisk asked, String jobId)
+            throws IOException, InterruptedException {
+        Catalogue catalogue = Catalogue.around(restic, asked.getBackupId());
+        Catalogue.Entry entry = catalogue.find(asked.getBackupId());
+        List<String> layers = entry.layersOf(asked.getDiskId());
+        if (!catalogue.holds(layers)) {
+            throw new IOException(
+                    "the repository lacks a layer of disk " + asked.getDiskId() + "; restore another backup");
+        }
+        volumes.fill(asked.getDatastore(), asked.getFile(), entry.sizeOf(asked.getDiskId()), jobId, draft -> {
+            try (DiskServer server = DiskServer.writing(job, draft)) {
+                for (String layer : layers) {
+                    restic.run(
+                            List.of("dump", "--no-lock", catalogue.snapshotOf(layer), Catalogue.LAYER_FILE),
+                            process -> {
+                                Layer.apply(
+                                        process.getInputStream(),
+                                        server.disk(),
+                                        share -> job.at((layers.indexOf(layer) + share) / layers.size()));
+                                return true;
+                            });
+                }
+                server.disk().flush();
+            }
+            if (!asked.getFirmwareFor().isEmpty()) {
+                new FirmwareState(Path.of(asked.getDatastore().getSharedPath().getPath()), asked.getFirmwareFor())
+                        .restore(catalogue.manifest(entry));
+            }
+            job.check();
+        });
+    }
+
+    private void watch(Job job, BackupWork work, Thread worker) {
+        try {
+            while (!worker.join(Duration.ofMillis(WATCH_MILLIS))) {
+                if (job.abandoned()) {
+                    job.fail("no manager has asked about the job for a minute");
+                } else if (job.stuck() && !work.hasPrune()) {
+                    job.fail("the repository or the disk has not answered for 15 minutes");
+                }
+                if (work.hasTake()) {
+                    host.pulls()
+                            .watch(
+                                    job,
+                                    DomainXml.uuid(work.getTake().getBackup().getVmId()));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Cleans up after jobs that broke off; for a thread of its own. */
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                Thread.sleep(SWEEP_MILLIS);
+                host.pulls().sweep();
+                jobs.values().removeIf(Job::abandoned);
+                String[] left = folders.toFile().list();
+                if (left != null && threads.availablePermits() == MOST_JOBS) {
+                    Stream.of(left).map(folders::resolve).forEach(BackupJobs::remove);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void remove(Path folder) {
+        try {
+            TpmStore.deleteTree(folder);
+        } catch (IOException e) {
+            LOG.warn("{} can't be removed: {}", folder, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package io.holdfast.agent.backup;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.holdfast.agent.vm.Devices;
+import io.holdfast.agent.vm.DiskVolumes;
+import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.agent.vm.Hypervisor;
+import io.holdfast.protocol.agent.BackupWork;
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.StoredBackup;
+import io.holdfast.protocol.agent.StoredDisk;
+import io.holdfast.protocol.agent.TakeBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one backup: a layer for each disk, and the manifest when the manager agrees. */
+final class BackupWriter {
+    /** A restore reads all layers of a disk, so a full read follows after so many. */
+    private static final int MOST_LAYERS = 14;
+
+    private final BackupJobs.Host host;
+    private final Job job;
+    private final Restic restic;
+    private final TakeBackup asked;
+    private final String uuid;
+    private final DirtyBitmaps bitmaps;
+    private final StoredBackup.Builder backup;
+    private final JsonObject manifest = new JsonObject();
+    private final Map<String, List<String>> chains = new HashMap<>();
+    /** Tells this job's layers from those of an earlier try. */
+    private final String attempt = UUID.randomUUID().toString().substring(0, 13);
+
+    /** @param parent the backup since which the disk's bitmap has recorded; null: none can be trusted */
+    private record LiveDisk(String id, String target, DirtyBitmaps.Node node, Catalogue.@Nullable Entry parent) {
+        String parentId() {
+            return parent == null ? "" : parent.backup().getBackupId();
+        }
+    }
+
+    BackupWriter(BackupJobs.Host host, Job job, Restic restic, BackupWork work) {
+        this.host = host;
+        this.job = job;
+        this.restic = restic;
+        asked = work.getTake();
+        backup = asked.getBackup().toBuilder();
+        uuid = DomainXml.uuid(backup.getVmId());
+        bitmaps = new DirtyBitmaps(
+                host.vms().hypervisor(), uuid, work.getRepository().getLocation());
+    }
+
+    StoredBackup write() throws IOException, InterruptedException, Hypervisor.Failure {
+        Catalogue before = Catalogue.read(restic, Catalogue.vmTag(asked.getBackup()));
+        manifest.add("definition", JsonParser.parseString(asked.getDefinition()));
+        List<Disk> live = asked.getDisksList().stream()
+                .filter(disk -> asked.getRun() != 0 && !disk.getReadOnly())
+                .toList();
+        if (live.isEmpty()) {
+            readFirmware();
+        } else {
+            readRunning(live, before);
+        }
+        for (Disk disk : asked.getDisksList()) {
+            if (!live.contains(disk)) {
+                readResting(disk);
+            }
+        }
+        job.awaitCommit();
+        commit();
+        return backup.build();
+    }
+
+    private void readRunning(List<Disk> disks, Catalogue before)
+            throws IOException, InterruptedException, Hypervisor.Failure {
+        try {
+            List<LiveDisk> all = hold(disks, before);
+            readFirmware();
+            for (LiveDisk disk : all) {
+                read(disk, host.pulls().socket(uuid));
+            }
+            // After an abort, QEMU serves the present data for a moment.
+            if (bitmaps.heldDisks() != all.size()) {
+                throw new IOException("libvirt's backup job was ended early");
+            }
+        } finally {
+            host.pulls().end(job, uuid);
+        }
+    }
+
+    /** One job at a time: the late job of a former leader must not stop a bitmap before this job's instant. */
+    private List<LiveDisk> hold(List<Disk> disks, Catalogue before)
+            throws IOException, InterruptedException, Hypervisor.Failure {
+        synchronized (host.pulls().turn("bitmaps of " + uuid)) {
+            job.check();
+            host.pulls().cancel(uuid, "a newer backup of the VM has begun");
+            List<LiveDisk> all = new ArrayList<>();
+            for (Disk disk : disks) {
+                all.add(track(disk, before));
+            }
+            List<String> targets = all.stream().map(LiveDisk::target).toList();
+            backup.setFrozen(host.snapshots()
+                    .whileFrozen(
+                            backup.getVmId(), asked.getRun(), () -> host.pulls().begin(job, uuid, targets)));
+            for (LiveDisk disk : all) {
+                if (disk.parent() != null) {
+                    bitmaps.stop(disk.node(), disk.parentId());
+                }
+            }
+            return all;
+        }
+    }
+
+    private LiveDisk track(Disk disk, Catalogue before) throws IOException, Hypervisor.Failure {
+        Devices.DiskNames names = Devices.names(
+                host.vms().hypervisor().liveXml(uuid),
+                disk,
+                host.vms().environment().get());
+        DirtyBitmaps.Node node = bitmaps.node(names.alias());
+        String id = disk.getDiskId();
+        Catalogue.Entry parent = before.entries().stream()
+                .filter(entry -> !asked.getFull()
+                        && node.bitmaps().getOrDefault(entry.backup().getBackupId(), false))
+                .filter(entry ->
+                        before.holds(entry.layersOf(id)) && entry.layersOf(id).size() < MOST_LAYERS)
+                .findFirst()
+                .orElse(null);
+        LiveDisk live = new LiveDisk(id, names.target(), node, parent);
+        job.check();
+        bitmaps.begin(node, backup.getBackupId(), live.parentId());
+        return live;
+    }
+
+    private void read(LiveDisk disk, Path socket) throws IOException, InterruptedException {
+        try (Nbd data = new Nbd(socket, disk.target(), Nbd.ALLOCATION)) {
+            Catalogue.Entry parent = disk.parent();
+            if (parent == null || parent.sizeOf(disk.id()) != data.sizeBytes()) {
+                store(disk.id(), data, null);
+                return;
+            }
+            try (Nbd changes = bitmaps.changes(socket, disk.node(), disk.parentId())) {
+                chains.put(disk.id(), new ArrayList<>(parent.layersOf(disk.id())));
+                backup.setIncremental(true);
+                store(disk.id(), data, changes);
+            }
+        }
+    }
+
+    private void readResting(Disk disk) throws IOException, InterruptedException {
+        Datastore datastore = datastore(disk);
+        String volume = DiskVolumes.name(
+                disk, datastore, host.vms().environment().get().datastores().values());
+        try (DiskServer server =
+                DiskServer.reading(job, host.disks().image(datastore, volume, disk.getFormat()), datastore)) {
+            store(disk.getDiskId(), server.disk(), null);
+        }
+    }
+
+    private void readFirmware() throws IOException {
+        if (asked.getDisksCount() > 0 && datastore(asked.getDisks(0)).hasSharedPath()) {
+            new FirmwareState(
+                            Path.of(datastore(asked.getDisks(0)).getSharedPath().getPath()), backup.getVmId())
+                    .addTo(manifest);
+        }
+    }
+
+    private Datastore datastore(Disk disk) throws IOException {
+        Datastore datastore = host.vms().environment().get().datastores().get(disk.getDatastoreId());
+        if (datastore == null) {
+            throw new IOException("this host lacks the datastore of disk " + disk.getDiskId());
+        }
+        return datastore;
+    }
+
+    private void store(String disk, Nbd data, @Nullable Nbd changes) throws IOException, InterruptedException {
+        String tags = Catalogue.LAYER + "," + Catalogue.vmTag(asked.getBackup()) + ",of=" + attempt + "/" + disk;
+        List<String> arguments = arguments(Catalogue.LAYER_FILE, tags);
+        Restic.Talk<Long> feed = process -> Layer.write(
+                data,
+                changes,
+                process.getOutputStream(),
+                share -> job.at((backup.getDisksCount() + share) / asked.getDisksCount()));
+        long read;
+        try {
+            read = restic.run(arguments, feed);
+        } catch (IOException e) {
+            if (!String.valueOf(e.getMessage()).contains("already locked")) {
+                throw e;
+            }
+            // A host may have died while it pruned. Restic removes only the locks that nobody renews.
+            restic.run(List.of("unlock"));
+            read = restic.run(arguments, feed);
+        }
+        backup.setReadBytes(backup.getReadBytes() + read)
+                .addDisks(StoredDisk.newBuilder().setDiskId(disk).setSizeBytes(data.sizeBytes()));
+    }
+
+    private void commit() throws IOException, InterruptedException {
+        Catalogue after = Catalogue.read(restic, Catalogue.vmTag(asked.getBackup()));
+        for (Disk disk : asked.getDisksList()) {
+            List<String> chain = chains.computeIfAbsent(disk.getDiskId(), id -> new ArrayList<>());
+            chain.add(after.layerOf(attempt + "/" + disk.getDiskId()));
+            if (!after.holds(chain)) {
+                throw new IOException("an older layer was deleted during the backup");
+            }
+        }
+        // From a file: restic would take a broken pipe for the end of the manifest.
+        Path file = Files.writeString(job.folder().resolve(Catalogue.MANIFEST_FILE), manifest.toString());
+        restic.run(
+                arguments(Catalogue.MANIFEST_FILE, Catalogue.manifestTags(backup.build(), chains)),
+                ProcessBuilder.Redirect.from(file.toFile()),
+                process -> true);
+    }
+
+    private List<String> arguments(String file, String tags) {
+        return List.of(
+                "backup",
+                "--stdin",
+                "--force",
+                "--stdin-filename=" + file,
+                "--host=" + backup.getVmName(),
+                "--tag=" + tags,
+                "--limit-upload=" + Math.ceilDiv(asked.getBytesPerSecond(), 1024));
+    }
+}

@@ -1,0 +1,67 @@
+package io.holdfast.agent.backup;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.holdfast.agent.vm.ChapLogin;
+import io.holdfast.protocol.agent.Datastore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A qemu-nbd that serves a disk to one client, and ends with that client. */
+record DiskServer(Process process, Nbd disk) implements AutoCloseable {
+    /**
+     * Takes no lock that could keep the VM from starting. The manager gives the backup up when the VM starts.
+     *
+     * @param image as {@link DiskInspection#image} gives it
+     */
+    static DiskServer reading(Job job, String image, Datastore datastore) throws IOException, InterruptedException {
+        JsonObject options =
+                JsonParser.parseString(image.substring("json:".length())).getAsJsonObject();
+        options.addProperty("force-share", true);
+        if (options.get("driver").getAsString().equals("qcow2")) {
+            options.add("backing", null);
+        }
+        return start(job, datastore, "--read-only", "json:" + options);
+    }
+
+    static DiskServer writing(Job job, Path qcow2) throws IOException, InterruptedException {
+        return start(
+                job,
+                Datastore.getDefaultInstance(),
+                "--format=qcow2",
+                "--discard=unmap",
+                "--detect-zeroes=unmap",
+                qcow2.toString());
+    }
+
+    private static DiskServer start(Job job, Datastore datastore, String... arguments)
+            throws IOException, InterruptedException {
+        Path socket = job.folder().resolve("nbd");
+        Path ready = job.folder().resolve("nbd.pid");
+        Path log = job.folder().resolve("nbd.log");
+        Files.deleteIfExists(ready);
+        // Past the cache: a flood of dirty pages would hold up the leases on the same storage.
+        List<String> command =
+                new ArrayList<>(List.of("qemu-nbd", "--cache=none", "--socket=" + socket, "--pid-file=" + ready));
+        command.addAll(List.of(arguments));
+        Process process = job.own(ChapLogin.start(
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()), datastore));
+        while (!Files.exists(ready)) {
+            if (process.waitFor(20, TimeUnit.MILLISECONDS)) {
+                throw new IOException(
+                        "the disk can't be opened: " + Files.readString(log).strip());
+            }
+        }
+        return new DiskServer(process, new Nbd(socket, "", Nbd.ALLOCATION));
+    }
+
+    @Override
+    public void close() {
+        disk.close();
+        process.onExit().join();
+    }
+}

@@ -1,0 +1,117 @@
+package io.holdfast.agent.backup;
+
+import io.holdfast.agent.vm.Results;
+import io.holdfast.protocol.agent.BackupProgress;
+import io.holdfast.protocol.agent.CommandResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** What the thread of a job shares with the threads that ask about it or cancel it. */
+final class Job {
+    private static final long UNASKED_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(15);
+
+    private final Path folder;
+    private final List<Process> processes = new ArrayList<>();
+    private BackupProgress progress = BackupProgress.getDefaultInstance();
+    private long askedNanos = System.nanoTime();
+    private long movedNanos = System.nanoTime();
+    private String failure = "";
+    private boolean committed;
+
+    Job(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Private and in memory; removed with the job. */
+    Path folder() {
+        return folder;
+    }
+
+    synchronized CommandResult asked(String operationId) {
+        askedNanos = System.nanoTime();
+        return failure.isEmpty()
+                ? Results.done(operationId).toBuilder()
+                        .setBackupProgress(progress)
+                        .build()
+                : Results.failed(operationId, failure);
+    }
+
+    synchronized boolean abandoned() {
+        return System.nanoTime() - askedNanos > UNASKED_NANOS;
+    }
+
+    synchronized boolean stuck() {
+        return System.nanoTime() - movedNanos > STUCK_NANOS;
+    }
+
+    synchronized boolean failed() {
+        return !failure.isEmpty();
+    }
+
+    /** Notes progress, 0 to 1. Throws when the job has failed. */
+    synchronized void at(double share) throws IOException {
+        check();
+        movedNanos = System.nanoTime();
+        progress = BackupProgress.newBuilder().setPercent((int) (100 * share)).build();
+    }
+
+    synchronized void check() throws IOException {
+        if (failed()) {
+            throw new IOException(failure);
+        }
+    }
+
+    synchronized void awaitCommit() throws IOException, InterruptedException {
+        progress = progress.toBuilder().setAwaitsCommit(true).build();
+        while (!committed && !failed()) {
+            wait();
+        }
+        check();
+    }
+
+    synchronized void commit() {
+        committed |= progress.getAwaitsCommit();
+        notifyAll();
+    }
+
+    synchronized void finish(BackupProgress.Builder result) {
+        progress = result.setFinished(true).setPercent(100).build();
+    }
+
+    /** The process ends when the job fails. */
+    synchronized Process own(Process process) throws IOException {
+        processes.add(process);
+        if (failed()) {
+            stop(process);
+        }
+        check();
+        return process;
+    }
+
+    /** The first reason counts. */
+    synchronized void fail(String why) {
+        if (!failed() && !progress.getFinished()) {
+            failure = why;
+            processes.forEach(Job::stop);
+            notifyAll();
+        }
+    }
+
+    /** Restic removes its lock from the repository on SIGINT, which Java cannot send. */
+    static void stop(Process process) {
+        if (!process.isAlive()) {
+            return;
+        }
+        try {
+            new ProcessBuilder("sh", "-c", "kill -INT " + process.pid()).start();
+            CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS).execute(process.toHandle()::destroyForcibly);
+        } catch (IOException e) {
+            process.toHandle().destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.holdfast.agent.backup;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data of a disk, or its changes since the backup before, as a tar archive (POSIX ustar). The name of each member
+ * is its offset on the disk, so tar and dd can restore a disk without Holdfast.
+ */
+final class Layer {
+    /** Members never cross a multiple of this, so two full reads give the same bytes, and restic stores them once. */
+    private static final int MEMBER_BLOCKS = 32;
+
+    private static final int MEMBER_BYTES = MEMBER_BLOCKS * Nbd.BLOCK;
+    private static final long WINDOW_BYTES = 128L << 20;
+    private static final int RECORD = 512;
+    private static final int NAME_DIGITS = 16;
+    private static final int MODE_AT = 100;
+    private static final int SIZE_AT = 124;
+    private static final int SIZE_DIGITS = 11;
+    private static final int CHECKSUM_AT = 148;
+    private static final int MAGIC_AT = 257;
+
+    private Layer() {}
+
+    /** Hears which share of the disk is done, 0 to 1, and throws to stop the work. */
+    interface Progress {
+        void at(double share) throws IOException;
+    }
+
+    /**
+     * Gives the number of bytes that were read.
+     *
+     * @param changes serves the dirty bitmap; null: all data are read
+     */
+    static long write(Nbd disk, @Nullable Nbd changes, OutputStream out, Progress progress) throws IOException {
+        long size = disk.sizeBytes();
+        long read = 0;
+        byte[] piece = new byte[Nbd.BLOCK];
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment buffer = arena.allocate(MEMBER_BYTES);
+            MemorySegment zeros = arena.allocate(MEMBER_BYTES);
+            for (long window = 0; window < size; window += WINDOW_BYTES) {
+                progress.at((double) window / size);
+                long length = Math.min(WINDOW_BYTES, size - window);
+                BitSet blocks = changes == null ? data(disk, window, length) : changes.blocks(window, length);
+                int first = blocks.nextSetBit(0);
+                while (first >= 0) {
+                    int end = Math.min(blocks.nextClearBit(first), (first / MEMBER_BLOCKS + 1) * MEMBER_BLOCKS);
+                    long offset = window + (long) first * Nbd.BLOCK;
+                    MemorySegment member = buffer.asSlice(0, Math.min((long) (end - first) * Nbd.BLOCK, size - offset));
+                    disk.read(member, offset);
+                    read += member.byteSize();
+                    // Zeros among the changes must cover what an older layer has there.
+                    if (changes != null || member.mismatch(zeros.asSlice(0, member.byteSize())) >= 0) {
+                        put(member, offset, piece, out);
+                    }
+                    progress.at((double) offset / size);
+                    first = blocks.nextSetBit(end);
+                }
+            }
+        }
+        out.write(new byte[2 * RECORD]);
+        return read;
+    }
+
+    /**
+     * QEMU looks at the scratch file and then at the disk. A block that the guest zeroes in between seems to have been
+     * zero. That can happen to a block only once, so one of two answers is right.
+     */
+    private static BitSet data(Nbd disk, long offset, long length) throws IOException {
+        BitSet blocks = disk.blocks(offset, length);
+        blocks.or(disk.blocks(offset, length));
+        return blocks;
+    }
+
+    /** QEMU's disks consist of whole sectors, so no member needs padding. */
+    private static void put(MemorySegment member, long offset, byte[] piece, OutputStream out) throws IOException {
+        out.write(header(offset, member.byteSize()));
+        ByteBuffer rest = member.asByteBuffer();
+        while (rest.hasRemaining()) {
+            int count = Math.min(piece.length, rest.remaining());
+            rest.get(piece, 0, count);
+            out.write(piece, 0, count);
+        }
+    }
+
+    /** Writes a layer over a disk. A layer that ends early or has a foreign header is an error. */
+    static void apply(InputStream layer, Nbd disk, Progress progress) throws IOException {
+        DataInputStream in = new DataInputStream(layer);
+        byte[] header = new byte[RECORD];
+        byte[] piece = new byte[Nbd.BLOCK];
+        long size = disk.sizeBytes();
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment buffer = arena.allocate(MEMBER_BYTES);
+            for (in.readFully(header); header[0] != 0; in.readFully(header)) {
+                long offset = Long.parseLong(new String(header, 0, NAME_DIGITS, StandardCharsets.US_ASCII));
+                long length = Long.parseLong(new String(header, SIZE_AT, SIZE_DIGITS, StandardCharsets.US_ASCII), 8);
+                if (length > MEMBER_BYTES || !Arrays.equals(header, header(offset, length))) {
+                    throw new IOException("a layer of the backup has a foreign header");
+                }
+                ByteBuffer rest = buffer.asSlice(0, length).asByteBuffer();
+                while (rest.hasRemaining()) {
+                    int count = Math.min(piece.length, rest.remaining());
+                    in.readFully(piece, 0, count);
+                    rest.put(piece, 0, count);
+                }
+                disk.write(buffer.asSlice(0, length), offset);
+                progress.at((double) offset / size);
+            }
+            in.readFully(header);
+        } catch (EOFException | NumberFormatException e) {
+            throw new IOException("a layer of the backup is incomplete", e);
+        }
+    }
+
+    private static byte[] header(long offset, long length) {
+        ByteBuffer header = ByteBuffer.allocate(RECORD);
+        header.put(0, ascii(String.format(Locale.ROOT, "%016d", offset)));
+        // Mode, owner, group, size, time, a blank checksum, and the type of a plain file.
+        header.put(
+                MODE_AT,
+                ascii(String.format(Locale.ROOT, "0000600\0%07o\0%07o\0%011o\0%011o\0        0", 0, 0, length, 0)));
+        header.put(MAGIC_AT, ascii("ustar\0" + "00"));
+        int sum = 0;
+        for (byte each : header.array()) {
+            sum += each;
+        }
+        header.put(CHECKSUM_AT, ascii(String.format(Locale.ROOT, "%06o\0", sum)));
+        return header.array();
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

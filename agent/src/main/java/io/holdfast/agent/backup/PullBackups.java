@@ -1,0 +1,194 @@
+package io.holdfast.agent.backup;
+
+import io.holdfast.agent.state.TpmStore;
+import io.holdfast.agent.vm.Hypervisor;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Libvirt's backup jobs in pull mode. QEMU serves the disks as they were at one instant. Before the guest overwrites a
+ * block, QEMU copies the block to a scratch file. A full scratch disk would pause the guest, so no job may outlive its
+ * reader. A VM's scratch folder exists as long as its job may exist.
+ */
+final class PullBackups {
+    private static final Logger LOG = LoggerFactory.getLogger(PullBackups.class);
+    private static final Path SCRATCH = Path.of("/var/lib/libvirt/holdfast-scratch");
+    private static final long RESERVE_BYTES = 1L << 30;
+    private static final int LIMIT_SECONDS = 30;
+    /** Ends the job when the pipe from the agent breaks. Another kind of job, such as a live move, is left alone. */
+    private static final String GUARD =
+            "read line; virsh -c \"$0\" backup-dumpxml \"$1\" && virsh -c \"$0\" domjobabort \"$1\"";
+
+    private final Hypervisor hypervisor;
+    private final String uri;
+    private final Map<String, Object> turns = new ConcurrentHashMap<>();
+    private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+
+    private record Reading(Job job, Process guard) {}
+
+    PullBackups(Hypervisor hypervisor, String uri) {
+        this.hypervisor = hypervisor;
+        this.uri = uri;
+    }
+
+    /** The lock of this name. */
+    Object turn(String name) {
+        return turns.computeIfAbsent(name, key -> new Object());
+    }
+
+    /** Where QEMU serves the disks: in its own folder, which AppArmor allows. */
+    Path socket(String uuid) throws Hypervisor.Failure {
+        return Path.of(hypervisor.screenSocket(uuid)).resolveSibling("backup.sock");
+    }
+
+    /** Holds the present instant of these disks, each under the name of its target, such as vda. */
+    void begin(Job job, String uuid, List<String> targets)
+            throws IOException, Hypervisor.Failure, InterruptedException {
+        synchronized (turn(uuid)) {
+            job.check();
+            Path folder = Files.createDirectories(SCRATCH.resolve(uuid));
+            checkRoom();
+            StringBuilder xml = new StringBuilder(
+                    "<domainbackup mode='pull'><server transport='unix' socket='" + socket(uuid) + "'/><disks>");
+            targets.forEach(target -> xml.append("<disk name='%s' backup='yes' type='file'><scratch file='%s'/></disk>"
+                    .formatted(target, folder.resolve(target))));
+            Path file = Files.writeString(job.folder().resolve("backup.xml"), xml + "</disks></domainbackup>");
+            readings.put(
+                    uuid,
+                    new Reading(
+                            job,
+                            new ProcessBuilder("sh", "-c", GUARD, uri, uuid)
+                                    .redirectErrorStream(true)
+                                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                                    .start()));
+            String complaint = virsh("backup-begin", uuid, file.toString());
+            if (!complaint.isEmpty()) {
+                throw new IOException("libvirt can't begin the backup: " + complaint);
+            }
+        }
+    }
+
+    private static void checkRoom() throws IOException {
+        if (SCRATCH.toFile().getUsableSpace() < RESERVE_BYTES) {
+            throw new IOException("less than 1 GiB is free in " + SCRATCH + "; make room there");
+        }
+    }
+
+    /** Ends libvirt's job if this job has failed or would harm the guest. */
+    void watch(Job job, String uuid) {
+        if (!reads(job, uuid)) {
+            return;
+        }
+        try {
+            checkRoom();
+            if (hypervisor.pause(uuid) == Hypervisor.Pause.IO_ERROR) {
+                job.fail("a write of the guest has failed; look at its datastore and at " + SCRATCH);
+            }
+        } catch (IOException | Hypervisor.Failure e) {
+            job.fail(String.valueOf(e.getMessage()));
+        }
+        if (job.failed()) {
+            end(job, uuid);
+        }
+    }
+
+    private boolean reads(Job job, String uuid) {
+        Reading reading = readings.get(uuid);
+        return reading != null && reading.job().equals(job);
+    }
+
+    /** Ends libvirt's job, unless it belongs to another job by now. */
+    void end(Job job, String uuid) {
+        synchronized (turn(uuid)) {
+            if (reads(job, uuid) || !readings.containsKey(uuid)) {
+                release(uuid);
+            }
+        }
+    }
+
+    /** Gives up the backup that reads this VM, if there is one. */
+    void cancel(String uuid, String why) {
+        synchronized (turn(uuid)) {
+            Reading reading = readings.get(uuid);
+            if (reading != null) {
+                reading.job().fail(why);
+            }
+            release(uuid);
+        }
+    }
+
+    /** Removes what a killed agent, a power cut or an absent libvirtd has left. */
+    void sweep() {
+        for (String uuid : Objects.requireNonNullElse(SCRATCH.toFile().list(), new String[0])) {
+            synchronized (turn(uuid)) {
+                if (uuid.matches("[0-9a-f-]{36}") && !readings.containsKey(uuid)) {
+                    release(uuid);
+                }
+            }
+        }
+    }
+
+    private void release(String uuid) {
+        Reading reading = readings.remove(uuid);
+        try {
+            if (Files.exists(SCRATCH.resolve(uuid))) {
+                abort(uuid);
+                TpmStore.deleteTree(SCRATCH.resolve(uuid));
+            }
+        } catch (IOException | Hypervisor.Failure e) {
+            LOG.warn("the backup job of VM {} can't be ended yet: {}", uuid, e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            if (reading != null) {
+                reading.guard().destroyForcibly();
+            }
+        }
+    }
+
+    private void abort(String uuid) throws IOException, Hypervisor.Failure, InterruptedException {
+        if (hypervisor.domains().stream().noneMatch(domain -> domain.uuid().equals(uuid))
+                || !hypervisor.jobActive(uuid)) {
+            return;
+        }
+        String other = virsh("backup-dumpxml", uuid);
+        if (!other.isEmpty()) {
+            throw new IOException(other);
+        }
+        hypervisor.abortJob(uuid);
+        for (int waited = 0; hypervisor.jobActive(uuid); waited++) {
+            if (waited == LIMIT_SECONDS * 20) {
+                throw new IOException("libvirt does not end the job");
+            }
+            Thread.sleep(50);
+        }
+    }
+
+    /** Gives the complaint; empty: it worked. */
+    private String virsh(String... arguments) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(Stream.concat(Stream.of("virsh", "-c", uri), Stream.of(arguments))
+                        .toList())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+                return "no answer within " + LIMIT_SECONDS + " s";
+            }
+            return process.exitValue() == 0
+                    ? ""
+                    : "virsh: " + new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

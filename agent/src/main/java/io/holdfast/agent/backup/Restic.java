@@ -1,0 +1,142 @@
+package io.holdfast.agent.backup;
+
+import com.google.gson.JsonParseException;
+import io.holdfast.protocol.agent.RepositoryAccess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs restic for one job. Secrets travel in the environment, and are cut out of restic's complaints. */
+final class Restic {
+    private static final int NOT_INSTALLED = 127;
+    private static final int LONGEST_COMPLAINT = 400;
+    /** Restic dies with the agent, gives way to the guests, and is the first to go when memory runs out. */
+    private static final List<String> PREFIX =
+            List.of("setpriv", "--pdeathsig", "INT", "--", "choom", "-n", "1000", "--", "nice", "restic", "--quiet");
+
+    private final RepositoryAccess access;
+    private final Job job;
+    private final Path cache;
+    private @Nullable IOException warning;
+
+    Restic(RepositoryAccess access, Job job, Path cache) {
+        this.access = access;
+        this.job = job;
+        this.cache = cache;
+    }
+
+    /** Feeds or reads a running restic. */
+    interface Talk<T> {
+        T with(Process restic) throws IOException;
+    }
+
+    /** Opens the repository. Restic refuses to create one over another. */
+    void open(boolean create) throws IOException, InterruptedException {
+        try {
+            run(List.of("cat", "config", "--no-lock"));
+        } catch (IOException e) {
+            if (!create || !String.valueOf(e.getMessage()).contains("config file")) {
+                throw e;
+            }
+            run(List.of("init"));
+        }
+    }
+
+    void run(List<String> arguments) throws IOException, InterruptedException {
+        run(arguments, ProcessBuilder.Redirect.PIPE, restic -> true);
+    }
+
+    <T> T run(List<String> arguments, Talk<T> talk) throws IOException, InterruptedException {
+        return run(arguments, ProcessBuilder.Redirect.PIPE, talk);
+    }
+
+    /** @throws IOException with restic's own complaint if it has one */
+    <T> T run(List<String> arguments, ProcessBuilder.Redirect input, Talk<T> talk)
+            throws IOException, InterruptedException {
+        job.check();
+        Path errors = job.folder().resolve("restic.log");
+        ProcessBuilder builder = new ProcessBuilder(
+                        Stream.concat(PREFIX.stream(), arguments.stream()).toList())
+                .redirectInput(input)
+                .redirectError(errors.toFile());
+        builder.environment().putAll(environment());
+        Process process = job.own(builder.start());
+        T result;
+        try {
+            result = talk.with(process);
+            process.getOutputStream().close();
+            process.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException | JsonParseException e) {
+            if (process.waitFor(2, TimeUnit.SECONDS) && process.exitValue() != 0) {
+                throw complaint(process, errors);
+            }
+            Job.stop(process);
+            throw e;
+        }
+        if (process.waitFor() != 0) {
+            throw complaint(process, errors);
+        }
+        warning = Files.size(errors) == 0 ? null : complaint(process, errors);
+        return result;
+    }
+
+    /** Throws what the last call has warned of, although it succeeded. */
+    void requireNoWarning() throws IOException {
+        if (warning != null) {
+            throw warning;
+        }
+    }
+
+    private Map<String, String> environment() {
+        String location = access.getLocation();
+        if (location.startsWith("rest:") && !access.getLogin().isEmpty()) {
+            location = location.replaceFirst(
+                    "://", "://" + encoded(access.getLogin()) + ":" + encoded(access.getLoginSecret()) + "@");
+        }
+        return Map.of(
+                "RESTIC_REPOSITORY",
+                location,
+                "RESTIC_PASSWORD",
+                access.getPassword(),
+                "RESTIC_CACHE_DIR",
+                cache.toString(),
+                "AWS_ACCESS_KEY_ID",
+                access.getLogin(),
+                "AWS_SECRET_ACCESS_KEY",
+                access.getLoginSecret());
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private IOException complaint(Process process, Path errors) throws IOException {
+        if (process.exitValue() == NOT_INSTALLED) {
+            return new IOException("restic is missing; type on every host: apt-get install restic libnbd0");
+        }
+        String said;
+        try (InputStream in = Files.newInputStream(errors)) {
+            said = new String(in.readNBytes(1 << 16), StandardCharsets.UTF_8);
+        }
+        said = said.replaceAll("://[^/\\s]*@", "://");
+        for (String secret : List.of(access.getPassword(), access.getLoginSecret(), encoded(access.getLoginSecret()))) {
+            said = secret.isEmpty() ? said : said.replace(secret, "***");
+        }
+        said = said.substring(Math.max(0, said.indexOf("Fatal: ")))
+                .replaceAll("\\s+", " ")
+                .strip();
+        return new IOException(
+                said.isEmpty()
+                        ? "restic ended with code " + process.exitValue()
+                        : "restic: " + said.substring(0, Math.min(said.length(), LONGEST_COMPLAINT)));
+    }
+}

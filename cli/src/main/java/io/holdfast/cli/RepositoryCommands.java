@@ -1,0 +1,81 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast repository …}. */
+@Command(name = "repository", description = "Where the backups of VMs are kept")
+final class RepositoryCommands implements Runnable {
+    private final Holdfast root;
+
+    RepositoryCommands(Holdfast root) {
+        this.root = root;
+    }
+
+    @Override
+    public void run() {
+        throw root.wrong("say what to do: list, add or remove");
+    }
+
+    @Command(name = "list", description = "All repositories")
+    int list() {
+        Session session = root.session();
+        return session.show(session.api().get("/backup-repositories"), answer -> {
+            Table table = session.table("name", "location", "appendOnly");
+            for (JsonNode item : answer.path("items")) {
+                table.row(
+                        View.value(item, "name"),
+                        View.value(item, "location"),
+                        View.yesNo(session, item.path("appendOnly").asBoolean()));
+            }
+            table.print(session.terminal(), session.words().of("none.repositories"));
+        });
+    }
+
+    @Command(
+            name = "add",
+            description = "Creates or opens a repository; its password is read from HOLDFAST_REPOSITORY_PASSWORD",
+            footer = {"", "Example: repository add nas /mnt/backup/holdfast"})
+    int add(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "LOCATION", description = "A directory on every host, s3:URL or rest:URL")
+                    String location,
+            @Option(
+                            names = "--login",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Access key or user; its secret is read from HOLDFAST_REPOSITORY_SECRET")
+                    String login,
+            @Option(names = "--append-only", description = "Holdfast deletes nothing there") boolean appendOnly) {
+        Session session = root.session();
+        ObjectNode body = Json.object()
+                .put("location", location)
+                .put("password", secret("HOLDFAST_REPOSITORY_PASSWORD"))
+                .put("appendOnly", appendOnly);
+        if (!login.isEmpty()) {
+            body.put("login", login).put("loginSecret", secret("HOLDFAST_REPOSITORY_SECRET"));
+        }
+        return session.done(
+                VmBackupCommands.reading(
+                        session, () -> session.api().put(ApiClient.path("backup-repositories", name), body)),
+                "repository.added",
+                name);
+    }
+
+    private String secret(String variable) {
+        if (root.environment(variable).isEmpty()) {
+            throw root.wrong(variable + " is not set; type: read -rs " + variable + "; export " + variable);
+        }
+        return root.environment(variable);
+    }
+
+    @Command(name = "remove", description = "Forgets a repository and its password; its backups stay")
+    int remove(@Parameters(paramLabel = "NAME") String name) {
+        Session session = root.session();
+        session.api().delete(ApiClient.path("backup-repositories", name));
+        return session.removed("repository.removed", name);
+    }
+}

@@ -1,0 +1,317 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast vm-backup …}. */
+@Command(name = "vm-backup", description = "Backups of VMs: make, list, restore and test them")
+final class VmBackupCommands implements Runnable {
+    private final Holdfast root;
+
+    VmBackupCommands(Holdfast root) {
+        this.root = root;
+    }
+
+    @Override
+    public void run() {
+        throw root.wrong("say what to do: status, create, list, restore, test, delete, prune, jobs or cancel");
+    }
+
+    @Command(name = "status", description = "The last backup and restore test of each VM, by its policies")
+    int status() {
+        Session session = root.session();
+        return session.show(session.api().get("/backup-status"), answer -> {
+            Table table = session.table("vm", "backupPolicy", "backup", "recent", "tested", "problem");
+            for (JsonNode item : answer.path("items")) {
+                table.row(
+                        View.value(item, "vm", "name"),
+                        View.value(item, "policy"),
+                        time(item, "takenAt"),
+                        View.yesNo(session, item.path("recent").asBoolean()),
+                        time(item, "testedAt"),
+                        Cell.of((Json.string(item, "failure") + " " + Json.string(item, "testFailure")).strip()));
+            }
+            table.print(session.terminal(), session.words().of("none.vms"));
+        });
+    }
+
+    @Command(name = "create", description = "Backs a VM up now, also while it runs")
+    int create(
+            @Parameters(paramLabel = "VM", description = "Name or id") String vm,
+            @Option(
+                            names = "--repository",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Default: the only one")
+                    String repository,
+            @Option(names = "--full", description = "Read all data, not only the changes") boolean full) {
+        Session session = root.session();
+        return follow(
+                session,
+                session.api()
+                        .post(
+                                ApiClient.path("vms", vm, "backups"),
+                                Json.object()
+                                        .put("repository", chosen(session, repository))
+                                        .put("full", full)));
+    }
+
+    @Command(name = "list", description = "The backups in a repository, the newest first")
+    int list(
+            @Parameters(paramLabel = "VM", arity = "0..1", defaultValue = "", description = "Only those of this VM")
+                    String vm,
+            @Option(
+                            names = "--repository",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Default: the only one")
+                    String repository) {
+        Session session = root.session();
+        return session.show(backups(session, chosen(session, repository), vm), answer -> {
+            Table table = session.table("id", "vm", "time", "kind", "frozen", ">read", "backupPolicy");
+            for (JsonNode item : answer.path("items")) {
+                String kind = item.path("damaged").asBoolean()
+                        ? "damaged"
+                        : item.path("incremental").asBoolean() ? "incremental" : "full";
+                table.row(
+                        View.value(item, "id"),
+                        View.value(item, "vm", "name"),
+                        time(item, "takenAt"),
+                        Cell.of(session.words().of("vmBackup." + kind)),
+                        View.yesNo(session, item.path("frozen").asBoolean()),
+                        View.size(item, "readBytes"),
+                        View.value(item, "policy"));
+            }
+            table.print(session.terminal(), session.words().of("none.vmBackups"));
+        });
+    }
+
+    @Command(
+            name = "restore",
+            description = "Restores a VM or one disk into new volumes; overwrites nothing",
+            footer = {"", "Example: vm-backup restore web1 --name web1-restored"})
+    int restore(
+            @Parameters(paramLabel = "BACKUP", description = "Id, or the name of a VM for its latest backup")
+                    String backup,
+            @Option(
+                            names = "--repository",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Default: the only one")
+                    String repository,
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "", description = "Default: the usual one")
+                    String cluster,
+            @Option(names = "--name", paramLabel = "NAME", defaultValue = "", description = "Default: the former name")
+                    String name,
+            @Option(
+                            names = "--disk",
+                            paramLabel = "DISK",
+                            defaultValue = "",
+                            description = "Only this disk, such as disk0")
+                    String disk,
+            @Option(
+                            names = "--datastore",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Default: the former one")
+                    String datastore,
+            @Option(
+                            names = "--network",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "For all interfaces. Default: the former ones")
+                    String network) {
+        Session session = root.session();
+        String path = path(session, repository, backup, "restore");
+        ObjectNode body = given(
+                Map.of("cluster", cluster, "name", name, "disk", disk, "datastore", datastore, "network", network));
+        String answer = reading(session, () -> session.api().post(path, body));
+        JsonNode restored = Json.parse(answer);
+        for (JsonNode volume : restored.path("volumes")) {
+            String end = VolumeProgress.follow(session, Json.string(volume, "id"), Json.string(volume, "name"));
+            if (!VolumeProgress.made(end)) {
+                return VolumeProgress.end(session, end, Json.string(volume, "name"));
+            }
+        }
+        return disk.isEmpty()
+                ? session.done(answer, "vmBackup.restored", Json.string(restored, "vm", "name"))
+                : session.done(
+                        answer,
+                        "volume.created",
+                        Json.string(restored.path("volumes").path(0), "name"));
+    }
+
+    @Command(
+            name = "test",
+            description = "Starts a restored copy without a network, waits for its guest agent, and removes it")
+    int test(
+            @Parameters(paramLabel = "BACKUP", description = "Id, or the name of a VM for its latest backup")
+                    String backup,
+            @Option(
+                            names = "--repository",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Default: the only one")
+                    String repository,
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "", description = "Default: the usual one")
+                    String cluster) {
+        Session session = root.session();
+        return follow(
+                session,
+                session.api().post(path(session, repository, backup, "test"), given(Map.of("cluster", cluster))));
+    }
+
+    @Command(name = "delete", description = "Deletes one backup; all others can still be restored")
+    int delete(
+            @Parameters(paramLabel = "ID") String id,
+            @Option(
+                            names = "--repository",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Default: the only one")
+                    String repository) {
+        Session session = root.session();
+        String path =
+                ApiClient.path("backup-repositories", chosen(session, repository), "backups", id, "actions", "delete");
+        return follow(session, reading(session, () -> session.api().post(path, null)));
+    }
+
+    @Command(name = "prune", description = "Deletes the backups that the policies no longer keep")
+    int prune(
+            @Option(
+                            names = "--repository",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Default: the only one")
+                    String repository) {
+        Session session = root.session();
+        return follow(
+                session,
+                session.api()
+                        .post(
+                                ApiClient.path("backup-repositories", chosen(session, repository), "actions", "prune"),
+                                null));
+    }
+
+    @Command(name = "jobs", description = "Backups, prunes and restore tests of this leader")
+    int jobs() {
+        Session session = root.session();
+        return session.show(session.api().get("/backup-jobs"), answer -> {
+            Table table = session.table("id", "time", "kind", "vm", "stage", "problem");
+            for (JsonNode job : answer.path("items")) {
+                table.row(
+                        View.value(job, "id"),
+                        time(job, "queuedAt"),
+                        Cell.of(kind(session, job)),
+                        View.value(job, "vm"),
+                        Cell.of(stage(session, job)),
+                        View.value(job, "failure"));
+            }
+            table.print(session.terminal(), session.words().of("none.backupJobs"));
+        });
+    }
+
+    @Command(name = "cancel", description = "Cancels a job")
+    int cancel(@Parameters(paramLabel = "JOB") String job) {
+        Session session = root.session();
+        session.api().delete(ApiClient.path("backup-jobs", job));
+        return session.removed("vmBackup.cancelled");
+    }
+
+    private static ObjectNode given(Map<String, String> options) {
+        ObjectNode body = Json.object();
+        options.forEach((field, value) -> {
+            if (!value.isEmpty()) {
+                body.put(field, value);
+            }
+        });
+        return body;
+    }
+
+    private static Cell time(JsonNode item, String field) {
+        return item.hasNonNull(field) ? Cell.of(View.instant(Json.string(item, field))) : View.value(item, field);
+    }
+
+    private static String kind(Session session, JsonNode job) {
+        return session.words().of("vmBackup." + Json.string(job, "kind"));
+    }
+
+    private static String stage(Session session, JsonNode job) {
+        String stage = Json.string(job, "stage");
+        return stage.equals("running")
+                ? Json.string(job, "percent") + " %"
+                : session.words().code(stage);
+    }
+
+    private String chosen(Session session, String repository) {
+        if (!repository.isEmpty()) {
+            return repository;
+        }
+        List<String> names = session.api().read("/backup-repositories").findValuesAsText("name");
+        if (names.size() != 1) {
+            throw root.wrong(
+                    names.isEmpty()
+                            ? "there is no repository; add one: holdfast repository add NAME LOCATION"
+                            : "choose with --repository: " + String.join(", ", names));
+        }
+        return names.getFirst();
+    }
+
+    private String path(Session session, String repository, String backup, String action) {
+        String name = chosen(session, repository);
+        String id = backup;
+        if (!backup.matches("[0-9a-f-]{36}")) {
+            JsonNode all = Json.parse(backups(session, name, backup)).path("items");
+            if (all.findValues("vm").stream().distinct().count() != 1) {
+                throw root.wrong("repository " + name + " has backups of " + (all.isEmpty() ? "no VM" : "several VMs")
+                        + " named " + backup + "; take an id from: holdfast vm-backup list");
+            }
+            id = Json.string(all.path(0), "id");
+        }
+        return ApiClient.path("backup-repositories", name, "backups", id, "actions", action);
+    }
+
+    private static String backups(Session session, String repository, String vm) {
+        return reading(
+                session,
+                () -> session.api()
+                        .get(ApiClient.query(
+                                ApiClient.path("backup-repositories", repository, "backups"), Map.of("vm", vm))));
+    }
+
+    /** A host opens the repository for this request, which takes seconds. */
+    static String reading(Session session, Supplier<String> request) {
+        try (Progress progress = new Progress(
+                session.json() || !session.terminal().interactive() ? VolumeProgress.nowhere() : session.terminal())) {
+            Progress.Step step = progress.begin(session.words().of("vmBackup.reading"));
+            String answer = request.get();
+            step.done();
+            return answer;
+        }
+    }
+
+    private static int follow(Session session, String begun) {
+        JsonNode job = Json.parse(begun);
+        try (Progress progress = new Progress(session.json() ? VolumeProgress.nowhere() : session.terminal())) {
+            Progress.Step step = progress.begin(kind(session, job));
+            while (!Json.string(job, "stage").equals("done")) {
+                if (Json.string(job, "stage").equals("failed")) {
+                    step.failed(Json.string(job, "failure"));
+                    session.show(job.toString(), shown -> {});
+                    return ExitCode.FAILED;
+                }
+                step.detail(stage(session, job));
+                ServerSetup.pause();
+                job = session.api().read(ApiClient.path("backup-jobs", Json.string(job, "id")));
+            }
+            step.done();
+        }
+        return session.done(job.toString(), "vmBackup." + Json.string(job, "kind") + ".done", Json.string(job, "id"));
+    }
+}

@@ -1,0 +1,112 @@
+package io.holdfast.core.backup;
+
+import io.holdfast.core.Alarm;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.text.Message;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Which VMs are backed up when. All times are wall milliseconds.
+ *
+ * @param tag of the VMs that it covers; empty: all VMs
+ * @param bytesPerSecond that each backup may send; 0: no limit
+ * @param testEveryDays between two restore tests of a VM; 0: none
+ */
+public record BackupPolicy(
+        String name,
+        String repository,
+        String tag,
+        Schedule schedule,
+        Retention keep,
+        long bytesPerSecond,
+        int testEveryDays) {
+    private static final long HOUR = 3_600_000;
+    private static final long DAY = 24 * HOUR;
+    /** A guest is not frozen again and again because its backups fail. */
+    private static final long RETRY_MILLIS = HOUR / 4;
+
+    /**
+     * When backups begin.
+     *
+     * @param start time of day, such as {@code 01:00}
+     * @param everyHours a divisor of 24
+     * @param windowHours so long after each start, backups may begin; 1 to everyHours
+     */
+    public record Schedule(String start, String timeZone, int everyHours, int windowHours) {
+        /** When the latest window opened. A time that summer time skips comes an hour later. */
+        public long opened(long now) {
+            LocalDateTime time = LocalDate.ofEpochDay(now / DAY + 2).atTime(LocalTime.parse(start));
+            ZoneId zone = ZoneId.of(timeZone);
+            while (time.atZone(zone).toEpochSecond() * 1000 > now) {
+                time = time.minusHours(everyHours);
+            }
+            return time.atZone(zone).toEpochSecond() * 1000;
+        }
+
+        /** Whether a backup may begin. */
+        public boolean open(long now) {
+            return windowHours == everyHours || now - opened(now) < windowHours * HOUR;
+        }
+    }
+
+    /** Whether the policy is for this VM. */
+    public boolean covers(Vm vm) {
+        return tag.isEmpty() || vm.tags().contains(tag);
+    }
+
+    /** The window is open and has seen no backup. */
+    public boolean due(BackupStatus status, long now) {
+        boolean rests = status.backup().failed() && now - past(status.backup().atMillis(), now) < RETRY_MILLIS;
+        return !rests && past(status.takenMillis(), now) < schedule.opened(now) && schedule.open(now);
+    }
+
+    /** When a period and a window will have passed without a backup, with an hour's grace for summer time. */
+    public long overdueAt(BackupStatus status, long now) {
+        return Math.max(past(status.takenMillis(), now), past(status.sinceMillis(), now))
+                + (schedule.everyHours() + schedule.windowHours() + 1) * HOUR;
+    }
+
+    /** A restore test is due. A test that has failed is repeated with the next backup. */
+    public boolean testDue(BackupStatus status, long now) {
+        long tested = past(status.test().atMillis(), now);
+        return testEveryDays > 0
+                && !status.backupId().isEmpty()
+                && (now - tested >= testEveryDays * DAY
+                        || (status.test().failed() && past(status.takenMillis(), now) > tested));
+    }
+
+    /** What is wrong with a VM's backups. */
+    public List<Alarm> alarms(Vm vm, BackupStatus status, long now) {
+        List<Alarm> alarms = new ArrayList<>();
+        String id = vm.id().value();
+        if (status.backup().failed()) {
+            alarms.add(new Alarm(
+                    Message.ALARM_VM_BACKUP_FAILED,
+                    id,
+                    List.of(vm.name(), name, status.backup().failure()),
+                    status.backup().atMillis()));
+        }
+        if (now > overdueAt(status, now)) {
+            alarms.add(
+                    new Alarm(Message.ALARM_VM_BACKUP_OVERDUE, id, List.of(vm.name(), name), overdueAt(status, now)));
+        }
+        if (testEveryDays > 0 && status.test().failed()) {
+            alarms.add(new Alarm(
+                    Message.ALARM_RESTORE_TEST,
+                    id,
+                    List.of(vm.name(), name, status.test().failure()),
+                    status.test().atMillis()));
+        }
+        return alarms;
+    }
+
+    /** A clock that was far ahead for a while must not silence the policy until then. */
+    private static long past(long millis, long now) {
+        return millis > now + HOUR ? 0 : millis;
+    }
+}

@@ -1,0 +1,41 @@
+package io.holdfast.core.backup;
+
+/**
+ * What one policy has done for one VM. Times are wall milliseconds; 0 means never.
+ *
+ * @param location of the repository: backups in another place do not count
+ * @param sinceMillis when the policy began to cover the VM
+ * @param backupId of the last backup; empty: none
+ * @param backup the last attempt at a backup
+ * @param test the last restore test
+ */
+public record BackupStatus(
+        String location, long sinceMillis, String backupId, long takenMillis, Attempt backup, Attempt test) {
+    /** One try. An empty failure means that it has not failed. */
+    public record Attempt(long atMillis, String failure) {
+        /** Whether it has failed. */
+        public boolean failed() {
+            return !failure.isEmpty();
+        }
+    }
+
+    /** Of a VM that a policy covers from now on. */
+    public static BackupStatus fresh(String location, long nowMillis) {
+        return new BackupStatus(location, nowMillis, "", 0, new Attempt(0, ""), new Attempt(0, ""));
+    }
+
+    /** After a backup. */
+    public BackupStatus taken(String id, long millis) {
+        return new BackupStatus(location, sinceMillis, id, millis, new Attempt(millis, ""), test);
+    }
+
+    /** After a backup has failed. */
+    public BackupStatus failed(long millis, String why) {
+        return new BackupStatus(location, sinceMillis, backupId, takenMillis, new Attempt(millis, why), test);
+    }
+
+    /** After a restore test; an empty failure means that it has passed. */
+    public BackupStatus tested(long millis, String failure) {
+        return new BackupStatus(location, sinceMillis, backupId, takenMillis, backup, new Attempt(millis, failure));
+    }
+}

@@ -1,0 +1,68 @@
+package io.holdfast.core.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class BackupPolicyTest {
+    private static final BackupPolicy NIGHTLY = new BackupPolicy(
+            "nightly",
+            "nas",
+            "",
+            new BackupPolicy.Schedule("23:00", "Asia/Shanghai", 24, 4),
+            new Retention(1, 2, 2, 2, 2),
+            0,
+            7);
+    private static final BackupStatus NEW = BackupStatus.fresh("/nas", at("03-01T12:00"));
+
+    private static long at(String time) {
+        return OffsetDateTime.parse("2026-" + time + "+08:00").toEpochSecond() * 1000;
+    }
+
+    @Test
+    void oneBackupIsDueInEachWindowAlsoAcrossMidnight() {
+        assertThat(NIGHTLY.due(NEW, at("03-01T22:59"))).isFalse();
+        assertThat(NIGHTLY.due(NEW, at("03-02T02:59"))).isTrue();
+        assertThat(NIGHTLY.due(NEW, at("03-02T03:00"))).isFalse();
+        BackupStatus done = NEW.taken("a", at("03-01T23:00"));
+        assertThat(NIGHTLY.due(done, at("03-02T01:00"))).isFalse();
+        assertThat(NIGHTLY.due(done, at("03-02T23:00"))).isTrue();
+        assertThat(NIGHTLY.overdueAt(done, at("03-02T23:00"))).isEqualTo(at("03-03T04:00"));
+    }
+
+    @Test
+    void failedBackupRestsAndABackupOfTheFutureDoesNotCount() {
+        BackupStatus failed = NEW.failed(at("03-01T23:00"), "full");
+        assertThat(NIGHTLY.due(failed, at("03-01T23:14"))).isFalse();
+        assertThat(NIGHTLY.due(failed, at("03-01T23:15"))).isTrue();
+        assertThat(NIGHTLY.due(NEW.taken("a", at("12-01T23:00")), at("03-01T23:00")))
+                .isTrue();
+    }
+
+    @Test
+    void failedRestoreTestIsRepeatedWithTheNextBackup() {
+        BackupStatus failed = NEW.taken("a", at("03-01T23:00")).tested(at("03-01T23:30"), "silent");
+        assertThat(NIGHTLY.testDue(NEW, at("03-02T12:00"))).isFalse();
+        assertThat(NIGHTLY.testDue(failed, at("03-02T12:00"))).isFalse();
+        assertThat(NIGHTLY.testDue(failed.taken("b", at("03-02T23:00")), at("03-02T23:10")))
+                .isTrue();
+    }
+
+    @Test
+    void retentionKeepsTheLastOfEachPeriodInThePolicysZone() {
+        List<Long> taken = LongStream.range(0, 400)
+                .mapToObj(back -> at("03-11T01:00") - back * 43_200_000)
+                .toList();
+        assertThat(NIGHTLY.keep().kept(taken, ZoneId.of("Asia/Shanghai")))
+                .containsExactly(
+                        at("01-01T13:00") - 86_400_000,
+                        at("02-28T13:00"),
+                        at("03-08T13:00"),
+                        at("03-10T13:00"),
+                        at("03-11T01:00"));
+    }
+}

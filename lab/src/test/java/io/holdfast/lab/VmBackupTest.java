@@ -1,0 +1,126 @@
+package io.holdfast.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A backup holds up neither a live move nor a failover, and the real manager and agents restore a deleted VM. */
+@ExtendWith(SharedLab.class)
+final class VmBackupTest {
+    private static final String VM = "saved";
+    private static final long LIMIT_MILLIS = 180_000;
+
+    private static void done(String command) {
+        Typed.Said said = Typed.cli(SharedLab.lab().manager().address(), command.split(" "));
+        assertThat(said.code()).as("holdfast %s: %s", command, said.all()).isZero();
+    }
+
+    private static ManagerClient api() {
+        return SharedLab.lab().client();
+    }
+
+    private static String host() {
+        return api().vm(VM).path("host").path("name").asText();
+    }
+
+    /** As its guest would, by its own QEMU. */
+    private static void write(String what) {
+        SharedLab.lab()
+                .host(host())
+                .run(
+                        "virsh",
+                        "qemu-monitor-command",
+                        VM,
+                        "--hmp",
+                        "qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"write -f " + what + "\"");
+    }
+
+    private static void until(BooleanSupplier holds) {
+        Waiting.until(holds, 200, LIMIT_MILLIS, () -> api().get("/backup-jobs") + " " + api().vm(VM));
+    }
+
+    private static void deleteVm() {
+        api().post("/vms/" + VM + "/actions/stop", Map.of("force", true));
+        until(() -> api().vm(VM).path("host").isNull());
+        done("vm delete " + VM);
+    }
+
+    @AfterEach
+    void end() {
+        api().items("/backup-policies")
+                .forEach(policy ->
+                        done("vm-backup-policy remove " + policy.path("name").asText()));
+        deleteVm();
+        api().items("/volumes").stream()
+                .map(volume -> volume.path("name").asText())
+                .filter(name -> name.startsWith(VM))
+                .forEach(name -> done("volume delete " + name));
+        done("datastore remove vault");
+        done("repository remove nas");
+    }
+
+    @Test
+    void vmMovesAndFailsOverDuringBackupsAndIsRestoredAfterItsDeletion() throws IOException {
+        Path store = Files.createDirectories(LabPaths.INSIDE.root().resolve("vault"));
+        done("datastore add vault --path " + store);
+        done("vm create " + VM + " --cpu 1 --memory 64MiB --disk vault:1GiB --start");
+        api().patch("/vms/" + VM, Map.of("tags", List.of(VM)));
+        api().put(
+                        "/backup-repositories/nas",
+                        Map.of("location", store + "/repository", "password", "a long passphrase"));
+        write("-s /dev/urandom 16M 96M");
+
+        String first = slowBackupBegins("one");
+        api().post(
+                        "/vms/" + VM + "/actions/move",
+                        Map.of("host", first.equals("host1") ? "host2" : "host1", "live", true));
+        runsElsewhere(first);
+        String second = slowBackupBegins("two");
+        write("-P 1 1M 1M");
+        write("-z 16M 96M");
+        SharedLab.lab().apply(new Fault.Call(Fault.POWER_CUT, Optional.of(second), Optional.empty()));
+        runsElsewhere(second);
+
+        done("vm-backup create " + VM);
+        assertThat(api().items("/backup-jobs"))
+                .extracting(job -> job.path("stage").asText())
+                .containsExactly("done", "failed", "failed");
+        write("-P 2 1M 1M");
+        deleteVm();
+        done("vm-backup restore " + VM);
+        Path disk =
+                store.resolve(api().vm(VM).path("disks").path(0).path("volume").asText());
+        assertThat(Shell.feed("", List.of("qemu-io", "-r", "-c", "read -P 1 1M 1M", disk.toString())))
+                .contains("read 1048576")
+                .doesNotContain("failed");
+    }
+
+    /** Gives the host, when libvirt's job runs there. The backup would take 96 s. */
+    private static String slowBackupBegins(String policy) {
+        done("vm-backup-policy set " + policy + " --repository nas --tag " + VM + " --bandwidth 1MiB");
+        until(() -> {
+            List<JsonNode> jobs = api().items("/backup-jobs");
+            return jobs.size() == api().items("/backup-policies").size()
+                    && jobs.getFirst().path("percent").asInt() > 0;
+        });
+        return host();
+    }
+
+    private static void runsElsewhere(String former) {
+        until(() -> {
+            JsonNode vm = api().vm(VM);
+            return vm.path("state").asText().equals("running")
+                    && !vm.path("host").path("name").asText().equals(former);
+        });
+    }
+}

@@ -1,0 +1,136 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.view.ProblemException;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs jobs in turn: one backup for each VM and two for each host, one restore test, and a prune alone in its
+ * repository.
+ */
+public final class BackupQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupQueue.class);
+    private static final int BACKUPS_PER_HOST = 2;
+    private static final int ENDED_KEPT = 200;
+
+    private final Clusters clusters;
+    private final LongSupplier wallMillis;
+    private final Map<String, BackupJob> jobs = new LinkedHashMap<>();
+    private final Set<BackupJob> running = new HashSet<>();
+    private final Set<BackupJob> prunes = new HashSet<>();
+    private final Deque<String> ended = new ArrayDeque<>();
+
+    /** What a job does when its turn has come. */
+    public interface Task {
+        void run() throws IOException, InterruptedException;
+    }
+
+    public BackupQueue(Clusters clusters, LongSupplier wallMillis) {
+        this.clusters = clusters;
+        this.wallMillis = wallMillis;
+    }
+
+    /** The newest first. */
+    public synchronized List<BackupJob> all() {
+        return List.copyOf(jobs.values()).reversed();
+    }
+
+    /** The job of this id, while it is remembered. */
+    public synchronized Optional<BackupJob> find(String id) {
+        return Optional.ofNullable(jobs.get(id));
+    }
+
+    /** Does nothing when a job of this id is known. {@code failed} hears the reason before the job counts as over. */
+    public synchronized void add(BackupJob job, Task task, Consumer<String> failed) {
+        if (jobs.putIfAbsent(job.id, job) == null) {
+            job.queuedMillis = wallMillis.getAsLong();
+            if (job.kind == BackupJob.Kind.PRUNE) {
+                prunes.add(job);
+            }
+            Thread.ofVirtual().name("backup-job").start(() -> carryOut(job, task, failed));
+        }
+    }
+
+    private void carryOut(BackupJob job, Task task, Consumer<String> failed) {
+        try {
+            admit(job);
+            task.run();
+            job.percent = 100;
+        } catch (IOException | InterruptedException | RuntimeException failure) {
+            boolean foreseen = failure instanceof IOException || failure instanceof ProblemException;
+            job.failure = String.valueOf(failure.getMessage());
+            LOG.warn("Job {} ({}) has failed: {}", job.id, job.kind, job.failure, foreseen ? null : failure);
+            try {
+                failed.accept(job.failure);
+            } catch (RuntimeException unstored) {
+                LOG.warn("That can't be stored: {}", unstored.getMessage());
+            }
+        } finally {
+            end(job);
+        }
+    }
+
+    private synchronized void admit(BackupJob job) throws IOException, InterruptedException {
+        for (job.check(); !mayRun(job); job.check()) {
+            wait(2000);
+        }
+        running.add(job);
+        job.stage = BackupJob.Stage.RUNNING;
+    }
+
+    private boolean mayRun(BackupJob job) {
+        Predicate<BackupJob> sameRepository =
+                other -> other.repository.location().equals(job.repository.location());
+        Vm vm = job.vm;
+        if (job.kind == BackupJob.Kind.PRUNE) {
+            return running.stream().noneMatch(sameRepository);
+        }
+        if (prunes.stream().anyMatch(sameRepository)) {
+            return false;
+        }
+        List<BackupJob> alike =
+                running.stream().filter(other -> other.kind == job.kind).toList();
+        if (job.kind == BackupJob.Kind.TEST || vm == null) {
+            return alike.isEmpty();
+        }
+        job.host = clusters.states().stream()
+                .map(state -> state.placements().get(vm.id()))
+                .filter(Objects::nonNull)
+                .filter(Placement::live)
+                .map(Placement::servingHost)
+                .findFirst()
+                .orElse(null);
+        return alike.stream().noneMatch(other -> other.concerns(vm))
+                && alike.stream()
+                                .filter(other -> Objects.equals(other.host, job.host))
+                                .count()
+                        < BACKUPS_PER_HOST;
+    }
+
+    private synchronized void end(BackupJob job) {
+        job.stage = job.failure.isEmpty() && job.percent == 100 ? BackupJob.Stage.DONE : BackupJob.Stage.FAILED;
+        running.remove(job);
+        prunes.remove(job);
+        ended.add(job.id);
+        if (ended.size() > ENDED_KEPT) {
+            jobs.remove(ended.remove());
+        }
+        notifyAll();
+    }
+}

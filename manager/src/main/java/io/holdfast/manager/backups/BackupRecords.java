@@ -1,0 +1,104 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.core.backup.BackupPolicy;
+import io.holdfast.core.backup.BackupStatus;
+import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.store.AccessRecord;
+import io.holdfast.manager.store.DeposedException;
+import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.store.RecordJson;
+import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.manager.view.ProblemText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What the manager stores about backups. The backups themselves are listed in their repositories only. */
+public final class BackupRecords {
+    /** A kind of record, with its name in the database. */
+    public record Kind<T>(String name, Class<T> type) {}
+
+    public static final Kind<Repository> REPOSITORY = new Kind<>("repository", Repository.class);
+    public static final Kind<BackupPolicy> POLICY = new Kind<>("backup-policy", BackupPolicy.class);
+    static final Kind<BackupStatus> STATUS = new Kind<>("backup-status", BackupStatus.class);
+    static final Kind<RestoreTests.Remains> TEST = new Kind<>("restore-test", RestoreTests.Remains.class);
+
+    private final Ledger ledger;
+    private final LeadershipView leadership;
+    private final RecordJson json = new RecordJson();
+    private volatile Map<Kind<?>, Map<String, Object>> known = Map.of();
+    private long knownEpoch = -1;
+
+    public BackupRecords(Ledger ledger, LeadershipView leadership) {
+        this.ledger = ledger;
+        this.leadership = leadership;
+    }
+
+    /** Reads the database if another leader may have written to it. */
+    public synchronized BackupRecords current() {
+        long epoch = leadership.epoch();
+        if (epoch != knownEpoch) {
+            List<AccessRecord> stored = ledger.access();
+            Map<Kind<?>, Map<String, Object>> read = new HashMap<>();
+            for (Kind<?> kind : List.of(REPOSITORY, POLICY, STATUS, TEST)) {
+                read.put(
+                        kind,
+                        stored.stream()
+                                .filter(record -> record.kind().equals(kind.name()))
+                                .collect(Collectors.toConcurrentMap(
+                                        AccessRecord::id,
+                                        record -> json.read(Objects.requireNonNull(record.content()), kind.type()))));
+            }
+            known = read;
+            knownEpoch = epoch;
+        }
+        return this;
+    }
+
+    /** By id, as last read or written. Never waits for the database. */
+    public <T> Map<String, T> all(Kind<T> kind) {
+        Map<String, T> all = new TreeMap<>();
+        known.getOrDefault(kind, Map.of())
+                .forEach((id, record) -> all.put(id, kind.type().cast(record)));
+        return all;
+    }
+
+    /** Throws {@link ProblemException} when there is no repository of this name. */
+    public Repository repository(String name) {
+        return Optional.ofNullable(current().all(REPOSITORY).get(name))
+                .orElseThrow(() -> ProblemException.of(ProblemText.NOT_FOUND, "repository", name));
+    }
+
+    /**
+     * Stores a record, or removes it for null.
+     *
+     * @throws ProblemException this manager no longer leads, or the database fails
+     */
+    public synchronized <T> void put(Kind<T> kind, String id, @Nullable T record) {
+        try {
+            current();
+            ledger.storeAccess(List.of(new AccessRecord(kind.name(), id, record == null ? null : json.write(record))));
+            Objects.requireNonNull(known.get(kind)).compute(id, (key, old) -> record);
+        } catch (DeposedException lost) {
+            throw ProblemException.of(ProblemText.NOT_LEADER, "nobody known");
+        } catch (StorageException unknown) {
+            knownEpoch = -1;
+            throw ProblemException.of(ProblemText.OUTCOME_UNKNOWN);
+        }
+    }
+
+    /** Changes a status, unless it is gone or has moved to another repository. */
+    synchronized void change(String id, Repository repository, UnaryOperator<BackupStatus> how) {
+        BackupStatus status = current().all(STATUS).get(id);
+        if (status != null && status.location().equals(repository.location())) {
+            put(STATUS, id, how.apply(status));
+        }
+    }
+}

@@ -1,0 +1,308 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.core.Alarm;
+import io.holdfast.core.State;
+import io.holdfast.core.backup.BackupPolicy;
+import io.holdfast.core.backup.BackupStatus;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.readiness.Check;
+import io.holdfast.core.readiness.Finding;
+import io.holdfast.core.readiness.Mark;
+import io.holdfast.core.readiness.Topic;
+import io.holdfast.core.text.Message;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.protocol.agent.StoredBackup;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the policies while this manager leads, and says what is wrong with the backups. */
+public final class BackupScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
+    private static final long LOOK_SECONDS = 2;
+    private static final long PRUNE_RETRY_MILLIS = TimeUnit.HOURS.toMillis(2);
+    private static final long PRUNE_PAUSE_MILLIS = TimeUnit.HOURS.toMillis(12);
+
+    private final BackupTasks tasks;
+    private final BackupRecords records;
+    private final RestoreTests tests;
+    private final BiConsumer<Alarm, Boolean> tell;
+    private final AtomicBoolean looking = new AtomicBoolean();
+    /** The last prune of each repository, by its name. */
+    private final Map<String, BackupJob> prunes = new HashMap<>();
+
+    private volatile Map<String, Alarm> alarms = Map.of();
+
+    /** A VM under a policy. */
+    public record Coverage(ClusterLoop loop, Vm vm, BackupPolicy policy, Repository repository, BackupStatus status) {
+        String key() {
+            return policy.name() + "/" + vm.id();
+        }
+
+        /** There is a backup, and the next one is not overdue. */
+        public boolean recent(long now) {
+            return !status.backupId().isEmpty() && now <= policy.overdueAt(status, now);
+        }
+    }
+
+    /** @param tell hears of each alarm that begins (true) or ends */
+    public BackupScheduler(RestoreTests tests, BiConsumer<Alarm, Boolean> tell) {
+        this.tests = tests;
+        this.tell = tell;
+        tasks = tests.tasks();
+        records = tasks.records();
+    }
+
+    /** Looks for work until the timers are shut down. Their thread never waits for the database or a host. */
+    public void start(ScheduledExecutorService timers) {
+        var unused = timers.scheduleWithFixedDelay(
+                () -> {
+                    if (looking.compareAndSet(false, true)) {
+                        Thread.ofVirtual().name("backup-policies").start(this::look);
+                    }
+                },
+                LOOK_SECONDS,
+                LOOK_SECONDS,
+                TimeUnit.SECONDS);
+    }
+
+    /** As of the last look. */
+    public List<Alarm> alarms() {
+        return List.copyOf(alarms.values());
+    }
+
+    /** The VMs that should have backups: all but those of restore tests. */
+    public List<Vm> vms(State state) {
+        List<VmId> ofTests = records.all(BackupRecords.TEST).values().stream()
+                .map(RestoreTests.Remains::vm)
+                .toList();
+        return state.vms().values().stream()
+                .filter(vm -> !ofTests.contains(vm.id()))
+                .toList();
+    }
+
+    /** Every VM under every policy that covers it. */
+    public List<Coverage> coverage() {
+        Map<String, BackupStatus> statuses = records.all(BackupRecords.STATUS);
+        List<Coverage> all = new ArrayList<>();
+        for (BackupPolicy policy : records.all(BackupRecords.POLICY).values()) {
+            Repository repository = records.all(BackupRecords.REPOSITORY).get(policy.repository());
+            for (ClusterLoop loop : tasks.clusters().all()) {
+                for (Vm vm : vms(loop.state())) {
+                    if (repository != null && policy.covers(vm)) {
+                        BackupStatus status = statuses.get(policy.name() + "/" + vm.id());
+                        all.add(new Coverage(
+                                loop,
+                                vm,
+                                policy,
+                                repository,
+                                status != null && status.location().equals(repository.location())
+                                        ? status
+                                        : BackupStatus.fresh(repository.location(), now())));
+                    }
+                }
+            }
+        }
+        return all;
+    }
+
+    /** The line of the readiness check. Without a repository there is none: another product may make the backups. */
+    public Optional<Check> readiness(State state) {
+        if (records.all(BackupRecords.REPOSITORY).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<VmId> recent = coverage().stream()
+                .filter(each -> each.recent(now()))
+                .map(each -> each.vm().id())
+                .collect(Collectors.toSet());
+        List<String> lacking = vms(state).stream()
+                .filter(vm -> !recent.contains(vm.id()))
+                .map(Vm::name)
+                .sorted()
+                .toList();
+        if (!lacking.isEmpty()) {
+            return line(Mark.WARNING, Finding.VM_BACKUPS_LACKING, String.valueOf(lacking.size()), lacking.getFirst());
+        }
+        for (Alarm alarm : alarms()) {
+            if (alarm.message() == Message.ALARM_RESTORE_TEST && state.vms().containsKey(new VmId(alarm.subject()))) {
+                return line(
+                        Mark.WARNING,
+                        Finding.VM_BACKUPS_UNPROVEN,
+                        alarm.arguments().getFirst());
+            }
+        }
+        return line(Mark.OK, Finding.VM_BACKUPS_FRESH);
+    }
+
+    private static Optional<Check> line(Mark mark, Finding finding, String... arguments) {
+        return Optional.of(new Check(Topic.VM_BACKUP, null, mark, finding, List.of(arguments)));
+    }
+
+    private long now() {
+        return tasks.wallMillis().getAsLong();
+    }
+
+    private void look() {
+        try {
+            // Before the statuses are read: a job stores its result, and is over only then.
+            List<BackupJob> active =
+                    tasks.queue().all().stream().filter(job -> !job.over()).toList();
+            List<State> states = tasks.clusters().states();
+            if (states.isEmpty() || !states.stream().allMatch(State::leading)) {
+                active.forEach(job -> job.cancel("this manager no longer leads"));
+                alarms = Map.of();
+                return;
+            }
+            records.current();
+            List<Coverage> all = coverage();
+            raise(all);
+            storeStatuses(all);
+            if (all.isEmpty() || states.stream().allMatch(state -> DatastoreProbe.reaching(state) == null)) {
+                // After a start, the hosts need a moment to connect.
+                prunes.clear();
+                tests.cleanUp();
+                return;
+            }
+            Set<String> busy = active.stream()
+                    .map(job -> job.kind + job.repository.name() + (job.vm == null ? "" : job.vm.id()))
+                    .collect(Collectors.toSet());
+            List<Coverage> due = all.stream()
+                    .filter(each -> each.policy().due(each.status(), now()))
+                    .toList();
+            due.stream()
+                    .filter(each -> !busy.contains(BackupJob.Kind.BACKUP
+                            + each.repository().name()
+                            + each.vm().id()))
+                    .forEach(this::backUp);
+            pruneWhereDue(all, due);
+            if (active.stream().noneMatch(job -> job.kind == BackupJob.Kind.TEST)
+                    && records.all(BackupRecords.TEST).isEmpty()) {
+                all.stream()
+                        .filter(each -> each.policy().testDue(each.status(), now()))
+                        .min(Comparator.comparingLong(
+                                each -> each.status().test().atMillis()))
+                        .ifPresent(this::test);
+            }
+            tests.cleanUp();
+        } catch (IOException | ProblemException | StorageException later) {
+            LOG.warn("Backup policies are looked at again: {}", later.getMessage());
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException failure) {
+            LOG.error("An error inside: backup policies are looked at again", failure);
+        } finally {
+            looking.set(false);
+        }
+    }
+
+    private void storeStatuses(List<Coverage> all) {
+        Map<String, BackupStatus> stored = records.all(BackupRecords.STATUS);
+        for (Coverage each : all) {
+            BackupStatus old = stored.remove(each.key());
+            if (old == null || !old.location().equals(each.status().location())) {
+                records.put(BackupRecords.STATUS, each.key(), each.status());
+            }
+        }
+        stored.keySet().forEach(key -> records.put(BackupRecords.STATUS, key, null));
+    }
+
+    private void backUp(Coverage each) {
+        BackupJob job = new BackupJob(BackupJob.Kind.BACKUP, each.repository(), each.vm());
+        tasks.queue()
+                .add(
+                        job,
+                        () -> {
+                            if (!each.policy().schedule().open(now())
+                                    || !records.all(BackupRecords.POLICY)
+                                            .containsKey(each.policy().name())) {
+                                throw new IOException("the policy's window closed before the VM's turn came");
+                            }
+                            StoredBackup made = tasks.backUp(job, each.loop(), each.policy(), false);
+                            records.change(
+                                    each.key(),
+                                    each.repository(),
+                                    status -> status.taken(job.id, made.getTakenWallMillis()));
+                        },
+                        why -> records.change(each.key(), each.repository(), status -> status.failed(now(), why)));
+    }
+
+    private void test(Coverage each) {
+        BackupJob job = new BackupJob(BackupJob.Kind.TEST, each.repository(), each.vm());
+        Consumer<String> result =
+                why -> records.change(each.key(), each.repository(), status -> status.tested(now(), why));
+        tasks.queue()
+                .add(
+                        job,
+                        () -> {
+                            tests.run(job, each.loop(), each.status().backupId());
+                            result.accept("");
+                        },
+                        result);
+    }
+
+    /** A prune holds up backups, so it waits for a moment when none is due, but not for ever. */
+    private void pruneWhereDue(List<Coverage> all, List<Coverage> due) {
+        List<Repository> used = all.stream()
+                .filter(each -> !each.status().backupId().isEmpty())
+                .map(Coverage::repository)
+                .filter(repository -> !repository.appendOnly())
+                .distinct()
+                .toList();
+        prunes.keySet().retainAll(used.stream().map(Repository::name).toList());
+        for (Repository repository : used) {
+            BackupJob last = prunes.get(repository.name());
+            boolean quiet = due.stream().noneMatch(each -> each.repository().equals(repository));
+            long pause = last != null && last.stage == BackupJob.Stage.FAILED ? PRUNE_RETRY_MILLIS : PRUNE_PAUSE_MILLIS;
+            if (last == null ? quiet : last.over() && Math.abs(now() - last.queuedMillis) > (quiet ? 1 : 4) * pause) {
+                BackupJob job = new BackupJob(BackupJob.Kind.PRUNE, repository, null);
+                prunes.put(repository.name(), job);
+                tasks.queue().add(job, () -> tasks.prune(job), why -> {});
+            }
+        }
+    }
+
+    private void raise(List<Coverage> all) {
+        // A prune that a person has asked for counts too, and ends the alarm.
+        tasks.queue().all().reversed().stream()
+                .filter(job -> job.kind == BackupJob.Kind.PRUNE)
+                .forEach(job -> prunes.replace(job.repository.name(), job));
+        Map<String, Alarm> present = new TreeMap<>();
+        Stream.concat(
+                        all.stream().flatMap(each -> each.policy().alarms(each.vm(), each.status(), now()).stream()),
+                        prunes.values().stream()
+                                .filter(job -> job.stage == BackupJob.Stage.FAILED)
+                                .map(job -> new Alarm(
+                                        Message.ALARM_BACKUP_PRUNE,
+                                        job.repository.name(),
+                                        List.of(job.repository.name(), job.failure),
+                                        job.queuedMillis)))
+                .forEach(alarm -> present.putIfAbsent(alarm.key(), alarm));
+        Map<String, Alarm> before = alarms;
+        alarms = present;
+        before.values().stream()
+                .filter(alarm -> !present.containsKey(alarm.key()))
+                .forEach(alarm -> tell.accept(alarm, false));
+        present.values().stream()
+                .filter(alarm -> !before.containsKey(alarm.key()))
+                .forEach(alarm -> tell.accept(alarm, true));
+    }
+}

@@ -1,0 +1,169 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.core.State;
+import io.holdfast.core.backup.BackupPolicy;
+import io.holdfast.core.backup.BackupStatus;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.Snapshot;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.inventory.Volume;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.link.AgentCommands;
+import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.protocol.agent.BackupWork;
+import io.holdfast.protocol.agent.ListBackups;
+import io.holdfast.protocol.agent.PruneBackups;
+import io.holdfast.protocol.agent.StoredBackup;
+import io.holdfast.protocol.agent.TakeBackup;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Makes and deletes backups, for people and for policies. */
+public record BackupTasks(
+        Clusters clusters, BackupRecords records, RepositoryClient client, BackupQueue queue, LongSupplier wallMillis) {
+    /**
+     * Backs up the job's VM.
+     *
+     * @param policy null: a person has asked
+     * @param full read all data, even where only the changes would do
+     * @throws IOException with the reason for people
+     */
+    public StoredBackup backUp(BackupJob job, ClusterLoop loop, @Nullable BackupPolicy policy, boolean full)
+            throws IOException, InterruptedException {
+        State state = loop.state();
+        Vm vm = state.vms().get(Objects.requireNonNull(job.vm).id());
+        if (vm == null || unfinished(state, vm)) {
+            throw new IOException("the VM is gone, or its disks are being made or reverted");
+        }
+        Placement placement = state.placements().get(vm.id());
+        Placement live = placement != null && placement.live() ? placement : null;
+        Host host = live != null
+                ? state.hosts().get(live.servingHost())
+                : DatastoreProbe.reaching(
+                        state,
+                        vm.datastores().stream().map(state.datastores()::get).toArray(Datastore[]::new));
+        if (host == null) {
+            throw new IOException("no connected host has the VM's datastores");
+        }
+        TakeBackup.Builder take = TakeBackup.newBuilder()
+                .setBackup(StoredBackup.newBuilder()
+                        .setBackupId(job.id)
+                        .setVmId(vm.id().value())
+                        .setVmName(vm.name())
+                        .setPolicy(policy == null ? "" : policy.name())
+                        .setTakenWallMillis(wallMillis.getAsLong()))
+                .setRun(live == null ? 0 : live.servingRun())
+                .setDefinition(VmDefinition.of(state, vm))
+                .setFull(full)
+                .setBytesPerSecond(policy == null ? 0 : policy.bytesPerSecond());
+        vm.disks().forEach(disk -> take.addDisks(AgentCommands.disk(disk)));
+        return client.run(state, host, job.repository, BackupWork.newBuilder().setTake(take), progress -> {
+                    job.check();
+                    job.percent = progress.getPercent();
+                    requireUnchanged(state, loop.state(), vm);
+                })
+                .getBackups(0);
+    }
+
+    private static boolean unfinished(State state, Vm vm) {
+        return state.snapshots().values().stream()
+                        .anyMatch(snapshot ->
+                                snapshot.vm().equals(vm.id()) && snapshot.stage() == Snapshot.Stage.REVERTING)
+                || state.volumes().values().stream()
+                        .anyMatch(volume -> volume.stage() != Volume.Stage.READY
+                                && vm.disks().stream()
+                                        .anyMatch(disk -> disk.volume().equals(volume.file())));
+    }
+
+    /** Every run is stored before it begins. So no new run after the last read proves that nobody else has written. */
+    private static void requireUnchanged(State before, State now, Vm vm) throws IOException {
+        if (!now.leading() || now.epoch() != before.epoch()) {
+            throw new IOException("the leadership has changed during the backup");
+        }
+        Vm present = now.vms().get(vm.id());
+        if (present == null || !present.disks().equals(vm.disks()) || highestRun(before, vm) != highestRun(now, vm)) {
+            throw new IOException("the VM was started, moved or changed during the backup");
+        }
+    }
+
+    private static long highestRun(State state, Vm vm) {
+        Placement placement = state.placements().get(vm.id());
+        return placement == null ? 0 : placement.highestRun();
+    }
+
+    /** Deletes what the policies no longer keep. Backups by people, and those of deleted or foreign VMs, stay. */
+    public void prune(BackupJob job) throws IOException, InterruptedException {
+        List<StoredBackup> all = client.onAnyHost(
+                        job.repository,
+                        BackupWork.newBuilder().setList(ListBackups.getDefaultInstance()),
+                        progress -> job.check())
+                .getBackupsList();
+        List<String> expired = new ArrayList<>();
+        for (BackupPolicy policy : records.current().all(BackupRecords.POLICY).values()) {
+            if (policy.repository().equals(job.repository.name())) {
+                all.stream()
+                        .filter(backup -> backup.getPolicy().equals(policy.name()) && !backup.getDamaged())
+                        .filter(backup -> clusters.states().stream()
+                                .anyMatch(state -> state.vms().containsKey(new VmId(backup.getVmId()))))
+                        .collect(Collectors.groupingBy(StoredBackup::getVmId))
+                        .values()
+                        .forEach(ofVm -> expired.addAll(expired(policy, ofVm)));
+            }
+        }
+        // Backups with a date in the future must not push the real last one out.
+        records.all(BackupRecords.STATUS).values().forEach(status -> expired.remove(status.backupId()));
+        expired.removeAll(restores(job.repository).keySet());
+        delete(job, expired);
+    }
+
+    private static List<String> expired(BackupPolicy policy, List<StoredBackup> ofVm) {
+        Set<Long> kept = policy.keep()
+                .kept(
+                        ofVm.stream().map(StoredBackup::getTakenWallMillis).toList(),
+                        ZoneId.of(policy.schedule().timeZone()));
+        return ofVm.stream()
+                .filter(backup -> !kept.contains(backup.getTakenWallMillis()))
+                .map(StoredBackup::getBackupId)
+                .toList();
+    }
+
+    /** Deletes these backups, and frees their space. A VM that loses its last backup is due again. */
+    public void delete(BackupJob job, List<String> ids) throws IOException, InterruptedException {
+        records.current().all(BackupRecords.STATUS).forEach((key, status) -> {
+            if (ids.contains(status.backupId())) {
+                records.change(key, job.repository, old -> BackupStatus.fresh(old.location(), old.takenMillis()));
+            }
+        });
+        client.onAnyHost(
+                job.repository,
+                BackupWork.newBuilder().setPrune(PruneBackups.newBuilder().addAllBackupIds(ids)),
+                progress -> job.check());
+    }
+
+    /** The backups that are being restored from this repository, each with the name of a volume. */
+    public Map<String, String> restores(Repository repository) {
+        Map<String, String> restores = new TreeMap<>();
+        for (State state : clusters.states()) {
+            for (Volume volume : state.volumes().values()) {
+                if (volume.source() instanceof Volume.Source.Restore source
+                        && source.repository().equals(repository.name())) {
+                    restores.put(source.backup(), volume.name());
+                }
+            }
+        }
+        return restores;
+    }
+}

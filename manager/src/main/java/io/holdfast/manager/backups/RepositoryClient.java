@@ -1,0 +1,209 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.Volume;
+import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.link.AgentCommands;
+import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.manager.view.ProblemText;
+import io.holdfast.manager.volumes.VolumeMaker;
+import io.holdfast.protocol.agent.BackupProgress;
+import io.holdfast.protocol.agent.BackupSignal;
+import io.holdfast.protocol.agent.BackupWork;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.ListBackups;
+import io.holdfast.protocol.agent.OpenRepository;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.RestoreDisk;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+
+/** Has hosts work with repositories, and waits for them. The manager itself never opens a repository. */
+public final class RepositoryClient implements VolumeMaker.Restorer {
+    private static final long LONGEST_PAUSE_MILLIS = 1000;
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(45);
+    /** A person waits for these answers, and the command line gives up after 120 s. */
+    private static final long QUESTION_SECONDS = 100;
+
+    private final Clusters clusters;
+    private final DatastoreProbe hosts;
+    private final SecretBox box;
+    private final BackupRecords records;
+
+    public RepositoryClient(Clusters clusters, DatastoreProbe hosts, SecretBox box, BackupRecords records) {
+        this.clusters = clusters;
+        this.hosts = hosts;
+        this.box = box;
+        this.records = records;
+    }
+
+    /** Sees each progress before the host hears more, and throws to cancel the job. */
+    interface Watcher {
+        void saw(BackupProgress progress) throws IOException;
+    }
+
+    /**
+     * Creates the repository if there is none, and has every connected host open it.
+     *
+     * @throws ProblemException a host can't: the directory may not be shared
+     */
+    public void prove(Repository repository) {
+        Watcher patience = patience();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            onAnyHost(
+                    repository,
+                    BackupWork.newBuilder().setOpen(OpenRepository.newBuilder().setCreate(true)),
+                    patience);
+            List<Future<BackupProgress>> answers = new ArrayList<>();
+            for (State state : clusters.states()) {
+                for (Host host : state.hosts().values()) {
+                    HostHealth health = state.health().get(host.id());
+                    if (health != null && health.connected()) {
+                        answers.add(threads.submit(() -> run(
+                                state,
+                                host,
+                                repository,
+                                BackupWork.newBuilder().setOpen(OpenRepository.getDefaultInstance()),
+                                patience)));
+                    }
+                }
+            }
+            for (Future<BackupProgress> answer : answers) {
+                answer.get();
+            }
+        } catch (IOException failure) {
+            throw problem(repository, failure);
+        } catch (ExecutionException failure) {
+            throw problem(repository, Objects.requireNonNullElse(failure.getCause(), failure));
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw ProblemException.of(ProblemText.BUSY);
+        }
+    }
+
+    /**
+     * One backup with its definition, or all backups for an empty id.
+     *
+     * @throws ProblemException the repository can't be read, or lacks that backup
+     */
+    public BackupProgress list(Repository repository, String backupId) {
+        try {
+            return onAnyHost(
+                    repository,
+                    BackupWork.newBuilder().setList(ListBackups.newBuilder().setBackupId(backupId)),
+                    patience());
+        } catch (IOException failure) {
+            throw problem(repository, failure);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw ProblemException.of(ProblemText.BUSY);
+        }
+    }
+
+    @Override
+    public Request.FinishVolume restore(State state, Volume volume, Volume.Source.Restore source, IntConsumer percent)
+            throws InterruptedException {
+        Repository repository = records.repository(source.repository());
+        Datastore datastore = Objects.requireNonNull(state.datastores().get(volume.datastore()));
+        Host host = DatastoreProbe.reaching(state, datastore);
+        if (host == null) {
+            throw ProblemException.of(ProblemText.VOLUME_NO_HOST, volume.name(), datastore.name());
+        }
+        RestoreDisk.Builder disk = RestoreDisk.newBuilder()
+                .setBackupId(source.backup())
+                .setDiskId(source.disk())
+                .setDatastore(AgentCommands.datastore(datastore))
+                .setFile(volume.file())
+                .setFirmwareFor(
+                        source.firmwareFor() == null ? "" : source.firmwareFor().value());
+        try {
+            run(
+                    state,
+                    host,
+                    repository,
+                    BackupWork.newBuilder().setRestore(disk),
+                    progress -> percent.accept(progress.getPercent()));
+        } catch (IOException failure) {
+            throw problem(repository, failure);
+        }
+        return new Request.FinishVolume(volume.id(), DiskFormat.QCOW2, volume.sizeBytes(), "");
+    }
+
+    BackupProgress onAnyHost(Repository repository, BackupWork.Builder work, Watcher watcher)
+            throws IOException, InterruptedException {
+        for (State state : clusters.states()) {
+            Host host = DatastoreProbe.reaching(state);
+            if (host != null) {
+                return run(state, host, repository, work, watcher);
+            }
+        }
+        throw new IOException("no host is connected");
+    }
+
+    BackupProgress run(State state, Host host, Repository repository, BackupWork.Builder work, Watcher watcher)
+            throws IOException, InterruptedException {
+        String job = UUID.randomUUID().toString();
+        BackupWork.Builder next = work.setJobId(job).setRepository(repository.access(box));
+        long heardNanos = System.nanoTime();
+        try {
+            for (long pause = 20; ; pause = Math.min(LONGEST_PAUSE_MILLIS, pause + 20)) {
+                CommandResult result =
+                        hosts.answer(state, host, Command.newBuilder().setBackupWork(next));
+                if (result == null
+                        ? System.nanoTime() - heardNanos > SILENCE_NANOS
+                        : result.getOutcome() != Outcome.DONE) {
+                    throw new IOException(host.name() + ": " + hosts.failure(result));
+                }
+                BackupProgress progress =
+                        result == null ? BackupProgress.getDefaultInstance() : result.getBackupProgress();
+                if (progress.getFinished()) {
+                    return progress;
+                }
+                watcher.saw(progress);
+                if (result != null) {
+                    heardNanos = System.nanoTime();
+                    next = signal(
+                            job, progress.getAwaitsCommit() ? BackupSignal.BACKUP_COMMIT : BackupSignal.BACKUP_POLL);
+                }
+                Thread.sleep(pause);
+            }
+        } catch (IOException | InterruptedException failure) {
+            hosts.answer(state, host, Command.newBuilder().setBackupWork(signal(job, BackupSignal.BACKUP_CANCEL)));
+            throw failure;
+        }
+    }
+
+    private static BackupWork.Builder signal(String job, BackupSignal signal) {
+        return BackupWork.newBuilder().setJobId(job).setSignal(signal);
+    }
+
+    private static Watcher patience() {
+        long begun = System.nanoTime();
+        return progress -> {
+            if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(QUESTION_SECONDS)) {
+                throw new IOException("no answer within " + QUESTION_SECONDS + " s");
+            }
+        };
+    }
+
+    private static ProblemException problem(Repository repository, Throwable failure) {
+        return ProblemException.of(ProblemText.BACKUP_FAILED, repository.name(), String.valueOf(failure.getMessage()));
+    }
+}

@@ -1,0 +1,213 @@
+package io.holdfast.manager.backups;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.Boot;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.HaSettings;
+import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.inventory.Volume;
+import io.holdfast.core.inventory.VolumeId;
+import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.manager.view.ProblemText;
+import io.holdfast.manager.view.Texts;
+import io.holdfast.manager.view.VmSettings;
+import io.holdfast.protocol.agent.BackupProgress;
+import io.holdfast.protocol.agent.StoredBackup;
+import io.holdfast.protocol.agent.StoredDisk;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A VM as a backup describes it. Backups outlive versions and clusters. So the description has the fields of the REST
+ * interface, with names in place of ids, and unknown fields are ignored.
+ */
+public final class VmDefinition {
+    /** Leaves room for a disk's id and a few digits in the 63 characters of a volume's name. */
+    private static final int LONGEST_STEM = 44;
+
+    private final Repository repository;
+    private final StoredBackup backup;
+    private final Fields fields;
+
+    /** @throws ProblemException the backup can't be read, or is damaged */
+    public VmDefinition(RepositoryClient client, Repository repository, String backupId) {
+        BackupProgress found = client.list(repository, backupId);
+        this.repository = repository;
+        backup = found.getBackups(0);
+        fields = Fields.of(found.getDefinition());
+        if (backup.getDamaged()) {
+            throw ProblemException.of(ProblemText.BACKUP_DAMAGED, backupId);
+        }
+    }
+
+    static String of(State state, Vm present) {
+        Vm vm = present.atNextStart();
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("cpuCores", vm.cpuCores())
+                .put("memoryBytes", vm.memoryBytes())
+                .put("notes", vm.notes());
+        VmSettings.put(json, vm);
+        vm.tags().forEach(json.putArray("tags")::add);
+        ArrayNode nics = json.putArray("nics");
+        vm.nics().forEach(nic -> nics.addObject().put("network", nic.network()).put("mac", nic.mac()));
+        ArrayNode disks = json.putArray("disks");
+        vm.disks()
+                .forEach(disk -> disks.addObject()
+                        .put("id", disk.id())
+                        .put("readOnly", disk.readOnly())
+                        .put(
+                                "datastore",
+                                Objects.requireNonNull(state.datastores().get(disk.datastore()))
+                                        .name()));
+        json.putObject("boot")
+                .put("kernel", vm.boot().kernel())
+                .put("initrd", vm.boot().initrd())
+                .put("commandLine", vm.boot().commandLine());
+        Hardware hardware = vm.hardware();
+        ArrayNode order = json.putObject("hardware")
+                .put("machine", Texts.code(hardware.machine()))
+                .put("firmware", Texts.code(hardware.firmware()))
+                .put("drive", hardware.drive())
+                .put("tpm", hardware.tpm())
+                .put("cpuModel", hardware.cpuModel())
+                .putArray("bootOrder");
+        hardware.bootOrder().forEach(device -> order.add(Texts.code(device)));
+        return json.toString();
+    }
+
+    /** The name that the VM had. */
+    public String name() {
+        return backup.getVmName();
+    }
+
+    /** A stopped VM, and the new volumes that it waits for. */
+    public record Restored(Vm vm, List<Volume> volumes) {
+        /** What stores the volumes and this form of the VM. */
+        public List<Request> requests(Vm changed) {
+            return Stream.<Request>concat(
+                            volumes.stream().map(Request.AddVolume::new), Stream.of(new Request.AddVm(changed)))
+                    .toList();
+        }
+    }
+
+    /** The whole VM. {@code datastores} finds the target of a disk by the name of its former datastore */
+    public Restored vm(VmId id, String name, Function<String, DatastoreId> datastores) {
+        Fields its = part("hardware");
+        Hardware hardware = new Hardware(
+                its.constant("machine", Hardware.Machine.values()),
+                its.constant("firmware", Hardware.Firmware.values()),
+                its.flag("drive"),
+                null,
+                its.constants("bootOrder", Hardware.BootDevice.values()),
+                its.flag("tpm"),
+                its.text("cpuModel"));
+        List<Volume> volumes = new ArrayList<>();
+        List<Disk> disks = new ArrayList<>();
+        for (Fields disk : fields.objects("disks")) {
+            Volume volume = volume(
+                    id.value(),
+                    name,
+                    disk,
+                    datastores,
+                    disks.isEmpty() && hardware.firmware().uefi() ? id : null);
+            volumes.add(volume);
+            disks.add(new Disk(
+                    disk.text("id"),
+                    volume.datastore(),
+                    volume.file(),
+                    volume.sizeBytes(),
+                    disk.flag("readOnly"),
+                    volume.format()));
+        }
+        List<Nic> nics = fields.objects("nics").stream()
+                .map(nic -> new Nic(nic.text("network"), nic.text("mac")))
+                .toList();
+        Boot boot = new Boot(
+                part("boot").text("kernel"),
+                part("boot").text("initrd"),
+                part("boot").text("commandLine"));
+        Vm plain = new Vm(
+                id,
+                name,
+                0,
+                0,
+                disks,
+                nics,
+                boot,
+                RequestedState.STOPPED,
+                RestartPriority.MEDIUM,
+                -1,
+                HaSettings.DEFAULT,
+                hardware);
+        return new Restored(VmSettings.apply(fields, plain).withRequested(RequestedState.STOPPED), volumes);
+    }
+
+    /** One disk as a new volume. The same seed gives the same volume id. */
+    public Volume disk(String seed, String name, String diskId, Function<String, DatastoreId> datastores) {
+        Fields disk = fields.objects("disks").stream()
+                .filter(each -> each.text("id").equals(diskId))
+                .findFirst()
+                .orElseThrow(() -> ProblemException.about(
+                        "disk",
+                        ProblemText.FIELD_VALUE,
+                        "disk",
+                        diskId,
+                        backup.getDisksList().stream()
+                                .map(StoredDisk::getDiskId)
+                                .collect(Collectors.joining(", "))));
+        return volume(seed, name, disk, datastores, null);
+    }
+
+    private Volume volume(
+            String seed,
+            String name,
+            Fields disk,
+            Function<String, DatastoreId> datastores,
+            @Nullable VmId firmwareFor) {
+        String diskId = disk.text("id");
+        long size = backup.getDisksList().stream()
+                .filter(each -> each.getDiskId().equals(diskId))
+                .mapToLong(StoredDisk::getSizeBytes)
+                .findFirst()
+                .orElseThrow(() -> ProblemException.of(ProblemText.BACKUP_DAMAGED, backup.getBackupId()));
+        String id = UUID.nameUUIDFromBytes((seed + "/" + diskId).getBytes(StandardCharsets.UTF_8))
+                .toString();
+        // The digits let the volumes of a deleted VM stay beside the restored ones.
+        String stem = name.substring(0, Math.min(name.length(), LONGEST_STEM)) + "-" + diskId + "-";
+        return new Volume(
+                new VolumeId(id),
+                datastores.apply(disk.text("datastore")),
+                stem + id.substring(0, 6),
+                stem + id.substring(0, 13) + ".qcow2",
+                false,
+                DiskFormat.QCOW2,
+                size,
+                Volume.Stage.CREATING,
+                "",
+                new Volume.Source.Restore(repository.name(), backup.getBackupId(), diskId, firmwareFor));
+    }
+
+    private Fields part(String name) {
+        return Objects.requireNonNullElse(fields.object(name), Fields.of("{}"));
+    }
+}

@@ -1,0 +1,190 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.protocol.agent.TakeBackup;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups of VMs over REST, with twin hosts. */
+class VmBackupRoutesTest {
+    private static final ApiDocument DOCUMENT = new ApiDocument();
+    private static final String NAS = "/backup-repositories/nas";
+    private static final String ACCESS = "{'location': '/mnt/nas', 'password': '" + TwinRepository.PASSWORD + "'";
+
+    @TempDir
+    Path directory;
+
+    private final TwinAgents agents = new TwinAgents();
+    private final TestManager.Panel panel = new TestManager.Panel();
+    private TestManager manager;
+
+    @BeforeEach
+    void begin() {
+        manager = TestManager.start(directory, agents, panel);
+        SmallCluster.build(manager, agents, panel, 2, 0);
+        send(
+                201,
+                "POST",
+                "/vms",
+                "{'name': 'web', 'cpuCores': 2, 'memoryBytes': 67108864, 'priority': 'high', "
+                        + "'hardware': {'firmware': 'uefi', 'tpm': true}, 'nics': [{'network': 'business'}], "
+                        + "'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}");
+        assertThat(text("/readiness")).doesNotContain("vm-backup");
+        send(200, "PUT", NAS, ACCESS + "}");
+    }
+
+    @AfterEach
+    void end() {
+        manager.close();
+        agents.close();
+    }
+
+    @Test
+    void deletedVmComesBackAsItWasAlsoWhenTheManagerRestartsInTheMiddle() {
+        JsonNode original = manager.get("/vms/web").body();
+        String restore = NAS + "/backups/" + ended(backUp(), "done") + "/actions/restore";
+        send(409, "POST", restore, "{}");
+        assertThat(manager.get("/volumes").items()).hasSize(1);
+        send(202, "POST", restore, "{'name': 'copy'}");
+        assertThat(manager.get("/vms/copy").body().get("nics")).isNotEqualTo(original.get("nics"));
+        send(202, "POST", restore, "{'disk': 'disk0'}");
+
+        send(204, "DELETE", "/vms/web", "");
+        agents.repository.slow = true;
+        send(202, "POST", restore, "{}");
+        send(409, "DELETE", NAS, "");
+        manager.close();
+        agents.detach();
+        agents.repository.slow = false;
+        manager = TestManager.start(directory, agents, panel);
+        until(() -> !text("/volumes").contains("creating"));
+        assertThat(agents.files).hasSize(4);
+        for (String field : List.of("cpuCores", "memoryBytes", "priority", "hardware", "nics", "state")) {
+            assertThat(manager.get("/vms/web").body().path(field)).isEqualTo(original.get(field));
+        }
+    }
+
+    @Test
+    void vmThatStartsDuringItsBackupRunsAndTheBackupDoesNotCount() {
+        agents.repository.slow = true;
+        String job = backUp();
+        until(() -> agents.repository.underWay.containsKey(job));
+        send(202, "POST", "/vms/web/actions/start", "");
+        until(() -> manager.get("/vms/web").body().path("state").asText().equals("running"));
+        agents.repository.slow = false;
+        ended(job, "failed");
+        assertThat(agents.repository.backups).isEmpty();
+    }
+
+    @Test
+    void badRepositoryIsRefusedNoSecretIsShownAndAnAppendOnlyOneLosesNothing() {
+        send(502, "PUT", NAS, "{'location': '/mnt/other', 'password': 'battery staple'}");
+        send(400, "PUT", NAS, ACCESS.replace("/mnt/nas", "sftp:host:/nas") + "}");
+        send(400, "PUT", NAS, ACCESS.replace("/mnt/nas", "rest:https://me:battery@nas/") + "}");
+        assertThat(text("/backup-repositories")).contains("/mnt/nas");
+        send(200, "PUT", NAS, ACCESS + ", 'login': 'me', 'loginSecret': 'battery', 'appendOnly': true}");
+        assertThat(text("/audit") + text("/backup-repositories"))
+                .contains("loginSecret")
+                .doesNotContain("battery");
+        send(409, "POST", NAS + "/backups/" + ended(backUp(), "done") + "/actions/delete", "");
+    }
+
+    @Test
+    void policyBacksUpPrunesOnlyItsOwnBackupsTestsARestoreAndRaisesAnAlarm() {
+        TakeBackup manual = Objects.requireNonNull(agents.repository.backups.get(ended(backUp(), "done")));
+        for (String id : List.of("expired", "foreign")) {
+            agents.repository.backups.put(
+                    id,
+                    manual.toBuilder()
+                            .setBackup(manual.getBackup().toBuilder()
+                                    .setBackupId(id)
+                                    .setPolicy("nightly")
+                                    .setTakenWallMillis(1)
+                                    .setVmId(
+                                            id.equals("foreign")
+                                                    ? id
+                                                    : manual.getBackup().getVmId()))
+                            .build());
+        }
+        assertThat(text("/readiness")).contains("vm-backups-lacking");
+        send(
+                200,
+                "PUT",
+                "/backup-policies/nightly",
+                "{'repository': 'nas', 'keepLast': 1, 'keepDaily': 0, 'keepWeekly': 0, 'keepMonthly': 0, 'testEveryDays': 7}");
+        until(() -> manager.get("/backup-status").items().path(0).hasNonNull("testedAt"));
+        assertThat(manager.get("/backup-status")
+                        .items()
+                        .path(0)
+                        .path("testFailure")
+                        .asText())
+                .isEmpty();
+        assertThat(agents.starts()).hasSize(1);
+        assertThat(agents.repository.backups)
+                .containsKeys("foreign", manual.getBackup().getBackupId())
+                .doesNotContainKey("expired");
+        assertThat(text("/readiness")).contains("vm-backups-fresh");
+
+        agents.repository.full = true;
+        send(200, "PUT", "/backup-policies/other", "{'repository': 'nas'}");
+        until(() -> text("/alarms").contains("no space left"));
+        List<String> wrong = new ArrayList<>();
+        Map.of(
+                        "VmBackup",
+                        NAS + "/backups",
+                        "BackupJob",
+                        "/backup-jobs",
+                        "BackupPolicy",
+                        "/backup-policies",
+                        "BackupStatus",
+                        "/backup-status",
+                        "BackupRepository",
+                        "/backup-repositories")
+                .forEach((schema, path) ->
+                        DOCUMENT.check(schema, manager.get(path).items().get(0), wrong));
+        assertThat(wrong).isEmpty();
+        send(204, "DELETE", "/backup-policies/other", "");
+        until(() -> !text("/alarms").contains("vm-backup")
+                && manager.get("/volumes").items().size() == 1);
+        assertThat(manager.get("/vms").items()).hasSize(1);
+        assertThat(agents.files).hasSize(1);
+    }
+
+    private JsonNode send(int status, String method, String path, String body) {
+        RestClient.Answer answer = manager.send(method, path, body.replace('\'', '"'));
+        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(status);
+        return answer.body();
+    }
+
+    private String text(String path) {
+        return manager.get(path).body().toString();
+    }
+
+    private String backUp() {
+        return send(202, "POST", "/vms/web/backups", "{'repository': 'nas'}")
+                .path("id")
+                .asText();
+    }
+
+    private String ended(String job, String stage) {
+        until(() ->
+                manager.get("/backup-jobs/" + job).body().path("stage").asText().equals(stage));
+        return job;
+    }
+
+    private static void until(Callable<Boolean> holds) {
+        await().atMost(Duration.ofSeconds(90)).until(holds);
+    }
+}
