@@ -121,6 +121,12 @@ const balanceRoute = createRoute({
   component: lazyRouteComponent(() => import("../readiness/BalancePage"), "BalancePage"),
 });
 
+const backupsRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/backups",
+  component: lazyRouteComponent(() => import("../backups/BackupsPage"), "BackupsPage"),
+});
+
 const availabilityRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/availability",
@@ -150,6 +156,7 @@ export const router = createRouter({
     notificationsRoute,
     readinessRoute,
     whatIfRoute,
+    backupsRoute,
     availabilityRoute,
     networksRoute,
     policyRoute,

@@ -1,4 +1,5 @@
 import { accessTexts } from "./access.en";
+import { backupsEn } from "./backupTexts";
 import { datastoresEn } from "./datastoreTexts";
 import { networksEn, policyEn } from "./networkTexts";
 import { readinessEn } from "./readiness.en";
@@ -18,6 +19,7 @@ export const en = {
     notifications: "Notifications",
     readiness: "Protection",
     whatIf: "What if",
+    backups: "VM backups",
     availability: "Availability",
     networks: "Networks",
     policy: "Policy",
@@ -84,6 +86,7 @@ export const en = {
     failedDetail: "Asked for {{what}}: {{problem}}. The page tries again by itself.",
   },
   manager: { role: "Manager", epoch: "epoch {{epoch}}", leader: "leader", standby: "standby" },
+  backups: backupsEn,
   datastores: datastoresEn,
   networks: networksEn,
   policy: policyEn,

@@ -1,4 +1,5 @@
 import { accessTexts } from "./access.zh";
+import { backupsZh } from "./backupTexts";
 import { datastoresZh } from "./datastoreTexts";
 import type { Texts } from "./en";
 import { networksZh, policyZh } from "./networkTexts";
@@ -19,6 +20,7 @@ export const zh: Texts = {
     notifications: "告警通知",
     readiness: "保护检查",
     whatIf: "故障推演",
+    backups: "虚拟机备份",
     availability: "可用性",
     networks: "网络",
     policy: "故障策略",
@@ -85,6 +87,7 @@ export const zh: Texts = {
     failedDetail: "请求{{what}}失败：{{problem}}。页面会自动重试。",
   },
   manager: { role: "管理节点", epoch: "任期 {{epoch}}", leader: "主", standby: "备" },
+  backups: backupsZh,
   datastores: datastoresZh,
   networks: networksZh,
   policy: policyZh,

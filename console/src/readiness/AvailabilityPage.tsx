@@ -3,7 +3,9 @@ import { Link } from "@tanstack/react-router";
 import { Select, Skeleton, Space, Statistic, Table } from "antd";
 import { useState } from "react";
 import "./readiness.css";
+import { Allowed } from "../access/Allowed";
 import { client, type Schemas, unwrap } from "../api/client";
+import { RestoreTests } from "../backups/BackupStatus";
 import { LoadFailure } from "../common/LoadFailure";
 import { ReportButtons } from "../common/ReportButtons";
 import { useWords } from "../common/Words";
@@ -50,6 +52,9 @@ function MonthlyReport({ cluster }: { cluster: string }) {
       {report.error ? <LoadFailure error={report.error} onRetry={() => report.refetch()} /> : null}
       {report.isPending ? <Skeleton active /> : null}
       {report.data ? <AvailabilityView report={report.data} /> : null}
+      <Allowed to="viewer">
+        <RestoreTests />
+      </Allowed>
     </>
   );
 }

@@ -1,0 +1,106 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, Button, Checkbox, Col, Form, Input, InputNumber, Modal, Row, Select } from "antd";
+import { useState } from "react";
+import { Allowed } from "../access/Allowed";
+import { unwrap } from "../api/client";
+import { useText, type Word } from "./Listing";
+
+/** A list as its kind means: choose one of these. */
+export type Field = { name: Word; kind?: "number" | "password" | "flag" | string[]; required?: boolean };
+
+type Props<T> = {
+  word: Word;
+  subject?: string;
+  hint?: Word;
+  needs: "operator" | "administrator";
+  fields?: Field[];
+  initial?: Partial<T>;
+  send: (values: T) => Promise<{ response: Response; error?: unknown }>;
+  onDone?: () => void;
+};
+
+/** A button that opens a dialog, which sends one request and shows its refusal. */
+export function Action<T extends object>(props: Props<T>) {
+  const text = useText();
+  const [open, setOpen] = useState(false);
+  return (
+    <Allowed to={props.needs}>
+      <Button size={props.subject === undefined ? "middle" : "small"} onClick={() => setOpen(true)}>
+        {text(props.word)}
+      </Button>
+      {open ? <Dialog {...props} onClose={() => setOpen(false)} /> : null}
+    </Allowed>
+  );
+}
+
+function Dialog<T extends object>({
+  word,
+  subject,
+  hint,
+  fields = [],
+  initial = {},
+  send,
+  onDone,
+  onClose,
+}: Props<T> & { onClose: () => void }) {
+  const text = useText();
+  const queries = useQueryClient();
+  const [form] = Form.useForm<T>();
+  const work = useMutation({
+    mutationFn: async (values: T) => {
+      const given = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? "") !== ""));
+      unwrap(word, { ...(await send(given as T)), data: true });
+    },
+    onSuccess: () => {
+      void queries.invalidateQueries({ queryKey: ["backups"] });
+      onClose();
+      onDone?.();
+    },
+  });
+  return (
+    <Modal
+      open
+      width={640}
+      title={[text(word), subject].filter(Boolean).join(" · ")}
+      okText={text(word)}
+      okButtonProps={{ danger: word === "delete" }}
+      confirmLoading={work.isPending}
+      onOk={form.submit}
+      onCancel={onClose}
+    >
+      {hint ? <p>{text(hint)}</p> : null}
+      <Form form={form} layout="vertical" initialValues={initial} onFinish={(values) => work.mutate(values)}>
+        <Row gutter={16}>
+          {fields.map(({ name, kind, required = false }) => (
+            <Col key={name} span={12}>
+              <Form.Item
+                name={name}
+                label={text(name)}
+                rules={required ? [{ required }] : []}
+                valuePropName={kind === "flag" ? "checked" : "value"}
+              >
+                {input(kind)}
+              </Form.Item>
+            </Col>
+          ))}
+        </Row>
+      </Form>
+      {work.error ? <Alert type="error" showIcon title={work.error.message} /> : null}
+    </Modal>
+  );
+}
+
+function input(kind: Field["kind"]) {
+  switch (kind) {
+    case undefined:
+      return <Input />;
+    case "number":
+      return <InputNumber min={0} precision={0} />;
+    case "password":
+      return <Input.Password autoComplete="new-password" />;
+    case "flag":
+      return <Checkbox />;
+    default:
+      return <Select allowClear options={kind.map((value) => ({ value }))} />;
+  }
+}

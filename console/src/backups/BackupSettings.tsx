@@ -1,0 +1,138 @@
+import type { UseQueryResult } from "@tanstack/react-query";
+import { client, type Schemas } from "../api/client";
+import { Action, type Field } from "./Action";
+import { Listing, useItems, type Word } from "./Listing";
+
+const mebibyte = 2 ** 20;
+const usual = {
+  everyHours: 24,
+  windowHours: 6,
+  keepLast: 3,
+  keepDaily: 7,
+  keepWeekly: 4,
+  keepMonthly: 6,
+  keepYearly: 0,
+  bandwidth: 0,
+  testEveryDays: 0,
+};
+const nameField: Field = { name: "name", required: true };
+
+export function Repositories({ query }: { query: UseQueryResult<Schemas["BackupRepository"][]> }) {
+  return (
+    <>
+      <p>
+        <EditRepository />
+      </p>
+      <Listing
+        query={query}
+        rowKey={(item) => item.name}
+        columns={{
+          name: (item) => <strong>{item.name}</strong>,
+          location: (item) => item.location,
+          appendOnly: (item) => (item.appendOnly ? "✓" : "–"),
+        }}
+        actions={(item) => (
+          <>
+            <EditRepository present={item} />
+            <Action
+              word="remove"
+              hint="removeHint"
+              needs="administrator"
+              subject={item.name}
+              send={() =>
+                client.DELETE("/backup-repositories/{repository}", { params: { path: { repository: item.name } } })
+              }
+            />
+          </>
+        )}
+      />
+    </>
+  );
+}
+
+function EditRepository({ present }: { present?: Schemas["BackupRepository"] }) {
+  return (
+    <Action<Schemas["BackupRepositoryChange"] & { name: string }>
+      {...(present ? { word: "change", subject: present.name, initial: present } : { word: "addRepository" })}
+      hint="passwordHint"
+      needs="administrator"
+      fields={[
+        ...(present ? [] : [nameField]),
+        { name: "location", required: true },
+        { name: "password", kind: "password", required: true },
+        { name: "appendOnly", kind: "flag" },
+        { name: "login" },
+        { name: "loginSecret", kind: "password" },
+      ]}
+      send={({ name, ...body }) =>
+        client.PUT("/backup-repositories/{repository}", {
+          params: { path: { repository: present?.name ?? name } },
+          body,
+        })
+      }
+    />
+  );
+}
+
+export function Policies({ repositories }: { repositories: string[] }) {
+  const policies = useItems("policies", () => client.GET("/backup-policies"));
+  return (
+    <>
+      <p>
+        <EditPolicy repositories={repositories} />
+      </p>
+      <Listing
+        query={policies}
+        rowKey={(item) => item.name}
+        columns={{
+          name: (item) => <strong>{item.name}</strong>,
+          repository: (item) => item.repository,
+          tag: (item) => item.tag,
+          start: (item) => `${item.start} ${item.timeZone}`,
+          everyHours: (item) => item.everyHours,
+        }}
+        actions={(item) => (
+          <>
+            <EditPolicy repositories={repositories} present={item} />
+            <Action
+              word="remove"
+              hint="removeHint"
+              needs="administrator"
+              subject={item.name}
+              send={() => client.DELETE("/backup-policies/{policy}", { params: { path: { policy: item.name } } })}
+            />
+          </>
+        )}
+      />
+    </>
+  );
+}
+
+function EditPolicy({ repositories, present }: { repositories: string[]; present?: Schemas["BackupPolicy"] }) {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  return (
+    <Action<Schemas["BackupPolicyChange"] & { name: string; bandwidth: number }>
+      {...(present ? { word: "change", subject: present.name } : { word: "addPolicy" })}
+      needs="administrator"
+      initial={
+        present
+          ? { ...present, bandwidth: present.bytesPerSecond / mebibyte }
+          : { ...usual, start: "01:00", timeZone, repository: repositories[0] ?? "" }
+      }
+      fields={[
+        ...(present ? [] : [nameField]),
+        { name: "repository", kind: repositories, required: true },
+        { name: "tag" },
+        { name: "start", required: true },
+        { name: "timeZone", required: true },
+        ...Object.keys(usual).map((name): Field => ({ name: name as Word, kind: "number", required: true })),
+      ]}
+      send={({ name, bandwidth, ...rest }) =>
+        client.PUT("/backup-policies/{policy}", {
+          params: { path: { policy: present?.name ?? name } },
+          body: { ...rest, bytesPerSecond: bandwidth * mebibyte },
+        })
+      }
+    />
+  );
+}

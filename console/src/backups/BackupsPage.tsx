@@ -1,0 +1,103 @@
+import { Progress, Tabs } from "antd";
+import { useState } from "react";
+import { client } from "../api/client";
+import { usePageTitle } from "../app/usePageTitle";
+import { useWords } from "../common/Words";
+import { Action } from "./Action";
+import { Policies, Repositories } from "./BackupSettings";
+import { BackupStatus } from "./BackupStatus";
+import { Listing, useItems, useText, useTime, type Word } from "./Listing";
+import { StoredBackups } from "./StoredBackups";
+
+/** Backups of VMs. Without a repository, only the tab for adding one is open. */
+export function BackupsPage() {
+  const words = useWords();
+  const text = useText();
+  usePageTitle(words.t("page.backups"));
+  const [tab, setTab] = useState("status");
+  const repositories = useItems("repositories", () => client.GET("/backup-repositories"));
+  const names = repositories.data?.map((item) => item.name) ?? [];
+  const none = names.length === 0;
+  const onJob = () => setTab("jobs");
+  const tabs = {
+    status: (
+      <BackupStatus
+        actions={({ vm }) => (
+          <Action<{ repository: string; full?: boolean }>
+            word="backUp"
+            needs="operator"
+            subject={vm.name}
+            initial={{ repository: names[0] ?? "" }}
+            fields={[
+              { name: "repository", kind: names, required: true },
+              { name: "full", kind: "flag" },
+            ]}
+            send={(body) => client.POST("/vms/{vm}/backups", { params: { path: { vm: vm.id } }, body })}
+            onDone={onJob}
+          />
+        )}
+      />
+    ),
+    backups: <StoredBackups repositories={names} onJob={onJob} />,
+    jobs: <Jobs />,
+    policies: <Policies repositories={names} />,
+    repositories: <Repositories query={repositories} />,
+  };
+  return (
+    <div className="page">
+      <div className="page-head">
+        <h1>{words.t("page.backups")}</h1>
+      </div>
+      {repositories.isPending ? null : (
+        <Tabs
+          destroyOnHidden
+          activeKey={none ? "repositories" : tab}
+          onChange={setTab}
+          items={Object.entries(tabs).map(([key, children]) => ({
+            key,
+            children,
+            label: text(key as Word),
+            disabled: none && key !== "repositories",
+          }))}
+        />
+      )}
+    </div>
+  );
+}
+
+function Jobs() {
+  const text = useText();
+  const time = useTime();
+  return (
+    <Listing
+      query={useItems("jobs", () => client.GET("/backup-jobs"))}
+      rowKey={(job) => job.id}
+      columns={{
+        time: (job) => time(job.queuedAt),
+        kind: (job) => text(job.kind),
+        vm: (job) => job.vm,
+        repository: (job) => job.repository,
+        status: (job) =>
+          job.stage === "running" ? (
+            <Progress percent={job.percent} status="active" size="small" />
+          ) : (
+            <>
+              {text(job.stage)}
+              <div className="text-fault">{job.failure}</div>
+            </>
+          ),
+      }}
+      actions={(job) =>
+        job.stage === "waiting" || job.stage === "running" ? (
+          <Action
+            word="cancel"
+            hint="cancelHint"
+            needs="operator"
+            subject={job.vm}
+            send={() => client.DELETE("/backup-jobs/{job}", { params: { path: { job: job.id } } })}
+          />
+        ) : null
+      }
+    />
+  );
+}

@@ -1,0 +1,111 @@
+import { useQuery } from "@tanstack/react-query";
+import { useNavigate } from "@tanstack/react-router";
+import { Input, Select, Space, Tag } from "antd";
+import { useState } from "react";
+import { client, type Schemas, unwrap } from "../api/client";
+import { useFormats } from "../i18n/format";
+import { Action } from "./Action";
+import { Listing, useText, useTime } from "./Listing";
+
+type Backup = Schemas["VmBackup"];
+
+/** What a repository holds. A host reads it for each request, so the list does not refresh itself. */
+export function StoredBackups({ repositories, onJob }: { repositories: string[]; onJob: () => void }) {
+  const text = useText();
+  const time = useTime();
+  const formats = useFormats();
+  const [repository, setRepository] = useState(repositories[0] ?? "");
+  const [search, setSearch] = useState("");
+  const backups = useQuery({
+    queryKey: ["stored-backups", repository],
+    queryFn: async () =>
+      unwrap(
+        "backups",
+        await client.GET("/backup-repositories/{repository}/backups", { params: { path: { repository } } }),
+      ).items,
+    select: (items) => items.filter((item) => item.vm.name.includes(search)),
+    refetchOnWindowFocus: false,
+    refetchOnMount: "always",
+    retry: false,
+  });
+  return (
+    <>
+      <Space style={{ marginBottom: 16 }}>
+        <Select
+          aria-label={text("repository")}
+          style={{ width: 200 }}
+          value={repository}
+          onChange={setRepository}
+          options={repositories.map((value) => ({ value }))}
+        />
+        <Input aria-label={text("vm")} placeholder={text("vm")} onChange={(event) => setSearch(event.target.value)} />
+      </Space>
+      <Listing
+        query={backups}
+        rowKey={(item) => item.id}
+        columns={{
+          vm: (item) => <strong>{item.vm.name}</strong>,
+          time: (item) => time(item.takenAt),
+          kind: (item) => (
+            <Space>
+              {text(item.incremental ? "incremental" : "full")}
+              {item.frozen ? <Tag>{text("frozen")}</Tag> : null}
+              {item.damaged ? <Tag color="error">{text("damaged")}</Tag> : null}
+            </Space>
+          ),
+          read: (item) => formats.bytes(item.readBytes),
+          policy: (item) => item.policy,
+        }}
+        actions={(backup) => <BackupActions repository={repository} backup={backup} onJob={onJob} />}
+      />
+    </>
+  );
+}
+
+function BackupActions({ repository, backup, onJob }: { repository: string; backup: Backup; onJob: () => void }) {
+  const time = useTime();
+  const navigate = useNavigate();
+  const params = { path: { repository, backup: backup.id } };
+  const subject = `${backup.vm.name} · ${time(backup.takenAt)}`;
+  return (
+    <Space>
+      <Action<Schemas["RestoreRequest"]>
+        word="restore"
+        hint="restoreHint"
+        needs="operator"
+        subject={subject}
+        initial={{ name: backup.vm.name }}
+        fields={[
+          { name: "name" },
+          { name: "disk", kind: backup.disks.map((disk) => disk.id) },
+          { name: "datastore" },
+          { name: "network" },
+          { name: "cluster" },
+        ]}
+        send={(body) =>
+          client.POST("/backup-repositories/{repository}/backups/{backup}/actions/restore", { params, body })
+        }
+        onDone={() => void navigate({ to: "/volumes" })}
+      />
+      <Action<{ cluster?: string }>
+        word="test"
+        hint="testHint"
+        needs="operator"
+        subject={subject}
+        fields={[{ name: "cluster" }]}
+        send={(body) =>
+          client.POST("/backup-repositories/{repository}/backups/{backup}/actions/test", { params, body })
+        }
+        onDone={onJob}
+      />
+      <Action
+        word="delete"
+        hint="deleteHint"
+        needs="administrator"
+        subject={subject}
+        send={() => client.POST("/backup-repositories/{repository}/backups/{backup}/actions/delete", { params })}
+        onDone={onJob}
+      />
+    </Space>
+  );
+}
