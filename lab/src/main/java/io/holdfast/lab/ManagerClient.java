@@ -75,11 +75,6 @@ public final class ManagerClient {
         return send("PATCH", path, Optional.of(body));
     }
 
-    /** Adds or replaces what the path names. */
-    public JsonNode put(String path, Map<String, ?> body) {
-        return send("PUT", path, Optional.of(body));
-    }
-
     /**
      * Waits until the leader knows a standby that can take over. A node is "fit" earlier: while its manager still
      * starts.

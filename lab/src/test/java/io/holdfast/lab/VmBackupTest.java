@@ -55,11 +55,15 @@ final class VmBackupTest {
         done("vm delete " + VM);
     }
 
-    @AfterEach
-    void end() {
+    private static void removePolicies() {
         api().items("/backup-policies")
                 .forEach(policy ->
                         done("vm-backup-policy remove " + policy.path("name").asText()));
+    }
+
+    @AfterEach
+    void end() {
+        removePolicies();
         deleteVm();
         api().items("/volumes").stream()
                 .map(volume -> volume.path("name").asText())
@@ -95,6 +99,7 @@ final class VmBackupTest {
         assertThat(api().items("/backup-jobs"))
                 .extracting(job -> job.path("stage").asText())
                 .containsExactly("done", "failed", "failed");
+        removePolicies();
         write("-P 2 1M 1M");
         deleteVm();
         done("vm-backup restore " + VM);

@@ -187,6 +187,7 @@ public final class BackupScheduler {
                     .collect(Collectors.toSet());
             List<Coverage> due = all.stream()
                     .filter(each -> each.policy().due(each.status(), now()))
+                    .filter(each -> !BackupTasks.unfinished(each.loop().state(), each.vm()))
                     .toList();
             due.stream()
                     .filter(each -> !busy.contains(BackupJob.Kind.BACKUP

@@ -78,7 +78,7 @@ public record BackupTasks(
                 .getBackups(0);
     }
 
-    private static boolean unfinished(State state, Vm vm) {
+    static boolean unfinished(State state, Vm vm) {
         return state.snapshots().values().stream()
                         .anyMatch(snapshot ->
                                 snapshot.vm().equals(vm.id()) && snapshot.stage() == Snapshot.Stage.REVERTING)
