@@ -12,6 +12,7 @@ import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.RestoreDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,8 +162,14 @@ public final class BackupJobs implements Runnable {
             throw new IOException(
                     "the repository lacks a layer of disk " + asked.getDiskId() + "; restore another backup");
         }
-        volumes.fill(asked.getDatastore(), asked.getFile(), entry.sizeOf(asked.getDiskId()), jobId, draft -> {
-            try (DiskServer server = DiskServer.writing(job, draft)) {
+        // The host's own description has the key of a Ceph pool.
+        Datastore datastore = host.vms()
+                .environment()
+                .get()
+                .datastores()
+                .getOrDefault(asked.getDatastore().getDatastoreId(), asked.getDatastore());
+        volumes.fill(datastore, asked.getFile(), entry.sizeOf(asked.getDiskId()), jobId, draft -> {
+            try (DiskServer server = DiskServer.writing(job, draft, datastore)) {
                 for (String layer : layers) {
                     restic.run(
                             List.of("dump", "--no-lock", catalogue.snapshotOf(layer), Catalogue.LAYER_FILE),
@@ -177,7 +184,7 @@ public final class BackupJobs implements Runnable {
                 server.disk().flush();
             }
             if (!asked.getFirmwareFor().isEmpty()) {
-                new FirmwareState(Path.of(asked.getDatastore().getSharedPath().getPath()), asked.getFirmwareFor())
+                new FirmwareState(Path.of(datastore.getSharedPath().getPath()), asked.getFirmwareFor())
                         .restore(catalogue.manifest(entry));
             }
             job.check();

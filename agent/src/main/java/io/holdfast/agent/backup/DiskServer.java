@@ -2,7 +2,7 @@ package io.holdfast.agent.backup;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.holdfast.agent.vm.ChapLogin;
+import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,14 +28,8 @@ record DiskServer(Process process, Nbd disk) implements AutoCloseable {
         return start(job, datastore, "--read-only", "json:" + options);
     }
 
-    static DiskServer writing(Job job, Path qcow2) throws IOException, InterruptedException {
-        return start(
-                job,
-                Datastore.getDefaultInstance(),
-                "--format=qcow2",
-                "--discard=unmap",
-                "--detect-zeroes=unmap",
-                qcow2.toString());
+    static DiskServer writing(Job job, String image, Datastore datastore) throws IOException, InterruptedException {
+        return start(job, datastore, "--discard=unmap", "--detect-zeroes=unmap", image);
     }
 
     private static DiskServer start(Job job, Datastore datastore, String... arguments)
@@ -48,7 +42,7 @@ record DiskServer(Process process, Nbd disk) implements AutoCloseable {
         List<String> command =
                 new ArrayList<>(List.of("qemu-nbd", "--cache=none", "--socket=" + socket, "--pid-file=" + ready));
         command.addAll(List.of(arguments));
-        Process process = job.own(ChapLogin.start(
+        Process process = job.own(StorageLogin.start(
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()), datastore));
         while (!Files.exists(ready)) {
             if (process.waitFor(20, TimeUnit.MILLISECONDS)) {

@@ -221,9 +221,9 @@ public final class VolumeFiles {
         }
     }
 
-    /** Writes into an empty QCOW2 file. */
+    /** Writes into an empty volume, named as for QEMU's tools. */
     public interface Content {
-        void write(Path draft) throws IOException, InterruptedException;
+        void write(String image) throws IOException, InterruptedException;
     }
 
     /** Makes a volume of this size and content, unless a former try has. */
@@ -236,8 +236,9 @@ public final class VolumeFiles {
             // What a killed agent has left can be as large as the disk. A try that still runs loses its draft, and
             // fails.
             draft.store.discardAll(file);
-            draft.store.create(draft.name, sizeBytes, DiskFormat.DISK_QCOW2);
-            content.write(draft.path());
+            DiskFormat format = datastore.hasCeph() ? DiskFormat.DISK_RAW : DiskFormat.DISK_QCOW2;
+            draft.store.create(draft.name, sizeBytes, format);
+            content.write(inspection.image(datastore, draft.name, format));
             draft.finish(operationId);
         }
     }

@@ -4,7 +4,6 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Datastore;
-import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Volume;
 import io.holdfast.manager.engine.Clusters;
@@ -143,7 +142,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
         } catch (IOException failure) {
             throw problem(repository, failure);
         }
-        return new Request.FinishVolume(volume.id(), DiskFormat.QCOW2, volume.sizeBytes(), "");
+        return new Request.FinishVolume(volume.id(), volume.format(), volume.sizeBytes(), "");
     }
 
     BackupProgress onAnyHost(Repository repository, BackupWork.Builder work, Watcher watcher)

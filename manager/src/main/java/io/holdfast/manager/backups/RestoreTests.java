@@ -6,7 +6,6 @@ import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Datastore;
-import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.ReservePolicy;
@@ -98,12 +97,11 @@ public record RestoreTests(BackupTasks tasks, VolumeMaker volumes, DatastoreProb
     }
 
     /** The former datastore if volumes can be made there, else another one. */
-    private static DatastoreId datastore(State state, String name) {
+    private static Datastore datastore(State state, String name) {
         return state.datastores().values().stream()
-                .filter(each -> each.location() instanceof Datastore.Location.SharedPath)
+                .filter(each -> !(each.location() instanceof Datastore.Location.Iscsi))
                 .max(Comparator.comparing(each -> each.name().equals(name)))
-                .orElseThrow(() -> ProblemException.of(ProblemText.RESTORE_TARGET))
-                .id();
+                .orElseThrow(() -> ProblemException.of(ProblemText.RESTORE_TARGET));
     }
 
     private void awaitVolume(BackupJob job, ClusterLoop loop, VolumeId id) throws IOException, InterruptedException {
@@ -182,6 +180,9 @@ public record RestoreTests(BackupTasks tasks, VolumeMaker volumes, DatastoreProb
 
     private boolean deleted(State state, Volume beside, String file) {
         Datastore datastore = Objects.requireNonNull(state.datastores().get(beside.datastore()));
+        if (!file.equals(beside.file()) && !(datastore.location() instanceof Datastore.Location.SharedPath)) {
+            return true; // Only a directory holds UEFI variables.
+        }
         return hosts.work(
                         state,
                         datastore,

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Boot;
-import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.HaSettings;
@@ -111,7 +111,7 @@ public final class VmDefinition {
     }
 
     /** The whole VM. {@code datastores} finds the target of a disk by the name of its former datastore */
-    public Restored vm(VmId id, String name, Function<String, DatastoreId> datastores) {
+    public Restored vm(VmId id, String name, Function<String, Datastore> datastores) {
         Fields its = part("hardware");
         Hardware hardware = new Hardware(
                 its.constant("machine", Hardware.Machine.values()),
@@ -163,7 +163,7 @@ public final class VmDefinition {
     }
 
     /** One disk as a new volume. The same seed gives the same volume id. */
-    public Volume disk(String seed, String name, String diskId, Function<String, DatastoreId> datastores) {
+    public Volume disk(String seed, String name, String diskId, Function<String, Datastore> datastores) {
         Fields disk = fields.objects("disks").stream()
                 .filter(each -> each.text("id").equals(diskId))
                 .findFirst()
@@ -179,11 +179,7 @@ public final class VmDefinition {
     }
 
     private Volume volume(
-            String seed,
-            String name,
-            Fields disk,
-            Function<String, DatastoreId> datastores,
-            @Nullable VmId firmwareFor) {
+            String seed, String name, Fields disk, Function<String, Datastore> datastores, @Nullable VmId firmwareFor) {
         String diskId = disk.text("id");
         long size = backup.getDisksList().stream()
                 .filter(each -> each.getDiskId().equals(diskId))
@@ -194,13 +190,15 @@ public final class VmDefinition {
                 .toString();
         // The digits let the volumes of a deleted VM stay beside the restored ones.
         String stem = name.substring(0, Math.min(name.length(), LONGEST_STEM)) + "-" + diskId + "-";
+        Datastore target = datastores.apply(disk.text("datastore"));
+        DiskFormat format = target.formatFor(DiskFormat.QCOW2);
         return new Volume(
                 new VolumeId(id),
-                datastores.apply(disk.text("datastore")),
+                target.id(),
                 stem + id.substring(0, 6),
-                stem + id.substring(0, 13) + ".qcow2",
+                stem + id.substring(0, 13) + "." + Texts.code(format),
                 false,
-                DiskFormat.QCOW2,
+                format,
                 size,
                 Volume.Stage.CREATING,
                 "",

@@ -7,7 +7,6 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Datastore;
-import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -191,7 +190,7 @@ public record BackupRoutes(
         fields.end();
         VmDefinition definition = new VmDefinition(tasks.client(), repository, backupId(context));
         String name = wished.isEmpty() ? definition.name() : wished;
-        Function<String, DatastoreId> target = former -> target(loop.state(), datastore.isEmpty() ? former : datastore);
+        Function<String, Datastore> target = former -> target(loop.state(), datastore.isEmpty() ? former : datastore);
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         List<Request> requests;
         if (disk.isEmpty()) {
@@ -217,12 +216,12 @@ public record BackupRoutes(
                 WriteRequest.of("Restore", state -> requests, state -> new Answer(202, answer.toString())));
     }
 
-    private static DatastoreId target(State state, String name) {
+    private static Datastore target(State state, String name) {
         Datastore datastore = Directory.datastoreIn(state, "datastore", name);
-        if (!(datastore.location() instanceof Datastore.Location.SharedPath)) {
+        if (datastore.location() instanceof Datastore.Location.Iscsi) {
             throw ProblemException.about("datastore", ProblemText.RESTORE_TARGET);
         }
-        return datastore.id();
+        return datastore;
     }
 
     /**

@@ -318,7 +318,10 @@ public enum ProblemText {
             409,
             "Repository {0} is append-only. See \"holdfast help vm-backup\".",
             "备份仓库 {0} 只允许追加。详见 \"holdfast help vm-backup\"。"),
-    RESTORE_TARGET(422, "Disks are restored to a datastore with a shared path. Name one.", "磁盘只能恢复到共享目录型数据存储。请指定一个。"),
+    RESTORE_TARGET(
+            422,
+            "Disks are restored to a shared path or to Ceph. Name such a datastore.",
+            "磁盘只能恢复到共享目录或 Ceph 数据存储。请指定一个。"),
     FIELD_FORM(400, "The field {0} is wrong. Write it like this: {1}", "字段 {0} 有误。正确写法：{1}"),
     VOLUME_FAILED(
             502,
