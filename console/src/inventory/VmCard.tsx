@@ -7,6 +7,7 @@ import { useMay } from "../access/identity";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { MoveDisk } from "../storage/MoveDisk";
 import { useDirectories } from "../storage/volumes";
 import { HardwareFields } from "./HardwareFields";
 import { PowerSchedule } from "./PowerSchedule";
@@ -239,11 +240,14 @@ function Devices({ vm, does, isBusy }: { vm: Vm; does: Does; isBusy: boolean }) 
             key: "remove",
             hidden: !mayChange,
             render: (_, row) => (
-              <Popconfirm title={words.t("vmCard.removeAsk", { device: row.id })} onConfirm={() => does(row.remove)}>
-                <Button size="small" disabled={isBusy}>
-                  {words.t("vmCard.remove")}
-                </Button>
-              </Popconfirm>
+              <Space>
+                <MoveDisk vm={vm} device={row.id} />
+                <Popconfirm title={words.t("vmCard.removeAsk", { device: row.id })} onConfirm={() => does(row.remove)}>
+                  <Button size="small" disabled={isBusy}>
+                    {words.t("vmCard.remove")}
+                  </Button>
+                </Popconfirm>
+              </Space>
             ),
           },
         ]}

@@ -14,6 +14,7 @@ export function CephReplicas({ store }: { store: Schemas["Datastore"] }) {
   return (
     <Card
       size="small"
+      style={{ marginTop: 16 }}
       title={words.t("datastores.cephOf", { name: store.name })}
       extra={
         <span className="with-glyph">
@@ -61,7 +62,7 @@ function Replicas({ status }: { status: Status }) {
         </div>
       ) : null}
       {status.reasons.map((reason) => (
-        <Typography.Text key={reason} type="secondary" lang="en">
+        <Typography.Text key={reason} lang="en">
           {reason}
         </Typography.Text>
       ))}

@@ -2231,6 +2231,11 @@ components:
         url: {type: string, description: 'Fetch it from this web server, by http or https. Addresses that only this machine reaches are refused.'}
         sha256: {type: string, description: 'What the fetched file must have'}
         copyOf: {type: string, description: 'Name or id of another volume. No VM may write to it until the copy is made.'}
+        replaces:
+          type: object
+          description: Moves this disk of a VM that is off. The new volume is a copy, and takes the disk's place when it is whole. Delete it before that to cancel. The old volume stays.
+          required: [vm, disk]
+          properties: {vm: {type: string}, disk: {type: string}}
         format: {type: string, enum: [raw, qcow2], description: 'Default: qcow2. On Ceph only raw.'}
         image: {type: boolean, default: false}
         upload: {type: boolean, description: 'Its content is sent afterwards; default: only for an image'}

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,7 +20,7 @@ final class VolumeCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with volumes: list, create, copy, resize or delete");
+        throw root.wrong("say what to do with volumes: list, create, copy, move, resize or delete");
     }
 
     @Command(name = "list", description = "All disks and discs that Holdfast has made, and which VMs have them")
@@ -71,6 +72,35 @@ final class VolumeCommands implements Runnable {
                 Json.object().put("datastore", where).put("name", name).put("copyOf", volume);
         String id = Json.string(Json.parse(session.api().post("/volumes", body)), "id");
         return VolumeProgress.end(session, VolumeProgress.follow(session, id, name), name);
+    }
+
+    @Command(
+            name = "move",
+            description = "Moves a disk of a VM that is off to another datastore; the old volume stays",
+            footer = {"", "Example: volume move web1 disk0 --datastore fast"})
+    int move(
+            @Parameters(paramLabel = "VM", description = "Name or id") String vm,
+            @Parameters(paramLabel = "DISK", description = "For example disk0") String disk,
+            @Option(names = "--datastore", paramLabel = "NAME", required = true) String datastore,
+            @Option(
+                            names = "--name",
+                            paramLabel = "NAME",
+                            description = "Of the new volume; default: VM-DISK-DATASTORE")
+                    @Nullable
+                    String named) {
+        Session session = root.session();
+        JsonNode owner = session.api().read(ApiClient.path("vms", vm));
+        String name = named != null ? named : String.join("-", Json.string(owner, "name"), disk, datastore);
+        ObjectNode body = Json.object()
+                .put("cluster", Json.string(owner, "cluster", "name"))
+                .put("datastore", datastore)
+                .put("name", name);
+        body.putObject("replaces").put("vm", vm).put("disk", disk);
+        String answer = VolumeProgress.follow(
+                session, Json.string(Json.parse(session.api().post("/volumes", body)), "id"), name);
+        return VolumeProgress.made(answer)
+                ? session.done(answer, "volume.moved", vm, name)
+                : VolumeProgress.end(session, answer, name);
     }
 
     @Command(

@@ -275,4 +275,50 @@ class VolumeTest {
         Vm vm = with("a-1").withHardware(uefi).withRequested(RequestedState.STOPPED);
         assertThat(ask(new Request.AddVm(vm))).isNull();
     }
+
+    private static Request move(String name) {
+        return new Request.AddVolume(copy(name, "old-1")
+                .madeOf(new Volume.Source.Replacement(VM, new Volume.Source.Copy(STORE, "old-1", DiskFormat.RAW))));
+    }
+
+    private void beginMove() {
+        made("old", false);
+        assertThat(ask(new Request.AddVm(with("old-1").withRequested(RequestedState.STOPPED))))
+                .isNull();
+        assertThat(ask(move("new"))).isNull();
+    }
+
+    private Disk disk() {
+        return world.state.vms().get(VM).disks().getFirst();
+    }
+
+    @Test
+    void movedDiskChangesPlacesOnlyWhenItsCopyIsWhole() {
+        beginMove();
+        assertThat(ask(move("second"))).isEqualTo(Refusal.REJECT_VOLUME_READ);
+        assertThat(ask(new Request.AddVm(
+                        World.machine(2).withDisks(with("new-1").disks()))))
+                .isEqualTo(Refusal.REJECT_VOLUME_UNFINISHED);
+        assertThat(ask(new Request.SetRequestedState(VM, RequestedState.STARTED)))
+                .isNull();
+        world.restartManager();
+        world.run(20_000);
+        assertThat(waitsFor(VM)).isEqualTo(Waiting.Reason.DISK_COPIED);
+        assertThat(disk().volume()).isEqualTo("old-1");
+        assertThat(ask(finished("new"))).isNull();
+        assertThat(disk()).isEqualTo(new Disk("d0", STORE, "new-1", 1 << 20, false, DiskFormat.QCOW2));
+        world.until(5_000, () -> world.runningOn(VM) != null);
+    }
+
+    @Test
+    void cancelledMoveLeavesTheOldDiskEvenIfTheCopyEndsLater() {
+        beginMove();
+        assertThat(ask(new Request.DeleteVolume(new VolumeId("new")))).isNull();
+        assertThat(ask(finished("new"))).isEqualTo(Refusal.REJECT_VOLUME_UNFINISHED);
+        assertThat(disk().volume()).isEqualTo("old-1");
+        assertThat(ask(new Request.SetRequestedState(VM, RequestedState.STARTED)))
+                .isNull();
+        world.until(5_000, () -> world.runningOn(VM) != null);
+        assertThat(ask(move("again"))).isEqualTo(Refusal.REJECT_DISK_MOVE_RUNS);
+    }
 }

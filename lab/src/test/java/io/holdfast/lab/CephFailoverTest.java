@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,8 @@ final class CephFailoverTest {
             holdfast("vm", "delete", VM);
             holdfast("volume", "delete", VM + "-disk0");
             holdfast("volume", "delete", "counter");
+            holdfast("volume", "delete", VM + "-disk0-fast");
+            done("datastore", "remove", "slow");
             done("datastore", "remove", "fast");
             await("the alarms end", () -> !text("/alarms").contains("alarm-ceph"));
         } finally {
@@ -48,7 +52,13 @@ final class CephFailoverTest {
     }
 
     @Test
-    void vmOfAHostThatLostPowerAndBmcComesBackAfterALockOut() {
+    void vmOfAHostThatLostPowerAndBmcComesBackAfterALockOut() throws IOException {
+        done(
+                "datastore",
+                "add",
+                "slow",
+                "--path",
+                Files.createDirectories(LabPaths.INSIDE.root().resolve("slow")).toString());
         ManagerClient manager = SharedLab.lab().client();
         assertThatThrownBy(() -> add("pair", "admin")).hasMessageContaining("three replicas");
         add("vms", "holdfast");
@@ -67,11 +77,18 @@ final class CephFailoverTest {
                         "memoryBytes",
                         64 << 20,
                         "disks",
-                        List.of(Map.of("datastore", "fast", "image", "counter", "sizeBytes", 1 << 20))));
+                        List.of(Map.of("datastore", "slow", "image", "counter", "sizeBytes", 1 << 20))));
+        await(
+                "the disk is made",
+                () -> manager.get("/volumes/" + VM + "-disk0")
+                        .path("stage")
+                        .asText()
+                        .equals("ready"));
+        done("volume", "move", VM, "disk0", "--datastore=fast");
         await("a host takes the VM", () -> holdfast("vm", "start", VM).code() == 0);
         LabHost first = awaitRun(1);
         manager.post("/vms/" + VM + "/snapshots", Map.of("name", "before"));
-        manager.post("/volumes/" + VM + "-disk0/actions/resize", Map.of("sizeBytes", 2 << 20));
+        manager.post("/volumes/" + VM + "-disk0-fast/actions/resize", Map.of("sizeBytes", 2 << 20));
         LabHost second = SharedLab.lab().hosts().stream()
                 .filter(host -> !host.equals(first))
                 .findFirst()

@@ -3,9 +3,9 @@ package io.holdfast.core.inventory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A volume that the platform made: a file in the directory of a shared datastore. Its stages only go forward, and each
- * is stored before a host is told. So whatever a host does late or twice, no VM ever has a half volume, and none loses
- * one that it uses.
+ * A volume that the platform made: a file in a shared directory, or an image in a Ceph pool. Its stages only go
+ * forward, and each is stored before a host is told. So whatever a host does late or twice, no VM ever has a half
+ * volume, and none loses one that it uses.
  *
  * @param name for people; one volume of a datastore has it
  * @param file its name in the directory, which no other volume ever had or will have
@@ -43,6 +43,9 @@ public record Volume(
             }
         }
 
+        /** A copy that takes the place of its original in this VM, in the transaction that calls the copy whole. */
+        record Replacement(VmId vm, Copy copy) implements Source {}
+
         /** Boot entries and the like of one VM, for another one. */
         record Variables(VmId of, VmId to) {}
 
@@ -73,6 +76,14 @@ public record Volume(
         READY,
         /** No VM may use it any more; its file is being removed. */
         DELETING
+    }
+
+    /** What it is being copied from; null: it is no copy, or is made already. */
+    public Source.@Nullable Copy original() {
+        if (source instanceof Source.Replacement replacement) {
+            return replacement.copy();
+        }
+        return source instanceof Source.Copy copy ? copy : null;
     }
 
     /** This volume, to be made of something. */

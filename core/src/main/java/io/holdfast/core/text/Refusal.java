@@ -102,6 +102,12 @@ public enum Refusal implements Text {
     REJECT_VOLUME_STORE(
             "Datastore {0} is an iSCSI target. Use one of its LUNs, or make the volume in a shared directory or on Ceph.",
             "数据存储 {0} 是 iSCSI 目标。请使用它的 LUN，或在共享目录、Ceph 上创建卷。"),
+    REJECT_DISK_MOVE_RUNS(
+            "A disk moves only while its virtual machine is off. Stop {0}, and wait until its last writes have landed.",
+            "只有虚拟机关机后才能迁移磁盘。请关闭 {0}，并等待在途写入完成。"),
+    REJECT_DISK_MOVE_UEFI(
+            "The first disk of {0} can't move, because its UEFI variables lie beside it. Copy the virtual machine instead.",
+            "{0} 的 UEFI 变量与第一个磁盘存放在一起，因此该磁盘无法迁移。请改为复制虚拟机。"),
     REJECT_CEPH_FORMAT(
             "This needs a QCOW2 file, but datastore {0} is a Ceph pool. Choose a shared directory.",
             "此操作需要 QCOW2 文件，而数据存储 {0} 是 Ceph 存储池。请选择共享目录。"),

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -119,7 +120,10 @@ public final class CephWatch {
     }
 
     public List<Alarm> alarms() {
-        return sights.values().stream()
+        return clusters.states().stream()
+                .flatMap(state -> state.datastores().keySet().stream())
+                .map(sights::get)
+                .filter(Objects::nonNull)
                 .flatMap(sight -> sight.alarms().stream())
                 .toList();
     }

@@ -3,13 +3,17 @@ package io.holdfast.manager.rest;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.Volume;
 import io.holdfast.core.inventory.VolumeId;
+import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
@@ -73,8 +77,14 @@ public final class VolumeRoutes {
         DatastoreId datastore = Directory.datastoreIn(state, "datastore", fields.text("datastore"))
                 .id();
         boolean image = fields.flag("image", false);
-        boolean later = fields.flag("upload", image) || fields.has("copyOf") || fields.has("url");
-        Volume volume = volume(Writes.id(context), datastore, image, fields, state);
+        boolean later = fields.flag("upload", image)
+                || fields.has("copyOf")
+                || fields.object("replaces") != null
+                || fields.has("url");
+        Fields replaces = fields.object("replaces");
+        Volume volume = replaces != null
+                ? replacement(Writes.id(context), datastore, fields.text("name"), replaces, state)
+                : volume(Writes.id(context), datastore, image, fields, state);
         fields.end();
         if (later) {
             writes.submit(
@@ -109,6 +119,26 @@ public final class VolumeRoutes {
         DiskFormat usual = image ? DiskFormat.RAW : thin;
         DiskFormat format = fields.has("format") ? fields.constant("format", DiskFormat.values()) : usual;
         return VolumeWorks.volume(id, datastore, name, image, format, fields.number("sizeBytes"));
+    }
+
+    /** The volume to which a disk moves. */
+    private Volume replacement(String id, DatastoreId datastore, String name, Fields replaces, State state) {
+        Vm vm = Directory.vmIn(state, replaces.path("vm"), replaces.text("vm"));
+        String asked = replaces.text("disk");
+        replaces.end();
+        Disk disk = vm.disks().stream()
+                .filter(each -> each.id().equals(asked))
+                .findFirst()
+                .orElseThrow(() -> ProblemException.of(new Rejected(
+                        Rejected.Code.NOT_FOUND,
+                        "replaces.disk",
+                        Refusal.REJECT_UNKNOWN_DEVICE,
+                        List.of(vm.name(), asked))));
+        DiskFormat format =
+                Objects.requireNonNull(state.datastores().get(datastore)).formatFor(DiskFormat.QCOW2);
+        return VolumeWorks.volume(id, datastore, name, false, format, works.sizeBytes(state, disk))
+                .madeOf(new Volume.Source.Replacement(
+                        vm.id(), new Volume.Source.Copy(disk.datastore(), disk.volume(), disk.format())));
     }
 
     /** The server is asked at once, so that a wrong address is known at once. */

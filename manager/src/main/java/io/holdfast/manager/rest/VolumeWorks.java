@@ -28,6 +28,7 @@ import io.holdfast.protocol.agent.MakeSeed;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,6 +101,14 @@ public final class VolumeWorks {
             discard(context, loop, volume);
             throw failed;
         }
+    }
+
+    /** An adopted disk can be larger than its record says. If no host can look, a copy that is too small fails. */
+    long sizeBytes(State state, Disk disk) {
+        Datastore datastore = Objects.requireNonNull(state.datastores().get(disk.datastore()));
+        return hosts.look(state, datastore, disk, false) instanceof DatastoreProbe.Look.Seen seen
+                ? Math.max(disk.sizeBytes(), seen.content().getSizeBytes())
+                : disk.sizeBytes();
     }
 
     /** Gives a volume up and has its file removed. What remains is to forget it. */

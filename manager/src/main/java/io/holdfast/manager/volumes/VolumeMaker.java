@@ -143,6 +143,7 @@ public final class VolumeMaker {
     private void make(ClusterLoop loop, Volume volume, Work work) {
         try {
             Request.FinishVolume made = switch (Objects.requireNonNull(volume.source())) {
+                case Volume.Source.Replacement move -> copied(loop.state(), volume, move.copy(), work);
                 case Volume.Source.Copy copy -> copied(loop.state(), volume, copy, work);
                 case Volume.Source.Restore restore ->
                     restorer.restore(loop.state(), volume, restore, percent -> work.percent = percent);

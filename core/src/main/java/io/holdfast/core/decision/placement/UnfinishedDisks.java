@@ -62,7 +62,7 @@ public final class UnfinishedDisks {
 
     /** What a volume is being copied from; null: it is no copy, or is made already. */
     public static @Nullable VolumeIdentity source(StepDraft turn, Volume volume) {
-        return volume.source() instanceof Volume.Source.Copy copy
+        return volume.original() instanceof Volume.Source.Copy copy
                 ? identity(turn, copy.datastore(), copy.volume())
                 : null;
     }

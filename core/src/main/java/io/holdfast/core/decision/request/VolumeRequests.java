@@ -74,7 +74,7 @@ final class VolumeRequests {
         if (DatastoreSpace.refuses(turn, volume.datastore(), volume.image() ? volume.sizeBytes() : 0)) {
             return full(turn, volume);
         }
-        Rejected unreadable = copied(turn, volume);
+        Rejected unreadable = Rejected.first(DiskMoves.obstacle(turn, volume), copied(turn, volume));
         if (unreadable == null) {
             turn.change(new Change.PutVolume(volume));
         }
@@ -83,7 +83,7 @@ final class VolumeRequests {
 
     /** Why a volume can't be made of what it is to be made of: somebody writes there, or it is not whole itself. */
     private static @Nullable Rejected copied(StepDraft turn, Volume volume) {
-        if (!(volume.source() instanceof Volume.Source.Copy copy)) {
+        if (!(volume.original() instanceof Volume.Source.Copy copy)) {
             return null;
         }
         VolumeIdentity source = UnfinishedDisks.source(turn, volume);
@@ -109,8 +109,12 @@ final class VolumeRequests {
         if (volume.stage() != Volume.Stage.CREATING) {
             return unfinished(turn, volume);
         }
-        turn.change(new Change.PutVolume(volume.ready(finish.format(), finish.sizeBytes(), finish.sha256())));
-        return null;
+        Rejected obstacle = DiskMoves.obstacle(turn, volume);
+        if (obstacle == null) {
+            turn.change(new Change.PutVolume(volume.ready(finish.format(), finish.sizeBytes(), finish.sha256())));
+            DiskMoves.finish(turn, volume);
+        }
+        return obstacle;
     }
 
     static @Nullable Rejected resize(StepDraft turn, Request.ResizeVolume resize) {
@@ -134,6 +138,12 @@ final class VolumeRequests {
             return full(turn, volume);
         }
         VolumeIdentity identity = identity(turn, volume);
+        for (Volume other : turn.volumes().values()) {
+            if (other.source() instanceof Volume.Source.Replacement
+                    && Objects.equals(identity, UnfinishedDisks.source(turn, other))) {
+                return reject(Rejected.Code.NOT_NOW, "volume", Refusal.REJECT_VOLUME_READ, volume.name(), other.name());
+            }
+        }
         if (turn.vms().values().stream().noneMatch(vm -> has(turn, vm, identity))) {
             return reject(Rejected.Code.CONFLICT, "volume", Refusal.REJECT_VOLUME_UNUSED, volume.name());
         }
@@ -199,7 +209,10 @@ final class VolumeRequests {
     static @Nullable Rejected usable(StepDraft turn, VolumeIdentity asked, boolean readOnly, boolean waits) {
         for (Volume volume : turn.volumes().values()) {
             if (asked.equals(identity(turn, volume))) {
-                boolean comes = waits && volume.stage() == Volume.Stage.CREATING && volume.source() != null;
+                boolean comes = waits
+                        && volume.stage() == Volume.Stage.CREATING
+                        && volume.source() != null
+                        && !(volume.source() instanceof Volume.Source.Replacement);
                 if (volume.stage() != Volume.Stage.READY && !comes) {
                     return unfinished(turn, volume);
                 }

@@ -1,0 +1,86 @@
+package io.holdfast.core.decision.request;
+
+import static io.holdfast.core.Rejected.reject;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.SharedVolumes;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.Volume;
+import io.holdfast.core.text.Refusal;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves a disk of a VM that is off to another datastore. The move is a copy, during which the VM does not start. One
+ * transaction then calls the copy whole and gives it to the VM. So after a power cut the VM has either its old disk or
+ * the whole new one. The old volume stays until a person deletes it.
+ */
+final class DiskMoves {
+    private DiskMoves() {}
+
+    /** Why this volume can't replace its original now; null: it can, or is not meant to. Asked at both ends. */
+    static @Nullable Rejected obstacle(StepDraft turn, Volume volume) {
+        if (!(volume.source() instanceof Volume.Source.Replacement move)) {
+            return null;
+        }
+        Vm vm = turn.vms().get(move.vm());
+        if (vm == null) {
+            return Rejected.unknown(move.vm());
+        }
+        Disk disk = vm.disks().stream()
+                .filter(each -> isOriginal(each, move))
+                .findFirst()
+                .orElse(null);
+        if (disk == null) {
+            return reject(
+                    Rejected.Code.NOT_FOUND,
+                    "replaces",
+                    Refusal.REJECT_UNKNOWN_DEVICE,
+                    vm.name(),
+                    move.copy().volume());
+        }
+        if (VmRequests.live(turn, vm.id()) != null || turn.inFlightUntil.containsKey(vm.id())) {
+            return reject(Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_DISK_MOVE_RUNS, vm.name());
+        }
+        if (vm.hardware().firmware().uefi() && disk.equals(vm.disks().getFirst())) {
+            return reject(Rejected.Code.CONFLICT, "replaces", Refusal.REJECT_DISK_MOVE_UEFI, vm.name());
+        }
+        for (Volume other : turn.volumes().values()) {
+            if (move.equals(other.source()) && !other.id().equals(volume.id())) {
+                return reject(
+                        Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_VOLUME_READ, disk.volume(), other.name());
+            }
+        }
+        Vm moved = moved(vm, volume, move);
+        return Rejected.first(SnapshotRequests.keeps(turn, moved), DiskValidation.hardware(turn, moved));
+    }
+
+    /** Gives the VM its new disk. There is no {@link #obstacle}. */
+    static void finish(StepDraft turn, Volume volume) {
+        if (volume.source() instanceof Volume.Source.Replacement move) {
+            turn.put(moved(Objects.requireNonNull(turn.vms().get(move.vm())), volume, move));
+            SharedVolumes.changed(turn);
+        }
+    }
+
+    private static Vm moved(Vm vm, Volume volume, Volume.Source.Replacement move) {
+        return vm.withDisks(vm.disks().stream()
+                .map(disk -> isOriginal(disk, move)
+                        ? new Disk(
+                                disk.id(),
+                                volume.datastore(),
+                                volume.file(),
+                                volume.sizeBytes(),
+                                disk.readOnly(),
+                                volume.format())
+                        : disk)
+                .toList());
+    }
+
+    private static boolean isOriginal(Disk disk, Volume.Source.Replacement move) {
+        return disk.datastore().equals(move.copy().datastore())
+                && disk.volume().equals(move.copy().volume());
+    }
+}
