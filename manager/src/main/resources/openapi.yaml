@@ -837,9 +837,13 @@ paths:
       x-role: viewer
       x-scope: cluster
       summary: Hosts with their planes, power and agent
-      parameters: [{$ref: '#/components/parameters/InCluster'}]
+      parameters:
+        - {$ref: '#/components/parameters/InCluster'}
+        - {$ref: '#/components/parameters/Search'}
+        - {$ref: '#/components/parameters/PageSize'}
+        - {$ref: '#/components/parameters/PageAfter'}
       responses:
-        '200': {description: Hosts, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Host'}}}}}}}
+        '200': {description: Hosts, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Host'}}, total: {type: integer, description: On all pages}, next: {type: [string, 'null'], description: The parameter after of the next page}}}}}}
         default: {$ref: '#/components/responses/Problem'}
     post:
       operationId: createHost
@@ -1163,8 +1167,13 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/InCluster'}
         - {name: host, in: query, required: false, schema: {type: string}, description: Only VMs placed on this host}
+        - {name: state, in: query, required: false, schema: {type: string}, description: Only VMs in this state}
+        - {name: tag, in: query, required: false, schema: {type: string}, description: Only VMs with this tag}
+        - {$ref: '#/components/parameters/Search'}
+        - {$ref: '#/components/parameters/PageSize'}
+        - {$ref: '#/components/parameters/PageAfter'}
       responses:
-        '200': {description: VMs, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Vm'}}}}}}}
+        '200': {description: VMs, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Vm'}}, total: {type: integer, description: On all pages}, next: {type: [string, 'null'], description: The parameter after of the next page}}}}}}
         default: {$ref: '#/components/responses/Problem'}
     post:
       operationId: createVm
@@ -2080,6 +2089,9 @@ components:
     Vm: {name: vm, in: path, required: true, schema: {type: string}, description: Name or id}
     Receiver: {name: receiver, in: path, required: true, schema: {type: string, maxLength: 40}, description: Its name}
     InCluster: {name: cluster, in: query, required: false, schema: {type: string}, description: Only this cluster (name or id)}
+    Search: {name: search, in: query, required: false, schema: {type: string}, description: Only those whose name holds this text in any case}
+    PageSize: {name: limit, in: query, required: false, schema: {type: integer, minimum: 1, maximum: 1000}, description: At most so many; all when it is left out}
+    PageAfter: {name: after, in: query, required: false, schema: {type: string}, description: The field next of the page before}
     Limit: {name: limit, in: query, required: false, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
   responses:
     Problem:

@@ -160,11 +160,11 @@ class BadInputTest {
     void aClusterTakesNoMoreHostsThanOneManagerWasMeasuredToCarry() {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(directory, agents, new TestManager.Panel())) {
-            for (int host = 1; host <= 50; host++) {
+            for (int host = 1; host <= 250; host++) {
                 String body = "{\"name\": \"host%d\", \"address\": \"10.0.0.%d\"}".formatted(host, host);
                 assertThat(manager.post("/hosts", body).status()).isEqualTo(201);
             }
-            Answer refused = manager.post("/hosts", "{\"name\": \"host51\", \"address\": \"10.0.0.51\"}");
+            Answer refused = manager.post("/hosts", "{\"name\": \"host251\", \"address\": \"10.0.0.251\"}");
             assertThat(refused.status()).isEqualTo(409);
             assertThat(refused.code()).isEqualTo("cluster-full");
         }

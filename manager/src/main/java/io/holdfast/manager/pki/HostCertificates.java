@@ -23,6 +23,7 @@ public final class HostCertificates {
     private final Ledger ledger;
     private final RecordJson json = new RecordJson();
     private volatile Map<String, Enrolment> enrolments = Map.of();
+    private long readNanos = System.nanoTime();
 
     /** As stored, for each host. @param used the host has connected with the certificate that was made then */
     private record Enrolment(long beginsWallMillis, boolean used) {}
@@ -30,10 +31,15 @@ public final class HostCertificates {
     /** Begins to read what is stored: a database that is away must not keep the manager from starting. */
     public HostCertificates(Ledger ledger) {
         this.ledger = ledger;
-        Thread.ofVirtual().start(this::reload);
+        Thread.ofVirtual().start(() -> reload(System.nanoTime()));
     }
 
-    private synchronized void reload() {
+    /** A read that began after the question answers it too: all hosts connect at once when a manager starts. */
+    private synchronized void reload(long askedNanos) {
+        if (readNanos - askedNanos > 0) {
+            return;
+        }
+        long begun = System.nanoTime();
         Map<String, Enrolment> read = new HashMap<>();
         try {
             for (AccessRecord record : ledger.access()) {
@@ -42,6 +48,7 @@ public final class HostCertificates {
                 }
             }
             enrolments = Map.copyOf(read);
+            readNanos = begun;
         } catch (StorageException away) {
             LOG.debug("The enrolments can't be read now: {}", away.getMessage());
         }
@@ -80,7 +87,7 @@ public final class HostCertificates {
     }
 
     /** By what the database says now; may wait for it. */
-    public synchronized Worth worth(String host, long beginsWallMillis) {
+    public Worth worth(String host, long beginsWallMillis) {
         learn(host, beginsWallMillis);
         Enrolment enrolment = enrolments.get(host);
         if (enrolment == null || beginsWallMillis >= enrolment.beginsWallMillis()) {
@@ -90,13 +97,17 @@ public final class HostCertificates {
     }
 
     /** A host has connected with this certificate. */
-    synchronized void learn(String host, long beginsWallMillis) {
-        reload();
+    void learn(String host, long beginsWallMillis) {
+        learn(host, beginsWallMillis, System.nanoTime());
+    }
+
+    private synchronized void learn(String host, long beginsWallMillis, long askedNanos) {
+        reload(askedNanos);
         Enrolment enrolment = enrolments.get(host);
         if (enrolment != null && !enrolment.used() && beginsWallMillis >= enrolment.beginsWallMillis()) {
             try {
                 store(host, new Enrolment(enrolment.beginsWallMillis(), true));
-                reload();
+                reload(System.nanoTime());
             } catch (DeposedException | StorageException later) {
                 LOG.debug("Left to the leader, or to the next connection: {}", later.getMessage());
             }

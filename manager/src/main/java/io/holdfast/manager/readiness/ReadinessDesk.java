@@ -112,7 +112,12 @@ public final class ReadinessDesk implements AutoCloseable {
         try {
             while (true) {
                 round();
-                Thread.sleep(PAUSE_MILLIS);
+                // A round plans the failure of every host. So the pause grows, by a millisecond for each VM.
+                Thread.sleep(Math.max(
+                        PAUSE_MILLIS,
+                        parts.clusters().states().stream()
+                                .mapToLong(state -> state.vms().size())
+                                .sum()));
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();

@@ -1,7 +1,5 @@
 package io.holdfast.manager.rest;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
@@ -41,11 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Hosts: inventory, maintenance, confirmed isolation. */
 public final class HostRoutes {
-    /**
-     * As many as one cluster was measured with (1,000 virtual machines on them, a quarter of a core): what agents
-     * report grows with the square of it.
-     */
-    static final int MOST_HOSTS = 50;
+    /** A lease area has so many slots; {@code ./holdfast bench live} measures a cluster of that size. */
+    static final int MOST_HOSTS = 250;
 
     private final Clusters clusters;
     private final Directory directory;
@@ -92,10 +87,13 @@ public final class HostRoutes {
     }
 
     private void list(Context context) {
-        ArrayNode items = JsonNodeFactory.instance.arrayNode();
+        Page page = new Page(context);
         ClusterRoutes.asked(context, clusters, directory)
-                .forEach(state -> state.hosts().values().forEach(host -> items.add(view.host(state, host))));
-        ClusterRoutes.json(context, ClusterRoutes.items(items));
+                .forEach(state -> state.hosts()
+                        .values()
+                        .forEach(host ->
+                                page.offer(state, host.id().value(), host.name(), () -> view.host(state, host))));
+        ClusterRoutes.json(context, page.json());
     }
 
     private void show(Context context) {

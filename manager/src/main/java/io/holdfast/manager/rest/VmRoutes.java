@@ -1,7 +1,5 @@
 package io.holdfast.manager.rest;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
@@ -84,13 +82,22 @@ public final class VmRoutes {
     private void list(Context context) {
         String host = context.queryParam("host");
         @Nullable HostId on = host == null ? null : directory.host(host).thing().id();
-        ArrayNode items = JsonNodeFactory.instance.arrayNode();
+        String tag = context.queryParam("tag");
+        String word = context.queryParam("state");
+        Page page = new Page(context);
         ClusterRoutes.asked(context, clusters, directory)
                 .forEach(state -> state.vms().values().stream()
                         .filter(vm -> Rights.present().sees(state, vm.tags()))
                         .filter(vm -> on == null || state.liveOn(on).contains(vm.id()))
-                        .forEach(vm -> items.add(view.vm(state, vm))));
-        ClusterRoutes.json(context, ClusterRoutes.items(items));
+                        .filter(vm -> tag == null || vm.tags().contains(tag))
+                        .filter(vm -> word == null
+                                || word.equals(VmView.word(
+                                        state,
+                                        vm,
+                                        state.placements().get(vm.id()),
+                                        state.recoveries().get(vm.id()))))
+                        .forEach(vm -> page.offer(state, vm.id().value(), vm.name(), () -> view.vm(state, vm))));
+        ClusterRoutes.json(context, page.json());
     }
 
     private void show(Context context) {

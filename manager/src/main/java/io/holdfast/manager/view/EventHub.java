@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class EventHub {
     private static final int KEPT = 4000;
     private static final int CLIENT_LIMIT = 8000;
+    /** So long after the last stream has ended, its client can come back and go on without a snapshot. */
+    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** How many streams are served at a time. */
     public static final int MOST_CLIENTS = 64;
 
@@ -29,6 +31,7 @@ public final class EventHub {
     private final Set<Client> clients = ConcurrentHashMap.newKeySet();
     private long last;
     private boolean closed;
+    private long leftNanos = System.nanoTime() - LINGER_NANOS;
 
     /** @param instance differs from that of every other process, without a dash */
     public EventHub(String instance) {
@@ -51,6 +54,21 @@ public final class EventHub {
         public boolean ended() {
             return ended;
         }
+    }
+
+    /** Whether a stream is open, or was a moment ago. */
+    synchronized boolean watched() {
+        return !clients.isEmpty() || System.nanoTime() - leftNanos < LINGER_NANOS;
+    }
+
+    /** Whether an event is worth rendering. If not, it counts as missed: whoever comes back gets a snapshot. */
+    synchronized boolean wants() {
+        if (watched()) {
+            return true;
+        }
+        last++;
+        kept.clear();
+        return false;
     }
 
     /** Sends an event to all streams. */
@@ -116,7 +134,8 @@ public final class EventHub {
         return unbroken;
     }
 
-    public void leave(Client client) {
+    public synchronized void leave(Client client) {
+        leftNanos = System.nanoTime();
         clients.remove(client);
     }
 

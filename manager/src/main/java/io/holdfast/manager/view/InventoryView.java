@@ -131,6 +131,39 @@ public final class InventoryView {
         return result;
     }
 
+    /** Takes note of since when a host is as it is, as {@link #host} does, and renders nothing. */
+    void note(State state, Host host) {
+        HostHealth health = PlaneView.health(state, host.id());
+        HostFacts facts = state.facts().get(host.id());
+        String id = host.id().value();
+        sightings.since(id + "/state", PlaneView.word(health, facts != null || health.hello() != null));
+        sightings.since(id + "/agent", agentWord(health, facts));
+        sightings.since(id + "/power", powerWord(host, sightings.power(host.id())));
+        sightings.since(id + "/management", Texts.code(PlaneView.management(health)));
+        sightings.since(id + "/business", Texts.code(PlaneView.business(state, host)));
+        PlaneState worst = host.datastores().isEmpty() ? PlaneState.UNKNOWN : PlaneState.OK;
+        for (DatastoreId datastore : host.datastores()) {
+            PlaneState one = PlaneView.storage(state, host, datastore);
+            worst = PlaneView.worse(worst, one);
+            sightings.since(id + "/" + datastore, Texts.code(one));
+        }
+        sightings.since(id + "/storage", Texts.code(worst));
+    }
+
+    private static String agentWord(HostHealth health, @Nullable HostFacts facts) {
+        return facts == null && health.hello() == null ? "never" : health.connected() ? "connected" : "silent";
+    }
+
+    private static String powerWord(Host host, @Nullable PowerReading reading) {
+        if (host.bmc() == null) {
+            return "none";
+        }
+        if (reading == null) {
+            return "unknown";
+        }
+        return reading.state() == PowerState.ERROR ? "unreachable" : Texts.code(reading.state());
+    }
+
     /** Orderly work on a host, and how far it is. */
     private static ObjectNode work(State state, HostWork work) {
         ObjectNode result = JSON.objectNode();
@@ -155,8 +188,7 @@ public final class InventoryView {
 
     private ObjectNode agent(String id, HostHealth health, @Nullable HostFacts facts) {
         Report report = health.report();
-        boolean never = facts == null && health.hello() == null;
-        String word = never ? "never" : health.connected() ? "connected" : "silent";
+        String word = agentWord(health, facts);
         ObjectNode result = JSON.objectNode();
         result.put("state", word).put("since", since(id + "/agent", word));
         result.put(
@@ -213,14 +245,7 @@ public final class InventoryView {
 
     private ObjectNode power(Host host) {
         PowerReading reading = sightings.power(host.id());
-        String word;
-        if (host.bmc() == null) {
-            word = "none";
-        } else if (reading == null) {
-            word = "unknown";
-        } else {
-            word = reading.state() == PowerState.ERROR ? "unreachable" : Texts.code(reading.state());
-        }
+        String word = powerWord(host, reading);
         ObjectNode result = JSON.objectNode();
         result.put("state", word).put("since", since(host.id() + "/power", word));
         result.put("reason", reading == null || reading.detail().isEmpty() ? null : reading.detail());

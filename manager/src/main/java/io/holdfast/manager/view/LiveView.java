@@ -2,15 +2,20 @@ package io.holdfast.manager.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.Change;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.store.TimelineRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns steps into events of the stream. Timeline and alarms go out as they are committed; hosts, VMs and so on are
  * compared with what was sent last, at most 20 times a second, so that a thousand reports don't become a thousand
- * events.
+ * events. Nothing is rendered while no stream is open.
  */
 public final class LiveView implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveView.class);
@@ -28,6 +33,11 @@ public final class LiveView implements AutoCloseable {
     private static final long LONGEST_PAUSE_MILLIS = 500;
     /** Figures that change with every report, such as lease ages, are sent this often at most. */
     private static final long FIGURES_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** So many VMs are rendered in each look, in turn: a glance misses such things as a host's new name. */
+    private static final int IN_TURN = 200;
+
+    private static final Sent UNSENT = new Sent(NullNode.instance, NullNode.instance, 0);
 
     private final EventHub hub;
     private final Supplier<List<State>> states;
@@ -37,7 +47,14 @@ public final class LiveView implements AutoCloseable {
     private final Semaphore work = new Semaphore(0);
     private final Map<String, Sent> sent = new HashMap<>();
     private final Thread thread = Thread.ofPlatform().name("live-view").unstarted(this::run);
+    private final Map<VmId, KnownVm> knownVms = new HashMap<>();
+    /** Failovers that have changed. A story reads the database, which the thread that decides must not wait for. */
+    private final Map<String, Supplier<JsonNode>> stories = new ConcurrentSkipListMap<>();
+
+    private long looks;
     private volatile boolean stopped;
+
+    private record KnownVm(VmView.Glance glance, String sent) {}
 
     /** @param significant the JSON without its figures */
     private record Sent(JsonNode whole, JsonNode significant, long nanos) {}
@@ -57,14 +74,15 @@ public final class LiveView implements AutoCloseable {
 
     /** A step has been committed. */
     public void stepped(State state, List<Change> changes, List<TimelineRecord> lines) {
-        lines.forEach(line -> hub.publish("timeline", StoryView.event(line)));
+        lines.forEach(line -> send("timeline", () -> StoryView.event(line)));
         for (Change change : changes) {
             if (change instanceof Change.RaiseAlarm raise) {
                 alarm(state, raise.alarm(), true);
             } else if (change instanceof Change.ClearAlarm clear) {
                 hub.publish("alarm", cleared(state.cluster().id(), clear.key()));
             } else if (change instanceof Change.PutFailover put) {
-                hub.publish("failover", story.failover(state, put.failover()));
+                stories.put(
+                        state.cluster().id() + "/" + put.failover().id(), () -> story.failover(state, put.failover()));
             }
         }
         if (!changes.isEmpty()) {
@@ -101,7 +119,7 @@ public final class LiveView implements AutoCloseable {
     private void run() {
         try {
             while (!stopped) {
-                Thread.sleep(LEAST_PAUSE_MILLIS);
+                Thread.sleep(pauseMillis());
                 boolean woken = work.tryAcquire(LONGEST_PAUSE_MILLIS - LEAST_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
                 work.drainPermits();
                 try {
@@ -115,35 +133,94 @@ public final class LiveView implements AutoCloseable {
         }
     }
 
+    /** A look costs in proportion to the VMs: 20,000 get one in 0.5 s, or in 2 s while nobody watches. */
+    private long pauseMillis() {
+        return Math.max(LEAST_PAUSE_MILLIS, knownVms.size() / (hub.watched() ? 40 : 10));
+    }
+
     private void look() {
+        for (String key : List.copyOf(stories.keySet())) {
+            Supplier<JsonNode> latest = stories.remove(key);
+            if (latest != null) {
+                send("failover", latest);
+            }
+        }
+        List<State> all = states.get();
         Map<String, Sent> before = new HashMap<>(sent);
-        for (State state : states.get()) {
-            String cluster = state.cluster().id().value();
-            offer(before, "cluster", cluster, inventory.cluster(state));
-            state.hosts()
-                    .values()
-                    .forEach(host -> offer(before, "host", host.id().value(), inventory.host(state, host)));
+        for (State state : all) {
+            offer(before, "cluster", state.cluster().id().value(), () -> inventory.cluster(state));
+            for (Host host : state.hosts().values()) {
+                inventory.note(state, host);
+                offer(before, "host", host.id().value(), () -> inventory.host(state, host));
+            }
             state.datastores()
                     .values()
-                    .forEach(datastore ->
-                            offer(before, "datastore", datastore.id().value(), inventory.datastore(state, datastore)));
-            state.vms().values().forEach(vm -> offer(before, "vm", vm.id().value(), vms.vm(state, vm)));
+                    .forEach(datastore -> offer(
+                            before, "datastore", datastore.id().value(), () -> inventory.datastore(state, datastore)));
         }
+        lookAtVms(all);
         before.keySet().forEach(key -> {
             sent.remove(key);
             int slash = key.indexOf('/');
-            hub.publish(
-                    "removed",
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("kind", key.substring(0, slash))
-                            .put("id", key.substring(slash + 1)));
+            removed(key.substring(0, slash), key.substring(slash + 1));
         });
     }
 
-    private void offer(Map<String, Sent> before, String kind, String id, ObjectNode whole) {
+    private void lookAtVms(List<State> all) {
+        long turn = looks++ % (1 + knownVms.size() / IN_TURN);
+        int count = 0;
+        for (State state : all) {
+            for (Vm vm : state.vms().values()) {
+                lookAt(state, vm, count++ / IN_TURN == turn);
+            }
+        }
+        if (count < knownVms.size()) {
+            for (VmId id : List.copyOf(knownVms.keySet())) {
+                if (all.stream().noneMatch(state -> state.vms().containsKey(id))) {
+                    knownVms.remove(id);
+                    removed("vm", id.value());
+                }
+            }
+        }
+    }
+
+    private void lookAt(State state, Vm vm, boolean inTurn) {
+        VmView.Glance glance = vms.glance(state, vm);
+        KnownVm known = knownVms.get(vm.id());
+        if (!inTurn && known != null && known.glance().equals(glance)) {
+            return;
+        }
+        String text = "";
+        if (hub.wants()) {
+            ObjectNode whole = vms.vm(state, vm);
+            text = whole.toString();
+            if (known == null || !known.sent().equals(text)) {
+                hub.publish("vm", whole);
+            }
+        }
+        knownVms.put(vm.id(), new KnownVm(glance, text));
+    }
+
+    private void removed(String kind, String id) {
+        send(
+                "removed",
+                () -> JsonNodeFactory.instance.objectNode().put("kind", kind).put("id", id));
+    }
+
+    private void send(String kind, Supplier<JsonNode> data) {
+        if (hub.wants()) {
+            hub.publish(kind, data.get());
+        }
+    }
+
+    private void offer(Map<String, Sent> before, String kind, String id, Supplier<ObjectNode> render) {
         String key = kind + "/" + id;
         Sent last = before.remove(key);
+        if (!hub.wants()) {
+            sent.put(key, UNSENT);
+            return;
+        }
+        ObjectNode whole = render.get();
         long now = System.nanoTime();
         if (last != null && last.whole().equals(whole)) {
             return;

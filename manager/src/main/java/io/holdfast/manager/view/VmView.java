@@ -93,6 +93,32 @@ public final class VmView {
         return result;
     }
 
+    /** What changes often about a VM, cheap to compare. Also takes note of since when the VM is in its state. */
+    Glance glance(State state, Vm vm) {
+        Placement placement = state.placements().get(vm.id());
+        Recovery recovery = state.recoveries().get(vm.id());
+        String word = word(state, vm, placement, recovery);
+        return new Glance(
+                vm,
+                placement,
+                recovery,
+                state.moves().get(vm.id()),
+                word,
+                sightings.since(vm.id() + "/vm", word),
+                heartbeat(state, vm, placement),
+                protection.apply(state, vm));
+    }
+
+    record Glance(
+            Vm vm,
+            @Nullable Placement placement,
+            @Nullable Recovery recovery,
+            @Nullable Move move,
+            String word,
+            long sinceWallMillis,
+            String heartbeat,
+            Protection protection) {}
+
     private static void hardware(ObjectNode into, State state, Hardware hardware) {
         ObjectNode node = into.putObject("hardware")
                 .put("machine", Texts.code(hardware.machine()))

@@ -1,0 +1,34 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PagesTest {
+    @Test
+    void listsArePagedAndFilteredByTheServer(@TempDir Path directory) {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 3, 3);
+            for (String list : new String[] {"/vms", "/hosts"}) {
+                JsonNode first = manager.get(list + "?limit=2").body();
+                assertThat(first.path("items")).hasSize(2);
+                assertThat(first.path("total").asInt()).isEqualTo(3);
+                JsonNode rest = manager.get(
+                                list + "?limit=1&after=" + first.path("next").asText())
+                        .body();
+                assertThat(rest.at("/items/0/id"))
+                        .isEqualTo(manager.get(list).body().at("/items/2/id"));
+                assertThat(rest.path("next").isNull()).isTrue();
+                assertThat(manager.get(list + "?limit=0").status()).isEqualTo(400);
+            }
+            assertThat(manager.get("/vms?search=M2&state=running").items()).hasSize(1);
+            assertThat(manager.get("/vms?state=stopped").items()).isEmpty();
+            assertThat(manager.get("/vms?tag=web").items()).isEmpty();
+        }
+    }
+}
