@@ -6,6 +6,12 @@
   <artifactId>holdfast-bench</artifactId>
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
+    <!-- "bench live" starts the manager as a process, and plays agents by their pure rules. -->
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-manager</artifactId></dependency>
+    <dependency>
+      <groupId>io.holdfast</groupId><artifactId>holdfast-agent</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     <dependency>
       <groupId>com.google.ortools</groupId><artifactId>ortools-java</artifactId><version>${ortools.version}</version>

@@ -1,5 +1,6 @@
 package io.holdfast.bench;
 
+import io.holdfast.bench.live.LiveBenchmark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -37,6 +38,10 @@ public final class Main {
               How many VMs the planner places on 20 hard instances, beside what the constraint solver CP-SAT (OR-Tools) finds in N seconds of
               computing each (60: 20 minutes in all). Exit code 1 when the planner places over 0.5 % fewer.
 
+            ./holdfast bench live [--json] [--hosts N] [--vms N] [--seconds N]
+              Plays N hosts (50; 4 to 2000) with N VMs each (20; 1 to 32) against a real manager, over the real protocol. Measures
+              N quiet seconds (20), the death of a host, a restart of the manager, and the death of a rack.
+
             ./holdfast bench balance
             The balancer beside CP-SAT on 20 instances. Exit code 1 when it ends over 5 % higher, or needs over half the moves.
 
@@ -60,6 +65,9 @@ public final class Main {
             System.exit(BalanceComparison.run() ? 0 : 1);
         }
         boolean json = words.remove("--json");
+        if (words.remove("live")) {
+            System.exit(LiveBenchmark.run(words, json));
+        }
         if (words.remove("solver")) {
             System.exit(solver(words, json));
         }

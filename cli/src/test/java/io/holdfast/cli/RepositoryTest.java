@@ -49,7 +49,7 @@ class RepositoryTest {
             "supervisor", Set.of(),
             "cli", Set.of(),
             "simulator", Set.of("core", "protocol", "agent"),
-            "bench", Set.of("core"),
+            "bench", Set.of("core", "agent", "manager"),
             "lab", Set.of("cli", "supervisor", "agent", "manager"));
 
     @Test

@@ -1,0 +1,196 @@
+package io.holdfast.bench.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** {@code ./holdfast bench live}: what a real manager costs under many hosts, and how fast it restarts their VMs. */
+public final class LiveBenchmark {
+    private static final int RACK_HOSTS = 25;
+    private static final int SAMPLES = 21;
+
+    /** One result; {@code benchmark} is its name for programs. */
+    public record Figure(String benchmark, String what, double value, String unit) {}
+
+    private final ManagerUnderLoad manager;
+    private final PlayedFleet fleet;
+    private final List<Figure> figures = new ArrayList<>();
+
+    private LiveBenchmark(ManagerUnderLoad manager, PlayedFleet fleet) {
+        this.manager = manager;
+        this.fleet = fleet;
+    }
+
+    /** Measures and prints. Gives the exit code: 0 measured, 1 broken off, 2 wrong usage. */
+    public static int run(List<String> arguments, boolean json) {
+        List<String> words = new ArrayList<>(arguments);
+        int hosts = option(words, "--hosts", 50, 4, 2000);
+        int vms = option(words, "--vms", 20, 1, 32);
+        int seconds = option(words, "--seconds", 20, 1, 86_400);
+        if (!words.isEmpty()) {
+            System.err.println("holdfast: cannot use '" + String.join(" ", words) + "'. See ./holdfast bench --help");
+            return 2;
+        }
+        System.setProperty("org.jooq.no-logo", "true");
+        System.setProperty("org.jooq.no-tips", "true");
+        Path home = Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath();
+        // Not in /tmp, which may be memory: every decision waits for a flush.
+        Path directory = home.resolve("bench/target/live-" + System.currentTimeMillis());
+        try {
+            List<Figure> figures = measure(home, Files.createDirectories(directory), hosts, vms, seconds);
+            if (json) {
+                System.out.println(new JsonMapper().writeValueAsString(Map.of("results", figures)));
+            } else {
+                figures.forEach(each ->
+                        System.out.printf(Locale.ROOT, "%-66s %10.2f %s%n", each.what(), each.value(), each.unit()));
+            }
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+            return 0;
+        } catch (IOException | InterruptedException | RuntimeException failure) {
+            System.err.println("holdfast: " + failure.getMessage() + ". See " + directory.resolve("manager.log"));
+            return 1;
+        }
+    }
+
+    /** Takes an option out of the words; a wrong one stays there. */
+    private static int option(List<String> words, String name, int usual, int least, int most) {
+        int at = words.indexOf(name);
+        if (at < 0 || at + 1 == words.size() || !words.get(at + 1).matches("\\d{1,6}")) {
+            return usual;
+        }
+        int value = Integer.parseInt(words.get(at + 1));
+        if (value >= least && value <= most) {
+            words.subList(at, at + 2).clear();
+        }
+        return value;
+    }
+
+    static List<Figure> measure(Path home, Path directory, int hosts, int vmsEach, int seconds)
+            throws IOException, InterruptedException {
+        try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory);
+                PlayedFleet fleet = new PlayedFleet(manager)) {
+            PlayedFleet.await("the manager leads", manager::leads);
+            fleet.build(hosts, vmsEach);
+            LiveBenchmark bench = new LiveBenchmark(manager, fleet);
+            bench.steady(seconds);
+            bench.latency("page", "GET /vms, first 100 (median)", _ -> manager.get("/vms?limit=100"));
+            bench.latency(
+                    "write",
+                    "a write (median)",
+                    number -> manager.send("PATCH", "/vms/host0-vm0", "{'notes': '" + number + "'}"));
+            List<PlayedAgent> first = fleet.clusters.getFirst().hosts.stream()
+                    .filter(host -> !host.runs.isEmpty())
+                    .toList();
+            bench.cut("host", first.subList(0, 1));
+            double peak = manager.peakMebibytes();
+            bench.restart();
+            bench.cut("rack", first.subList(1, 1 + Math.clamp(first.size() / 5, 1, RACK_HOSTS)));
+            bench.add("memory", "manager: most resident memory", Math.max(peak, manager.peakMebibytes()), "MiB");
+            bench.add("fenced", "living hosts fenced", manager.fenced(), "");
+            bench.add("twice", "VMs that run twice", fleet.running() - hosts * vmsEach, "");
+            return bench.figures;
+        }
+    }
+
+    private void add(String name, String what, double value, String unit) {
+        figures.add(new Figure(name, what, value, unit));
+    }
+
+    private void steady(int seconds) throws InterruptedException {
+        System.err.println("Measuring for " + seconds + " s");
+        long bytes = bytes();
+        long reports = reports();
+        long cpu = manager.cpuNanos();
+        long begun = System.nanoTime();
+        Thread.sleep(Duration.ofSeconds(seconds));
+        double nanos = (double) (System.nanoTime() - begun);
+        add("cpu", "manager: processor, steady", (manager.cpuNanos() - cpu) / nanos, "cores");
+        add("reports", "reports", (reports() - reports) * 1e9 / nanos, "/s");
+        add("report", "a report (mean)", (double) (bytes() - bytes) / Math.max(1, reports() - reports), "bytes");
+    }
+
+    private long bytes() {
+        return fleet.agents.stream().mapToLong(agent -> agent.reportBytes.sum()).sum();
+    }
+
+    private long reports() {
+        return fleet.agents.stream().mapToLong(agent -> agent.reports.sum()).sum();
+    }
+
+    private void latency(String name, String what, IntConsumer request) {
+        long[] nanos = IntStream.range(0, SAMPLES)
+                .mapToLong(number -> {
+                    long begun = System.nanoTime();
+                    request.accept(number);
+                    return System.nanoTime() - begun;
+                })
+                .sorted()
+                .toArray();
+        add(name, what, nanos[SAMPLES / 2] / 1e6, "ms");
+    }
+
+    private void cut(String name, List<PlayedAgent> victims) throws IOException {
+        System.err.println("Cutting the power of a " + name);
+        int all = fleet.running();
+        long cpu = manager.cpuNanos();
+        fleet.cut(victims);
+        String what = (victims.size() == 1 ? "1 host" : victims.size() + " hosts") + " with "
+                + victims.stream().mapToInt(host -> host.runs.size()).sum() + " VMs lost: ";
+        PlayedFleet.await("the VMs of the " + name + " run again", () -> fleet.running() >= all);
+        add(name + "Cpu", what + "manager's processor time", (manager.cpuNanos() - cpu) / 1e9, "s");
+        PlayedAgent last = victims.stream()
+                .max(Comparator.comparingLong(host -> host.reportedWallMillis))
+                .orElseThrow();
+        long silent = last.reportedWallMillis;
+        long started = fleet.agents.stream()
+                .mapToLong(host -> host.startedWallMillis)
+                .max()
+                .orElseThrow();
+        if (name.equals("host")) {
+            add(
+                    "suspicion",
+                    what + "last report to suspicion",
+                    seconds(silent, manager.get("/failovers/latest").path("startedAt")),
+                    "s");
+            manager.get("/events?limit=1000&host=" + last.id)
+                    .path("items")
+                    .valueStream()
+                    .filter(line -> line.path("code").asText().equals("host-verdict-dead"))
+                    .findFirst()
+                    .ifPresent(line ->
+                            add("verdict", what + "last report to verdict", seconds(silent, line.path("at")), "s"));
+        }
+        add(name, what + "last report to last start command", (started - silent) / 1e3, "s");
+    }
+
+    private static double seconds(long fromWallMillis, JsonNode instant) {
+        return (Instant.parse(instant.asText()).toEpochMilli() - fromWallMillis) / 1e3;
+    }
+
+    private void restart() throws IOException {
+        System.err.println("Killing the manager");
+        long begun = System.nanoTime();
+        manager.restart();
+        PlayedFleet.await("the manager leads again", manager::leads);
+        add("leads", "manager killed: leads again", (System.nanoTime() - begun) / 1e9, "s");
+        fleet.awaitHealthy();
+        add("healthy", "manager killed: all hosts report again", (System.nanoTime() - begun) / 1e9, "s");
+        add("restartCpu", "manager killed: processor time until then", manager.cpuNanos() / 1e9, "s");
+    }
+}

@@ -1,0 +1,164 @@
+package io.holdfast.bench.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.holdfast.manager.store.Database;
+import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.store.RecordJson;
+import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.store.SqlLedger;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+
+/** A real manager, started by its own script, on the loopback. Its BMCs are a script that looks for files. */
+final class ManagerUnderLoad implements AutoCloseable {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    final int agentPort;
+    private final int restPort;
+    private final Path home;
+    private final Path directory;
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private volatile Process process;
+    private final Thread atExit = new Thread(this::kill);
+
+    ManagerUnderLoad(Path home, Path directory) throws IOException {
+        this.home = home;
+        this.directory = directory;
+        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            restPort = one.getLocalPort();
+            agentPort = other.getLocalPort();
+        }
+        Path tool = Files.writeString(directory.resolve("ipmitool"), """
+                #!/bin/sh
+                while [ "$1" != -H ]; do shift; done
+                case "$*" in *"power off") echo "$2" >>"${0%/*}/fenced" ;; esac
+                [ -e "${0%/*}/off-$2" ] && echo Chassis Power is off || echo Chassis Power is on
+                """);
+        Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+        process = launch();
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    private Process launch() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                "sh",
+                home.resolve("manager/src/main/dist/holdfast-manager").toString(),
+                "--state",
+                directory.resolve("state").toString(),
+                "--listen",
+                "127.0.0.1:" + restPort,
+                "--agent.listen",
+                "127.0.0.1:" + agentPort,
+                "--ipmitool",
+                directory.resolve("ipmitool").toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("HOLDFAST_MANAGER_LIB", System.getProperty("java.class.path"));
+        return builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("manager.log").toFile()))
+                .start();
+    }
+
+    /** SIGKILL, and a new process. */
+    void restart() throws IOException {
+        kill();
+        process = launch();
+    }
+
+    boolean leads() {
+        if (!process.isAlive()) {
+            throw new IllegalStateException("the manager has ended with exit code " + process.exitValue());
+        }
+        try {
+            return get("/status").path("role").asText().equals("leader");
+        } catch (UncheckedIOException starting) {
+            return false;
+        }
+    }
+
+    void showPowerOff(String host) throws IOException {
+        Files.createFile(directory.resolve("off-" + host));
+    }
+
+    /** How often a BMC was told to cut the power. */
+    int fenced() throws IOException {
+        Path file = directory.resolve("fenced");
+        return Files.exists(file) ? Files.readAllLines(file).size() : 0;
+    }
+
+    long cpuNanos() {
+        return process.info().totalCpuDuration().orElseThrow().toNanos();
+    }
+
+    /** The most resident memory of this process so far. */
+    double peakMebibytes() throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+                        .filter(line -> line.startsWith("VmHWM:"))
+                        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                        .sum()
+                / 1024.0;
+    }
+
+    JsonNode get(String path) {
+        return send("GET", path, "");
+    }
+
+    /** One request as root. The body has single quotes for double ones. A refusal is an exception. */
+    JsonNode send(String method, String path, String body) {
+        try {
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + restPort + "/api/v1" + path))
+                    .header(
+                            "Authorization",
+                            "Bearer "
+                                    + Files.readString(directory.resolve("state/root.key"))
+                                            .strip())
+                    .header("Content-Type", "application/json")
+                    .timeout(Duration.ofMinutes(2))
+                    .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                    .build();
+            HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+            if (response.statusCode() >= 300) {
+                throw new IOException(response.body());
+            }
+            return JSON.readTree(response.body());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(method + " " + path + ": " + failure.getMessage(), failure);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", stop);
+        }
+    }
+
+    /** Its database, while it does not run. */
+    Ledger ledger() throws IOException {
+        return new SqlLedger(
+                Database.sqlite(directory.resolve("state/holdfast.db")),
+                new RecordJson(),
+                SecretBox.openOrCreate(directory.resolve("state/pki/secrets.key")),
+                System::currentTimeMillis);
+    }
+
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close() {
+        kill();
+        http.shutdownNow();
+        Runtime.getRuntime().removeShutdownHook(atExit);
+    }
+}

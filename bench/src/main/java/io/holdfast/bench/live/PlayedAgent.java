@@ -1,0 +1,287 @@
+package io.holdfast.bench.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.stub.StreamObserver;
+import io.holdfast.agent.rule.WitnessRule;
+import io.holdfast.protocol.agent.AgentLinkGrpc;
+import io.holdfast.protocol.agent.AgentMessage;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Hello;
+import io.holdfast.protocol.agent.LeaseObservation;
+import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.ManagerMessage;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.PeerAnswer;
+import io.holdfast.protocol.agent.PlaneState;
+import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.SlotVm;
+import io.holdfast.protocol.agent.VirtualMachine;
+import io.holdfast.protocol.agent.VmState;
+import io.holdfast.protocol.agent.Watchdog;
+import io.holdfast.protocol.agent.Welcome;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** One host's agent on a real connection with mutual TLS. Its VMs start at once, and its storage is shared memory. */
+final class PlayedAgent implements AutoCloseable {
+    /** Of reports and of renewals, as in a cluster with default settings. */
+    static final long INTERVAL_NANOS = 500_000_000;
+
+    /** What the agents of one cluster share. */
+    static final class Storage {
+        /** In the order of their slots. */
+        final List<PlayedAgent> hosts = new CopyOnWriteArrayList<>();
+
+        volatile ByteString token = ByteString.EMPTY;
+    }
+
+    final String name;
+    final String id;
+    /** The run of each VM here, by the VM's id. */
+    final Map<String, Long> runs = new ConcurrentHashMap<>();
+
+    final LongAdder reportBytes = new LongAdder();
+    final LongAdder reports = new LongAdder();
+    volatile long reportedWallMillis;
+    volatile long startedWallMillis;
+
+    private final int slot;
+    private final Storage storage;
+    private final ManagedChannel channel;
+    private final WitnessRule rule = new WitnessRule();
+    private volatile long renewals;
+    private volatile long renewedNanos;
+    private volatile boolean powered = true;
+    private @Nullable StreamObserver<AgentMessage> stream;
+    private @Nullable Welcome welcome;
+
+    PlayedAgent(JsonNode enrolment, int slot, int port, Storage storage) throws IOException {
+        name = enrolment.path("hostName").asText();
+        id = enrolment.path("hostId").asText();
+        this.slot = slot;
+        this.storage = storage;
+        channel = Grpc.newChannelBuilderForAddress(
+                        "127.0.0.1",
+                        port,
+                        TlsChannelCredentials.newBuilder()
+                                .keyManager(pem(enrolment, "certificate"), pem(enrolment, "key"))
+                                .trustManager(pem(enrolment, "ca"))
+                                .build())
+                .directExecutor()
+                .build();
+    }
+
+    private static InputStream pem(JsonNode enrolment, String field) {
+        return new ByteArrayInputStream(enrolment.path(field).asText().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Falls silent. The connection stays open, as after a real power cut. */
+    synchronized void powerOff() {
+        powered = false;
+    }
+
+    boolean powered() {
+        return powered;
+    }
+
+    /** Renews the lease, and reports or dials. */
+    synchronized void beat() {
+        if (!powered) {
+            return;
+        }
+        renewedNanos = System.nanoTime();
+        renewals++;
+        if (stream == null) {
+            dial();
+        } else {
+            report();
+        }
+    }
+
+    private void dial() {
+        channel.resetConnectBackoff();
+        Incoming incoming = new Incoming();
+        StreamObserver<AgentMessage> opened = AgentLinkGrpc.newStub(channel).open(incoming);
+        stream = incoming.ended ? null : opened;
+        send(AgentMessage.newBuilder()
+                .setHello(Hello.newBuilder()
+                        .setHostId(id)
+                        .setBootId(id)
+                        .setMachine(id)
+                        .setAgentStart(1)
+                        .setVersion("0.1.0")
+                        .setCpuCores(64)
+                        .setMemoryBytes(512L << 30)
+                        .setAccelerator("KVM")
+                        .setKnowsHardware(true)));
+    }
+
+    private void send(AgentMessage.Builder message) {
+        if (stream != null && powered) {
+            stream.onNext(message.build());
+        }
+    }
+
+    /** Also between two beats, as an agent does when a lease has stood still for two renewals. */
+    synchronized void report() {
+        Welcome told = welcome;
+        if (told == null || !powered) {
+            return;
+        }
+        reports.increment();
+        reportedWallMillis = System.currentTimeMillis();
+        Report.Builder report = Report.newBuilder()
+                .setSequence(reports.sum())
+                .setWallMillis(reportedWallMillis)
+                .setHighestEpoch(told.getEpoch())
+                .setLeaseProfile(told.getLease())
+                .setLibvirtConnected(true)
+                .setInventoryComplete(true)
+                .setCpuLoadCores(runs.size() / 2.0 + renewals % 7 / 10.0)
+                .setWatchdog(Watchdog.newBuilder()
+                        .setArmed(true)
+                        .setTimeoutMillis(told.getLease().getWatchdogMillis()));
+        runs.forEach((vm, run) -> report.addVms(
+                VirtualMachine.newBuilder().setVmId(vm).setRun(run).setState(VmState.VM_RUNNING)));
+        for (Datastore datastore : told.getDatastoresList()) {
+            report.addLeases(LeaseStatus.newBuilder()
+                    .setDatastoreId(datastore.getDatastoreId())
+                    .setGeneration(1)
+                    .setSequence(renewals)
+                    .setHeld(true));
+            observe(report, datastore.getDatastoreId(), told.getWitnesses());
+        }
+        Report whole = report.build();
+        reportBytes.add(whole.getSerializedSize());
+        send(AgentMessage.newBuilder().setReport(whole));
+    }
+
+    private void observe(Report.Builder report, String datastore, int witnesses) {
+        long now = System.nanoTime();
+        List<PlayedAgent> others = new ArrayList<>(storage.hosts);
+        others.remove(this);
+        List<WitnessRule.Peer> peers = new ArrayList<>(others.size());
+        for (PlayedAgent other : others) {
+            peers.add(new WitnessRule.Peer(
+                    other.id,
+                    other.slot,
+                    WitnessRule.standsStill(other.unchangedNanos(now), INTERVAL_NANOS),
+                    false,
+                    false));
+        }
+        List<WitnessRule.Detail> details = rule.choose(peers, slot, witnesses, now);
+        for (int at = 0; at < others.size(); at++) {
+            if (details.get(at) != WitnessRule.Detail.NOTHING) {
+                report.addObservations(others.get(at).slot(details.get(at), now).setDatastoreId(datastore));
+            }
+        }
+    }
+
+    /** A generator that falls behind must not make living hosts look dead. */
+    long unchangedNanos(long now) {
+        return Math.clamp(now - renewedNanos, 0, powered ? INTERVAL_NANOS : Long.MAX_VALUE);
+    }
+
+    private LeaseObservation.Builder slot(WitnessRule.Detail detail, long now) {
+        LeaseObservation.Builder seen = LeaseObservation.newBuilder()
+                .setHostId(id)
+                .setGeneration(1)
+                .setSequence(renewals)
+                .setUnchangedMillis(unchangedNanos(now) / 1_000_000)
+                .setObserverHeld(true)
+                .setManagement(PlaneState.PLANE_OK)
+                .setRunsLeftOut(detail != WitnessRule.Detail.WHOLE);
+        if (detail == WitnessRule.Detail.WHOLE) {
+            runs.forEach(
+                    (vm, run) -> seen.addVms(SlotVm.newBuilder().setVmId(vm).setRun(run)));
+        }
+        return seen;
+    }
+
+    private synchronized void receive(ManagerMessage message) {
+        if (message.hasWelcome()) {
+            welcome = message.getWelcome().toBuilder().clearPeers().build();
+        } else if (message.hasCommand() && powered) {
+            obey(message.getCommand());
+        }
+    }
+
+    private void obey(Command command) {
+        CommandResult.Builder result = CommandResult.newBuilder()
+                .setOperationId(command.getOperationId())
+                .setOutcome(Outcome.DONE);
+        switch (command.getKindCase()) {
+            case START_VM -> {
+                startedWallMillis = System.currentTimeMillis();
+                runs.put(command.getStartVm().getVmId(), command.getStartVm().getRun());
+            }
+            case PROBE_PEER -> {
+                String suspect = command.getProbePeer().getHostId();
+                rule.suspected(suspect, System.nanoTime());
+                if (storage.hosts.stream().noneMatch(host -> host.powered && host.id.equals(suspect))) {
+                    CompletableFuture.delayedExecutor(command.getProbePeer().getTimeoutMillis(), TimeUnit.MILLISECONDS)
+                            .execute(() -> answer(result.setPeerAnswer(PeerAnswer.PEER_SILENT)));
+                    return;
+                }
+                result.setPeerAnswer(PeerAnswer.PEER_AGENT_ANSWERS);
+            }
+            case PROBE_DATASTORE -> {
+                if (!command.getProbeDatastore().getWriteToken().isEmpty()) {
+                    storage.token = command.getProbeDatastore().getWriteToken();
+                }
+                result.setToken(storage.token);
+            }
+            default -> result.setOutcome(Outcome.REFUSED).setMessage("a played agent does not do that");
+        }
+        answer(result);
+    }
+
+    private synchronized void answer(CommandResult.Builder result) {
+        send(AgentMessage.newBuilder().setResult(result));
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+
+    private final class Incoming implements StreamObserver<ManagerMessage> {
+        private boolean ended;
+
+        @Override
+        public void onNext(ManagerMessage message) {
+            receive(message);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            onCompleted();
+        }
+
+        @Override
+        public void onCompleted() {
+            synchronized (PlayedAgent.this) {
+                ended = true;
+                stream = null;
+                welcome = null;
+            }
+        }
+    }
+}
