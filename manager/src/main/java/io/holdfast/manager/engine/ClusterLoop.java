@@ -156,6 +156,7 @@ public final class ClusterLoop implements AutoCloseable {
     private void put(Item item) {
         synchronized (intake) {
             while (!queue.offer(item)) {
+                tickWaits.set(false);
                 if (queue.poll() instanceof Item.Asked asked) {
                     asked.answer().completeExceptionally(new BusyException());
                 }
@@ -185,6 +186,7 @@ public final class ClusterLoop implements AutoCloseable {
     public void learn(Function<Now, Event> what) {
         synchronized (intake) {
             if (!queue.offer(new Item.Learned(what.apply(clock.get())))) {
+                tickWaits.set(false); // It may have been the tick, and then no other would ever follow.
                 LOG.warn("Cluster {} is more than {} events behind: dropped one", cluster, QUEUE_LIMIT);
             }
         }
