@@ -2,7 +2,6 @@ package io.holdfast.manager;
 
 import io.holdfast.core.Alarm;
 import io.holdfast.core.Now;
-import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.access.People;
@@ -13,6 +12,7 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.CommandRunner;
 import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentConfigurations;
 import io.holdfast.manager.link.AgentLink;
@@ -39,7 +39,6 @@ import io.holdfast.manager.rest.RestServer;
 import io.holdfast.manager.rest.Route;
 import io.holdfast.manager.rest.SetupProgram;
 import io.holdfast.manager.store.DeposedException;
-import io.holdfast.manager.store.LeadershipStore;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.view.DatabaseWatch;
@@ -64,7 +63,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,7 +119,7 @@ public final class Manager implements AutoCloseable {
             PowerControl power,
             AgentLinkFactory agentLink,
             Consumer<End> end,
-            @Nullable Pair pair,
+            Leading.@Nullable Pair pair,
             AutoCloseable guard) {}
 
     /** Why a manager's process has to end by itself. */
@@ -142,21 +140,6 @@ public final class Manager implements AutoCloseable {
             return exitCode;
         }
     }
-
-    /**
-     * What one of a pair needs besides.
-     *
-     * @param store closed by the manager
-     * @param clock monotonic, counts suspend
-     * @param migrate brings the schema up to date, called while this process leads
-     * @param supervisor what the supervisor of this node says
-     */
-    public record Pair(
-            LeadershipStore store,
-            LeadershipTerms terms,
-            LongSupplier clock,
-            Runnable migrate,
-            Supplier<SupervisorWatch.Sight> supervisor) {}
 
     /** Makes the agent link. */
     public interface AgentLinkFactory {
@@ -213,12 +196,16 @@ public final class Manager implements AutoCloseable {
         HostSessions sessions = new HostSessions(link, PROBE_LIMIT);
         AgentRouter router = new AgentRouter(configurations, clusters, probe, sessions, arbiters, hostSights, ledger);
         router.results(runner);
-        Pair pair = world.pair();
+        Leading.Pair pair = world.pair();
         Supplier<SupervisorWatch.Sight> supervisor = pair == null ? () -> SupervisorWatch.NONE : pair.supervisor();
         SetupProgram setup = new SetupProgram(settings.supervisorProgram(), settings.supervisorState());
         leading = new Leading(
-                settings.managerId(),
-                world,
+                new Leading.Node(
+                        settings.managerId(),
+                        world.clock(),
+                        ledger,
+                        pair,
+                        () -> world.end().accept(End.DEPOSED)),
                 clusters,
                 runner,
                 new VmCopies(link, probe, box),

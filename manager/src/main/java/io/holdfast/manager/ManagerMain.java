@@ -4,6 +4,7 @@ import io.holdfast.core.Now;
 import io.holdfast.manager.ManagerSettings.DatabaseSettings;
 import io.holdfast.manager.ManagerSettings.InvalidSettingException;
 import io.holdfast.manager.leadership.BootClock;
+import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentLinkServer;
 import io.holdfast.manager.power.IpmitoolPower;
@@ -152,7 +153,7 @@ public final class ManagerMain {
         Database database = database(settings);
         SupervisorWatch supervisor = new SupervisorWatch(settings.supervisor(), System::currentTimeMillis);
         supervisor.start();
-        Manager.Pair pair = new Manager.Pair(
+        Leading.Pair pair = new Leading.Pair(
                 new SqlLeadershipStore(database, ROW_LIMIT),
                 replicated.terms(),
                 new BootClock(),
@@ -168,7 +169,7 @@ public final class ManagerMain {
             ManagerSettings settings,
             Database database,
             Consumer<Manager.End> end,
-            Manager.@Nullable Pair pair,
+            Leading.@Nullable Pair pair,
             AutoCloseable guard)
             throws IOException {
         SecretBox box = SecretBox.openOrCreate(settings.state().resolve("pki/secrets.key"));

@@ -5,6 +5,7 @@ import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.ManagerSettings.DatabaseSettings;
 import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.leadership.BootClock;
+import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.power.IpmitoolPower;
 import io.holdfast.manager.store.Database;
@@ -71,7 +72,7 @@ final class TrainingRun {
                 false);
         SupervisorWatch supervisor = new SupervisorWatch(settings.supervisor(), System::currentTimeMillis);
         supervisor.start();
-        Manager.Pair pair = new Manager.Pair(
+        Leading.Pair pair = new Leading.Pair(
                 new SqlLeadershipStore(database, LIMIT),
                 LeadershipTerms.STANDARD,
                 new BootClock(),

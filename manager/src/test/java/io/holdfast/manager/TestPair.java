@@ -6,6 +6,7 @@ import io.holdfast.core.Now;
 import io.holdfast.core.leadership.LeadershipRow;
 import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.leadership.BootClock;
+import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentListener;
 import io.holdfast.manager.store.Database;
@@ -190,7 +191,7 @@ final class TestPair implements AutoCloseable {
                     new StoppableRow(new SqlLeadershipStore(database, Duration.ofSeconds(3))),
                     new StoppableClock(),
                     new AtomicReference<>());
-            Manager.Pair pair = new Manager.Pair(
+            Leading.Pair pair = new Leading.Pair(
                     parts.row, LeadershipTerms.STANDARD, parts.clock, database::migrate, () -> SupervisorWatch.NONE);
             Manager manager = new Manager(
                     new ManagerSettings(

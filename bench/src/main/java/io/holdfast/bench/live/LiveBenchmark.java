@@ -113,7 +113,8 @@ public final class LiveBenchmark {
     }
 
     private void steady(int seconds) throws InterruptedException {
-        System.err.println("Measuring for " + seconds + " s");
+        System.err.println("Warming up, then measuring for " + seconds + " s");
+        Thread.sleep(Duration.ofSeconds(Math.min(seconds, 10)));
         long bytes = bytes();
         long reports = reports();
         long cpu = manager.cpuNanos();

@@ -25,6 +25,7 @@ import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.lease.SlotSeals;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +67,8 @@ final class PlayedAgent implements AutoCloseable {
     private final Storage storage;
     private final ManagedChannel channel;
     private final WitnessRule rule = new WitnessRule();
-    private volatile long renewals;
+    private volatile LeaseObservation written = LeaseObservation.getDefaultInstance();
+    private long renewals;
     private volatile long renewedNanos;
     private volatile boolean powered = true;
     private @Nullable StreamObserver<AgentMessage> stream;
@@ -108,6 +110,7 @@ final class PlayedAgent implements AutoCloseable {
         }
         renewedNanos = System.nanoTime();
         renewals++;
+        writeSlot();
         if (stream == null) {
             dial();
         } else {
@@ -165,6 +168,7 @@ final class PlayedAgent implements AutoCloseable {
                     .setDatastoreId(datastore.getDatastoreId())
                     .setGeneration(1)
                     .setSequence(renewals)
+                    .setSlotKey(written.getSeal().getKeyNumber())
                     .setHeld(true));
             observe(report, datastore.getDatastoreId(), told.getWitnesses());
         }
@@ -199,20 +203,26 @@ final class PlayedAgent implements AutoCloseable {
         return Math.clamp(now - renewedNanos, 0, powered ? INTERVAL_NANOS : Long.MAX_VALUE);
     }
 
-    private LeaseObservation.Builder slot(WitnessRule.Detail detail, long now) {
-        LeaseObservation.Builder seen = LeaseObservation.newBuilder()
-                .setHostId(id)
-                .setGeneration(1)
-                .setSequence(renewals)
-                .setUnchangedMillis(unchangedNanos(now) / 1_000_000)
-                .setObserverHeld(true)
-                .setManagement(PlaneState.PLANE_OK)
-                .setRunsLeftOut(detail != WitnessRule.Detail.WHOLE);
-        if (detail == WitnessRule.Detail.WHOLE) {
+    private void writeSlot() {
+        if (welcome != null && welcome.getLeader() && welcome.getDatastoresCount() > 0) {
+            LeaseObservation.Builder next = LeaseObservation.newBuilder()
+                    .setDatastoreId(welcome.getDatastores(0).getDatastoreId())
+                    .setGeneration(1)
+                    .setSequence(renewals)
+                    .setHostId(id)
+                    .setManagement(PlaneState.PLANE_OK);
             runs.forEach(
-                    (vm, run) -> seen.addVms(SlotVm.newBuilder().setVmId(vm).setRun(run)));
+                    (vm, run) -> next.addVms(SlotVm.newBuilder().setVmId(vm).setRun(run)));
+            written = next.setSeal(SlotSeals.of(welcome.getSlotKey(), next)).build();
         }
-        return seen;
+    }
+
+    private LeaseObservation.Builder slot(WitnessRule.Detail detail, long now) {
+        LeaseObservation.Builder seen = written.toBuilder()
+                .setHostId(id)
+                .setUnchangedMillis(unchangedNanos(now) / 1_000_000)
+                .setObserverHeld(true);
+        return detail == WitnessRule.Detail.WHOLE ? seen : seen.clearVms().setRunsLeftOut(true);
     }
 
     private synchronized void receive(ManagerMessage message) {

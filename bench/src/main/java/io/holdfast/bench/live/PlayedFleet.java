@@ -45,6 +45,8 @@ final class PlayedFleet implements AutoCloseable {
     }
 
     void build(int hosts, int vmsEach) throws IOException {
+        // Each agent's key passes through a key store in memory, whose password hash costs a tenth of a second.
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
         int count = Math.ceilDiv(hosts, CLUSTER_HOSTS);
         for (int index = 0; index < count; index++) {
             addCluster("load" + index, (hosts + index) / count);

@@ -115,18 +115,28 @@ final class Board {
     }
 
     private void reachability() {
+        // Most VMs need the same datastores and networks.
+        Map<List<List<Object>>, BitSet> byNeeds = new HashMap<>();
         for (List<PlanVm> unit : members) {
             BitSet set = new BitSet(hosts.size());
-            for (int host = 0; host < hosts.size(); host++) {
-                if (reaches(hosts.get(host), unit)) {
-                    set.set(host);
-                }
-            }
+            set.or(byNeeds.computeIfAbsent(
+                    unit.stream()
+                            .map(vm -> List.<Object>of(vm.datastores(), vm.networks(), vm.excluded()))
+                            .toList(),
+                    _ -> reaching(unit)));
             allowed.add(set);
             hostRank.add(null);
             groups.add(new ArrayList<>());
             strictRule.add(null);
         }
+    }
+
+    private BitSet reaching(List<PlanVm> unit) {
+        BitSet set = new BitSet(hosts.size());
+        for (int host = 0; host < hosts.size(); host++) {
+            set.set(host, reaches(hosts.get(host), unit));
+        }
+        return set;
     }
 
     private static boolean reaches(PlanHost host, List<PlanVm> unit) {

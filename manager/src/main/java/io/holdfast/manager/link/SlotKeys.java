@@ -35,6 +35,9 @@ public final class SlotKeys {
      */
     public record Checked(Report report, long keyInUse, List<DatastoreId> forged, boolean news) {}
 
+    private static final int MOST_REMEMBERED = 10_000;
+
+    private final Map<String, LeaseObservation> lastSealed = new ConcurrentHashMap<>();
     private final BiFunction<String, Long, byte[]> secrets;
     private final Map<String, Long> numbers = new ConcurrentHashMap<>();
 
@@ -95,8 +98,24 @@ public final class SlotKeys {
 
     private boolean genuine(State state, LeaseObservation seen) {
         long number = seen.getSeal().getKeyNumber();
-        return number >= keyInUse(state, new HostId(seen.getHostId()))
-                && (number == 0 || SlotSeals.holds(key(seen.getHostId(), number), seen));
+        return number >= keyInUse(state, new HostId(seen.getHostId())) && (number == 0 || sealed(seen));
+    }
+
+    /** All observers report the same slot of a dead host, twice a second. Its seal is computed once. */
+    private boolean sealed(LeaseObservation seen) {
+        LeaseObservation content = seen.toBuilder().clearUnchangedMillis().build();
+        String slot = seen.getHostId() + "/" + seen.getDatastoreId() + "/" + seen.getRunsLeftOut();
+        if (content.equals(lastSealed.get(slot))) {
+            return true;
+        }
+        if (!SlotSeals.holds(key(seen.getHostId(), seen.getSeal().getKeyNumber()), seen)) {
+            return false;
+        }
+        if (lastSealed.size() >= MOST_REMEMBERED) {
+            lastSealed.clear();
+        }
+        lastSealed.put(slot, content);
+        return true;
     }
 
     private static long keyInUse(State state, HostId host) {

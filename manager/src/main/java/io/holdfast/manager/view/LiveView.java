@@ -187,7 +187,7 @@ public final class LiveView implements AutoCloseable {
     private void lookAt(State state, Vm vm, boolean inTurn) {
         VmView.Glance glance = vms.glance(state, vm);
         KnownVm known = knownVms.get(vm.id());
-        if (!inTurn && known != null && known.glance().equals(glance)) {
+        if (!inTurn && known != null && known.glance().same(glance)) {
             return;
         }
         String text = "";

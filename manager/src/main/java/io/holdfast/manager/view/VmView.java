@@ -22,6 +22,7 @@ import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +118,20 @@ public final class VmView {
             String word,
             long sinceWallMillis,
             String heartbeat,
-            Protection protection) {}
+            Protection protection) {
+        /** Records that no step has touched are the same objects, and comparing their fields is slow. */
+        @SuppressWarnings("ReferenceEquality")
+        boolean same(Glance other) {
+            return vm == other.vm
+                    && placement == other.placement
+                    && recovery == other.recovery
+                    && move == other.move
+                    && word.equals(other.word)
+                    && sinceWallMillis == other.sinceWallMillis
+                    && heartbeat.equals(other.heartbeat)
+                    && Objects.equals(protection, other.protection);
+        }
+    }
 
     private static void hardware(ObjectNode into, State state, Hardware hardware) {
         ObjectNode node = into.putObject("hardware")

@@ -191,7 +191,7 @@ public final class HostReports {
         }
         Report last = before.report();
         boolean booted = ofAnotherBoot(turn, host);
-        if (OldDatabase.shownBy(turn, host, report, last == null || back || booted)) {
+        if (OldDatabase.shownBy(turn, host, report, back || booted ? null : last)) {
             return;
         }
         if (last == null || !last.watchdog().equals(report.watchdog()) || booted) {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
@@ -94,15 +95,25 @@ public final class OldDatabase {
     /**
      * Looks for something in a report that this database never gave out.
      *
-     * @param first since the host connected, or came back
+     * @param last the report that was looked at before; null: none since the host connected, or came back
      * @return the database is old: nothing else may be concluded from the report
      */
-    static boolean shownBy(StepDraft turn, HostId host, Report report, boolean first) {
+    static boolean shownBy(StepDraft turn, HostId host, Report report, @Nullable Report last) {
+        boolean first = last == null;
         if (report.highestEpoch() > turn.epoch()) {
             epoch(turn, host, report.highestEpoch());
             return true;
         }
-        for (VmStatus status : report.vms()) {
+        Set<VmId> placed = turn.liveOn(host);
+        for (int at = 0; at < report.vms().size(); at++) {
+            VmStatus status = report.vms().get(at);
+            if (last != null
+                    && at < last.vms().size()
+                    && last.vms().get(at).run() == status.run()
+                    && last.vms().get(at).vm().compareTo(status.vm()) == 0
+                    && placed.contains(status.vm())) {
+                continue; // Looking these up again would be half of the work of a quiet cluster.
+            }
             boolean alive = status.state() != VmState.ENDED && status.state() != VmState.UNKNOWN;
             if (neverGivenOut(turn, status.vm(), status.run(), alive)) {
                 return run(turn, host, status.vm(), status.run());
@@ -114,6 +125,12 @@ public final class OldDatabase {
             return false; // Looking at all slots in each report would cost the square of the cluster.
         }
         for (LeaseObservation slot : report.observations()) {
+            if (settled
+                    && (slot.vms().isEmpty()
+                            || !turn.hosts().containsKey(slot.host())
+                            || turn.health(slot.host()).reporting())) {
+                continue;
+            }
             for (SlotVm vm : slot.vms()) {
                 // The slot of a host that died for good lists its VMs for ever, also those that were removed since.
                 boolean alive = !vm.ended()
@@ -235,7 +252,7 @@ public final class OldDatabase {
             Report report = health.report();
             if (report != null
                     && ((known && commit(turn, health.host(), report.highestCommit()))
-                            || shownBy(turn, health.host(), report, true))) {
+                            || shownBy(turn, health.host(), report, null))) {
                 return true;
             }
         }

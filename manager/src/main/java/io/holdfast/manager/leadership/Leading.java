@@ -1,21 +1,20 @@
-package io.holdfast.manager;
+package io.holdfast.manager.leadership;
 
 import io.holdfast.core.Change;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
+import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.CommandRunner;
-import io.holdfast.manager.leadership.LeadershipView;
-import io.holdfast.manager.leadership.PairLeadership;
-import io.holdfast.manager.leadership.PairRole;
-import io.holdfast.manager.leadership.SoloLeadership;
 import io.holdfast.manager.link.AgentConfigurations;
 import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.store.DeposedException;
+import io.holdfast.manager.store.LeadershipStore;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.OperationRecord;
 import io.holdfast.manager.store.StorageException;
@@ -32,12 +31,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the loop of each cluster under this manager's leadership: alone at once, or as one of a pair in its turn. */
-final class Leading {
+public final class Leading {
     private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
     /** After a pause of the whole process, what came in meanwhile is taken in before time is said to have passed. */
     private static final long STALL_MILLIS = 400;
@@ -48,7 +49,7 @@ final class Leading {
     private static final long HAND_OVER_MILLIS = 250;
 
     private final String managerId;
-    private final Manager.World world;
+    private final Node node;
     private final Ledger ledger;
     private final Clusters clusters;
     private final CommandRunner runner;
@@ -63,29 +64,56 @@ final class Leading {
     private volatile long epoch;
 
     /**
+     * What one of a pair needs besides.
+     *
+     * @param store closed by the manager
+     * @param clock monotonic, counts suspend
+     * @param migrate brings the schema up to date, called while this process leads
+     * @param supervisor what the supervisor of this node says
+     */
+    public record Pair(
+            LeadershipStore store,
+            LeadershipTerms terms,
+            LongSupplier clock,
+            Runnable migrate,
+            Supplier<SupervisorWatch.Sight> supervisor) {}
+
+    /**
+     * The management node.
+     *
+     * @param pair null: a single manager
+     * @param deposed ends a single manager in whose place another process leads
+     */
+    public record Node(
+            String managerId,
+            Supplier<Now> clock,
+            Ledger ledger,
+            @Nullable Pair pair,
+            Runnable deposed) {}
+
+    /**
      * A single manager leads when this returns.
      *
      * @param welcome sends each host of a cluster its Welcome
      */
-    Leading(
-            String managerId,
-            Manager.World world,
+    public Leading(
+            Node node,
             Clusters clusters,
             CommandRunner runner,
             VmCopies copies,
             EventHub hub,
             LiveView live,
             Consumer<State> welcome) {
-        this.managerId = managerId;
-        this.world = world;
+        managerId = node.managerId();
+        this.node = node;
         this.clusters = clusters;
         this.runner = runner;
         this.copies = copies;
         this.hub = hub;
         this.live = live;
         this.welcome = welcome;
-        ledger = world.ledger();
-        Manager.Pair pair = world.pair();
+        ledger = node.ledger();
+        Pair pair = node.pair();
         if (pair == null) {
             role = null;
             pairLeadership = null;
@@ -101,23 +129,23 @@ final class Leading {
     }
 
     /** Starts the ticks. */
-    void startTicks(ScheduledExecutorService timers, long everyMillis) {
+    public void startTicks(ScheduledExecutorService timers, long everyMillis) {
         lastTickNanos = System.nanoTime();
         var _ = timers.scheduleAtFixedRate(this::tick, everyMillis, everyMillis, TimeUnit.MILLISECONDS);
     }
 
     /** One of a pair begins to watch the leadership, and to take it when it is free. */
-    void compete() {
+    public void compete() {
         if (pairLeadership != null) {
             pairLeadership.start(FOLLOW_MILLIS);
         }
     }
 
-    LeadershipView view() {
+    public LeadershipView view() {
         return leadership;
     }
 
-    boolean handingOver() {
+    public boolean handingOver() {
         return role != null && role.handingOver();
     }
 
@@ -125,7 +153,7 @@ final class Leading {
         return managerId + "/" + UUID.randomUUID().toString().substring(0, 13).replace("-", "");
     }
 
-    private PairRole.Parts roleParts(Manager.Pair pair, String holder) {
+    private PairRole.Parts roleParts(Pair pair, String holder) {
         return new PairRole.Parts(
                 managerId,
                 holder,
@@ -135,15 +163,15 @@ final class Leading {
                 this::createFirst,
                 pair.migrate(),
                 hub,
-                () -> world.clock().get().wallMillis());
+                () -> node.clock().get().wallMillis());
     }
 
     private ClusterLoop loop(State state) {
-        return new ClusterLoop(state, ledger, world.clock(), new LoopShell());
+        return new ClusterLoop(state, ledger, node.clock(), new LoopShell());
     }
 
     /** Gives the leadership up once everything that was taken in has been dealt with. */
-    void handOver(@Nullable OperationRecord answer) throws DeposedException {
+    public void handOver(@Nullable OperationRecord answer) throws DeposedException {
         PairLeadership pair = Objects.requireNonNull(pairLeadership, "a single manager has nobody to hand over to");
         long present = pair.epoch();
         if (answer != null) {
@@ -167,7 +195,7 @@ final class Leading {
     }
 
     /** First of all at an orderly end: the other node leads while this one still closes. */
-    void giveUpLeadership() {
+    public void giveUpLeadership() {
         PairLeadership pair = pairLeadership;
         if (pair == null) {
             return;
@@ -203,7 +231,7 @@ final class Leading {
     }
 
     /** Stores a new cluster and starts its loop. */
-    ClusterLoop createCluster(ClusterId id, String name) {
+    public ClusterLoop createCluster(ClusterId id, String name) {
         create(id, name);
         ClusterLoop loop = loop(State.restore(ledger.load(id)));
         clusters.add(loop);
@@ -229,14 +257,14 @@ final class Leading {
     }
 
     /** Sends each host of a cluster its Welcome. */
-    void tellAgents(State state) {
+    public void tellAgents(State state) {
         if (leadership.mayAct(state.epoch())) {
             welcome.accept(state);
         }
     }
 
     /** A commit of this epoch outside the loops may or may not have taken effect. A single manager reads it again. */
-    void inDoubt(long doubtful) {
+    public void inDoubt(long doubtful) {
         if (pairLeadership != null) {
             pairLeadership.outcomeInDoubt(doubtful);
         }
@@ -290,7 +318,7 @@ final class Leading {
                 return; // By this very process: the new epoch waits in the loop's queue.
             }
             clusters.all().forEach(loop -> loop.learn(Event.LostLeadership::new));
-            world.end().accept(Manager.End.DEPOSED);
+            node.deposed().run();
         }
     }
 }
