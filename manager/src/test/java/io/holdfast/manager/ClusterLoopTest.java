@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What the shell round the core keeps when a commit fails. */
@@ -69,6 +70,20 @@ class ClusterLoopTest {
             Hello known =
                     Objects.requireNonNull(loop.state().health().get(HOST)).hello();
             assertThat(Objects.requireNonNull(known).bootId()).isEqualTo("boot-2");
+        }
+    }
+
+    @Test
+    void ticksGoOnAfterOneWasDroppedFromAFullQueue() {
+        AtomicLong events = new AtomicLong();
+        try (ClusterLoop loop =
+                new ClusterLoop(restored(), ledger(), () -> new Now(events.incrementAndGet(), 0), new Shell())) {
+            while (events.get() < 20_000) {
+                loop.learn(Event.LostLeadership::new);
+            }
+            loop.tick();
+            loop.tick();
+            assertThat(events).as("the second tick is tried too").hasValue(20_002);
         }
     }
 
