@@ -58,7 +58,7 @@ export function Listing<T extends object>({
         ...Object.entries(columns).map(([key, cell]) => ({
           key,
           title: text(key as Word),
-          className: "wrap",
+          onCell: () => ({ style: { whiteSpace: "normal", overflowWrap: "anywhere", minWidth: 110 } as const }),
           render: (_: unknown, item: T) => cell(item),
         })),
         { key: "actions", align: "right", hidden: !actions, render: (_, item) => <Space>{actions?.(item)}</Space> },
