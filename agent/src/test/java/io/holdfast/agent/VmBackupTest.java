@@ -277,6 +277,9 @@ class VmBackupTest {
         String overtaken = held("overtaken");
         guestRuns();
         signal(overtaken, BackupSignal.BACKUP_CANCEL);
+        await().atMost(SOON)
+                .until(() -> host.run("ls", directory.resolve("agent/run/jobs").toString())
+                        .isBlank());
         release();
         assertThat(list()).hasSize(1);
     }

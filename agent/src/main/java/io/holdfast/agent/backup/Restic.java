@@ -20,8 +20,20 @@ final class Restic {
     private static final int NOT_INSTALLED = 127;
     private static final int LONGEST_COMPLAINT = 400;
     /** Restic dies with the agent, gives way to the guests, and is the first to go when memory runs out. */
-    private static final List<String> PREFIX =
-            List.of("setpriv", "--pdeathsig", "INT", "--", "choom", "-n", "1000", "--", "nice", "restic", "--quiet");
+    private static final List<String> PREFIX = List.of(
+            "env",
+            "--default-signal=INT",
+            "setpriv",
+            "--pdeathsig",
+            "INT",
+            "--",
+            "choom",
+            "-n",
+            "1000",
+            "--",
+            "nice",
+            "restic",
+            "--quiet");
 
     private final RepositoryAccess access;
     private final Job job;

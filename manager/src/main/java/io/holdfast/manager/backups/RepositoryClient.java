@@ -23,6 +23,7 @@ import io.holdfast.protocol.agent.OpenRepository;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.RestoreDisk;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -184,7 +185,11 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
                 Thread.sleep(pause);
             }
         } catch (IOException | InterruptedException failure) {
-            hosts.answer(state, host, Command.newBuilder().setBackupWork(signal(job, BackupSignal.BACKUP_CANCEL)));
+            hosts.work(
+                    state,
+                    host,
+                    Command.newBuilder().setBackupWork(signal(job, BackupSignal.BACKUP_CANCEL)),
+                    Duration.ofSeconds(1));
             throw failure;
         }
     }
