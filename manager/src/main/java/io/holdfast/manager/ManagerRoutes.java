@@ -248,7 +248,7 @@ final class ManagerRoutes {
         routes.addAll(new SnapshotRoutes(directory, writes, snapshots).routes());
         VolumeMaker volumes = backups.volumes();
         routes.addAll(new BackupRoutes(directory, writes, second, backups.tasks(), backups.tests()).routes());
-        routes.addAll(new BackupSettingsRoutes(backups.tasks(), backups.scheduler(), parts.box()).routes());
+        routes.addAll(new BackupSettingsRoutes(backups.tasks(), backups.scheduler(), parts.box(), second).routes());
         VolumeWorks works = new VolumeWorks(writes, parts.probe(), new Reception(parts.sessions()));
         routes.addAll(new VolumeRoutes(parts.clusters(), directory, writes, works, volumes).routes());
         PowerScheduleTimer.start(parts.clusters(), parts.identity().wallMillis(), parts.timers());

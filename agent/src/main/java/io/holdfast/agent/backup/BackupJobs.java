@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,8 @@ public final class BackupJobs implements Runnable {
     private static final long WATCH_MILLIS = 250;
     private static final long SWEEP_MILLIS = 5000;
     private static final int MOST_JOBS = 32;
+    /** A whole catalogue can take a fifth of the agent's heap, and any viewer can ask for one. */
+    private static final Semaphore WHOLE_LISTS = new Semaphore(2);
 
     /** The parts of the agent that jobs use. */
     record Host(VmCommands.Parts vms, LiveSnapshots snapshots, DiskInspection disks, PullBackups pulls) {}
@@ -143,8 +146,15 @@ public final class BackupJobs implements Runnable {
     private static void list(Restic restic, String backupId, BackupProgress.Builder result)
             throws IOException, InterruptedException {
         if (backupId.isEmpty()) {
-            Catalogue all = Catalogue.read(restic, "");
-            all.entries().forEach(entry -> result.addBackups(all.judged(entry)));
+            if (!WHOLE_LISTS.tryAcquire(20, TimeUnit.SECONDS)) {
+                throw new IOException("this host is reading other lists of backups; try again in a moment");
+            }
+            try {
+                Catalogue all = Catalogue.read(restic, "");
+                all.entries().forEach(entry -> result.addBackups(all.judged(entry)));
+            } finally {
+                WHOLE_LISTS.release();
+            }
             return;
         }
         Catalogue catalogue = Catalogue.around(restic, backupId);

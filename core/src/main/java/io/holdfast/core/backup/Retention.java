@@ -35,6 +35,15 @@ public record Retention(int last, int daily, int weekly, int monthly, int yearly
         return kept;
     }
 
+    /** Whether this may drop a backup that the other one keeps. */
+    public boolean keepsLessThan(Retention other) {
+        return last < other.last
+                || daily < other.daily
+                || weekly < other.weekly
+                || monthly < other.monthly
+                || yearly < other.yearly;
+    }
+
     private static List<Long> lastOfEach(
             List<Long> newestFirst, ZoneId zone, int count, UnaryOperator<LocalDate> period) {
         Map<LocalDate, Long> latest = new LinkedHashMap<>();

@@ -3,6 +3,7 @@ package io.holdfast.manager.backups;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Datastore;
@@ -69,6 +70,7 @@ public record RestoreTests(BackupTasks tasks, VolumeMaker volumes, DatastoreProb
             throw new IOException("the backup names a kernel that no VM of the cluster has");
         }
         job.check();
+        requireRoom(loop.state(), restored.volumes());
         List<VolumeId> made = restored.volumes().stream().map(Volume::id).toList();
         tasks.records()
                 .put(
@@ -93,6 +95,20 @@ public record RestoreTests(BackupTasks tasks, VolumeMaker volumes, DatastoreProb
                         "the disks were restored, but no guest agent has answered within " + BOOT_MINUTES + " minutes");
             }
             Thread.sleep(4 * LOOK_MILLIS);
+        }
+    }
+
+    /** A full datastore pauses every guest that writes there, and no test is worth that. */
+    private static void requireRoom(State state, List<Volume> made) throws IOException {
+        for (Datastore datastore : state.datastores().values()) {
+            long bytes = made.stream()
+                    .filter(volume -> volume.datastore().equals(datastore.id()))
+                    .mapToLong(Volume::sizeBytes)
+                    .sum();
+            if (bytes > 0 && !DatastoreSpace.canSpare(DatastoreSpace.of(state.health(), datastore.id()), bytes)) {
+                throw new IOException(
+                        "datastore " + datastore.name() + " has no room for a copy of the disks; make room there");
+            }
         }
     }
 

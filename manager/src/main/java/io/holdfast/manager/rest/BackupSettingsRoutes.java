@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Repositories and policies for the backups of VMs. */
-public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler, SecretBox box) {
+public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler, SecretBox box, SecondPerson second) {
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
     /** Restic's other kinds start programs on the host. A login in the address would reach the audit. */
     private static final String LOCATION =
@@ -131,6 +131,19 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                 bandwidth,
                 within(fields, "testEveryDays", 0, 0, 365));
         fields.end();
+        BackupPolicy before = records().all(BackupRecords.POLICY).get(policy.name());
+        Retention keep = policy.keep();
+        // A shorter retention deletes backups. Both people must name the same numbers.
+        if (before != null && keep.keepsLessThan(before.keep())) {
+            Object[] counts = {keep.last(), keep.daily(), keep.weekly(), keep.monthly(), keep.yearly()};
+            second.require(
+                    context,
+                    policy.name(),
+                    "keep-%s-%s-%s-%s-%s".formatted(counts),
+                    "vm-backup-policy set " + policy.name()
+                            + " --keep-last %s --keep-daily %s --keep-weekly %s --keep-monthly %s --keep-yearly %s"
+                                    .formatted(counts));
+        }
         records().put(BackupRecords.POLICY, policy.name(), policy);
         ClusterRoutes.json(context, view(policy));
     }
@@ -140,6 +153,8 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
         if (!records().all(BackupRecords.POLICY).containsKey(name)) {
             throw ProblemException.of(ProblemText.NOT_FOUND, "backup policy", name);
         }
+        // A new policy of the same name would prune the backups of this one.
+        second.require(context, name, "remove-policy", "vm-backup-policy remove " + name);
         records().put(BackupRecords.POLICY, name, null);
         context.status(204);
     }

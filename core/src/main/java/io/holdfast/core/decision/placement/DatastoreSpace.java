@@ -43,6 +43,11 @@ public final class DatastoreSpace {
         return space.known() && 100.0 * (space.free() - wholeBytes) < (double) REFUSE_PERCENT * space.capacity();
     }
 
+    /** So many bytes more would raise no alarm. True where the space is unknown. */
+    public static boolean canSpare(Space space, long bytes) {
+        return new Space(space.capacity(), space.free() - bytes).freePercent() >= ALARM_PERCENT;
+    }
+
     /** Takes in what a report says, where it says something new. */
     public static void reported(StepDraft turn, @Nullable Report last, Report report) {
         for (int at = 0; at < report.leases().size(); at++) {
