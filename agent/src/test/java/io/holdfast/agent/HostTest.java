@@ -277,7 +277,7 @@ class HostTest {
         assertThat(report.getLeases(0).getGeneration())
                 .as("other times, same lease")
                 .isEqualTo(generation);
-        assertThat(bytes).isLessThanOrEqualTo(128_000_000);
+        assertThat(bytes).isLessThanOrEqualTo(128L << 20);
         // The same agent takes 1.5 % on one build machine and over 2 % on another. This bound finds a loop that spins.
         assertThat(share).as("windows in percent: %s", windows).isLessThan(5);
     }
