@@ -209,7 +209,7 @@ class RolesTest {
         }
     }
 
-    private static RestClient administrator(TestManager root, String name) {
+    static RestClient administrator(TestManager root, String name) {
         root.post("/accounts", "{\"name\": \"" + name + "\", \"roles\": [\"administrator\"]}");
         String path =
                 root.post("/accounts/" + name + "/link", "").body().path("path").asText();

@@ -77,6 +77,23 @@ class VmBackupRoutesTest {
     }
 
     @Test
+    void shorterRetentionTakesTwoPeopleWhoNameTheSameNumbers() {
+        manager.close();
+        agents.detach();
+        manager = TestManager.startWithFourEyes(directory, agents);
+        String path = "/backup-policies/nightly";
+        String policy = "{\"repository\": \"nas\", \"tag\": \"none\", \"keepDaily\": %d}";
+        try (RestClient first = RolesTest.administrator(manager, "li.na");
+                RestClient second = RolesTest.administrator(manager, "wang")) {
+            assertThat(first.send("PUT", path, policy.formatted(7)).status()).isEqualTo(200);
+            assertThat(first.send("PUT", path, policy.formatted(6)).code()).isEqualTo("second-person");
+            assertThat(second.send("PUT", path, policy.formatted(0)).code()).isEqualTo("second-person");
+            assertThat(second.send("PUT", path, policy.formatted(6)).status()).isEqualTo(200);
+            assertThat(first.send("DELETE", path, null).code()).isEqualTo("second-person");
+        }
+    }
+
+    @Test
     void vmThatStartsDuringItsBackupRunsAndTheBackupDoesNotCount() {
         agents.repository.slow = true;
         String job = backUp();
