@@ -507,6 +507,9 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
 
     @Override
     public void connectionChanged() {
+        if (!hypervisor.connected()) {
+            libvirtd.disconnected();
+        }
         reporter.now();
     }
 

@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
  * Kills a libvirtd that hangs while a start waits for it (hole L15). A hung daemon could still start the VM at any
  * time, so the start can't simply be given up, and libvirt's call never returns. Guests survive the kill, and systemd
  * starts the daemon again. {@link Inventory} then finds out what became of the start.
+ *
+ * <p>A call into libvirt's client can stay stuck even then. Only a new process mends that, so the agent ends itself.
  */
 public final class HungLibvirtd implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(HungLibvirtd.class);
@@ -25,23 +27,38 @@ public final class HungLibvirtd implements Runnable {
     /** Five minutes: the next daemon may need long to find its guests again. */
     static final int LOOKS_BETWEEN_KILLS = 150;
 
+    /** 10 s. A sound client notices the daemon's death at once. */
+    static final int LOOKS_TO_NOTICE = 5;
+
     private final BooleanSupplier startWaits;
     private final Runnable kill;
+    private final Runnable restartAgent;
+    private volatile boolean connected;
     /** Looks are counted, not time: an agent that stood still itself must not blame the daemon. */
     private final AtomicInteger silentLooks = new AtomicInteger();
 
     public HungLibvirtd(LocalRuns runs) {
-        this(() -> runs.all().stream().anyMatch(run -> run.pid() == 0), HungLibvirtd::killDaemon);
+        this(
+                () -> runs.all().stream().anyMatch(run -> run.pid() == 0),
+                HungLibvirtd::killDaemon,
+                HungLibvirtd::endAgent);
     }
 
-    HungLibvirtd(BooleanSupplier startWaits, Runnable kill) {
+    HungLibvirtd(BooleanSupplier startWaits, Runnable kill, Runnable restartAgent) {
         this.startWaits = startWaits;
         this.kill = kill;
+        this.restartAgent = restartAgent;
     }
 
     /** The daemon has listed its domains. */
     public void answered() {
         silentLooks.set(0);
+        connected = true;
+    }
+
+    /** The client has given its connection up, and dials again. */
+    public void disconnected() {
+        connected = false;
     }
 
     @Override
@@ -57,9 +74,20 @@ public final class HungLibvirtd implements Runnable {
     }
 
     void look() {
-        if (startWaits.getAsBoolean() && silentLooks.incrementAndGet() % LOOKS_BETWEEN_KILLS == SILENT_LOOKS) {
-            kill.run();
+        if (!startWaits.getAsBoolean()) {
+            return;
         }
+        int looks = silentLooks.incrementAndGet() % LOOKS_BETWEEN_KILLS;
+        if (looks == SILENT_LOOKS) {
+            kill.run();
+        } else if (looks == SILENT_LOOKS + LOOKS_TO_NOTICE && connected) {
+            restartAgent.run();
+        }
+    }
+
+    private static void endAgent() {
+        LOG.error("a call to libvirt is stuck: the agent ends, so that a new one starts; VMs go on");
+        Runtime.getRuntime().halt(1);
     }
 
     private static void killDaemon() {

@@ -2,13 +2,15 @@ package io.holdfast.agent.vm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** When the agent kills libvirtd. The lab's TrustTest stops a real one. */
 class HungLibvirtdTest {
     private boolean startWaits = true;
     private int kills;
-    private final HungLibvirtd watch = new HungLibvirtd(() -> startWaits, () -> kills++);
+    private final HungLibvirtd watch = new HungLibvirtd(() -> startWaits, () -> kills++, () -> {});
 
     private void look(int times) {
         for (int look = 0; look < times; look++) {
@@ -38,5 +40,21 @@ class HungLibvirtdTest {
         startWaits = false;
         look(10 * HungLibvirtd.SILENT_LOOKS);
         assertThat(kills).isZero();
+    }
+
+    @Test
+    void theAgentRestartsOnlyWhenItsClientNeverNoticesTheKill() {
+        AtomicInteger restarts = new AtomicInteger();
+        HungLibvirtd hung = new HungLibvirtd(() -> true, () -> {}, restarts::incrementAndGet);
+        int looks = HungLibvirtd.SILENT_LOOKS + HungLibvirtd.LOOKS_TO_NOTICE;
+
+        hung.answered();
+        hung.disconnected();
+        IntStream.range(0, looks).forEach(look -> hung.look());
+        assertThat(restarts).hasValue(0);
+
+        hung.answered();
+        IntStream.range(0, looks).forEach(look -> hung.look());
+        assertThat(restarts).hasValue(1);
     }
 }
