@@ -103,6 +103,9 @@ class SwitchTest {
                 office(),
                 PortGroupConfig.newBuilder().setBridge("hfp-trunk").addTrunk(20).addTrunk(21)));
         awaitReach("web", "2:81");
+        assertThat(run("ovs-appctl ofproto/trace hfp-office in_port=LOCAL,dl_vlan=0"))
+                .as("a tag that could hide another one")
+                .endsWith("drop");
         assertThat(run("ovs-appctl ofproto/trace hfp-trunk in_port=LOCAL,dl_vlan=21"))
                 .doesNotEndWith("drop");
         assertThat(run("ovs-appctl ofproto/trace hfp-trunk in_port=LOCAL,dl_vlan=22"))

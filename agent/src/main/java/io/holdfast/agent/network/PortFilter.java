@@ -35,6 +35,14 @@ final class PortFilter {
 
     static String flows(PortGroupConfig group, String uplink, List<Guest> guests) {
         PortFilter filter = new PortFilter(group);
+        if (!group.getAntiSpoofing()) {
+            if (group.getTrunkCount() == 0) {
+                // An access port strips a tag of VLAN 0. A second tag behind it would take the frame into any VLAN.
+                filter.add(0, 1, "vlan_tci=0x1000/0x1000", "drop");
+            }
+            filter.add(0, 0, "", "NORMAL");
+            return filter.flows.toString();
+        }
         StringBuilder everybody = new StringBuilder("output:" + uplink);
         for (Guest guest : guests) {
             String deliver = "set_field:" + guest.port() + "->reg0,resubmit(,5)";

@@ -131,12 +131,6 @@ final class SwitchWatch {
                         1 + Cards.number(tap, "ifindex") % 0xffff));
             }
         }
-        if (!group.getAntiSpoofing()) {
-            if (installed.remove(group.getBridge()) != null) {
-                install(group, "priority=0 actions=NORMAL\n");
-            }
-            return;
-        }
         String uplink = database.interfaceNamed(SwitchScript.patchPort(group)).text("ofport");
         String inputs = config.getRevision() + " " + uplink + " " + guests;
         if (!inputs.equals(installed.get(group.getBridge()))) {

@@ -35,6 +35,9 @@ public final class Switches implements Runnable {
     /** Libvirt attaches a new tap within these ticks, and its VM then waits for the filter. */
     private static final int EAGER_TICKS = 5;
 
+    /** A card negotiates its link within a few seconds. */
+    private static final long LINK_NANOS = 10_000_000_000L;
+
     private final DeadManTimer timer;
     private final SwitchWatch watch;
     private final Supplier<List<String>> managers;
@@ -157,6 +160,10 @@ public final class Switches implements Runnable {
             if (database.guests(group.getBridge()).stream().anyMatch(guest -> Cards.exists(guest.text("name")))) {
                 throw new IOException("a virtual machine still uses port group " + group.getName() + "; stop it");
             }
+            if (Cards.exists(group.getBridge()) && Cards.hasAddress(group.getBridge())) {
+                throw new IOException(
+                        "the host itself has an address on port group " + group.getName() + "; take that away first");
+            }
         }
         if (wanted.getUplinksCount() == 0) {
             requireNoForeignPort(present, database);
@@ -204,11 +211,28 @@ public final class Switches implements Runnable {
             pending = new Pending(wanted, script);
         } catch (IOException failure) {
             timer.rollBack();
-            watch.look();
+            awaitFormerLinks();
             throw new IOException(failure.getMessage() + "; the change was rolled back", failure);
         } finally {
             held = null;
         }
+    }
+
+    /** A rollback restarts the cards once more. Reports keep the former sight meanwhile, or the VMs would leave. */
+    private void awaitFormerLinks() throws IOException {
+        SwitchWatch.Sight former = held;
+        long deadline = System.nanoTime() + LINK_NANOS;
+        while (linked(watch.look()) < linked(former) && System.nanoTime() - deadline < 0) {
+            pause(3 * TICK_MILLIS);
+        }
+    }
+
+    private static long linked(SwitchWatch.@Nullable Sight sight) {
+        return sight == null
+                ? 0
+                : sight.uplinks().values().stream()
+                        .filter(UplinkStatus::getCarrier)
+                        .count();
     }
 
     private void awaitWorking(SwitchConfig before, SwitchConfig wanted, List<String> connected, long deadline)
