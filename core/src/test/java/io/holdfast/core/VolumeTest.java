@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.SnapshotId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.inventory.Volume;
@@ -295,6 +296,8 @@ class VolumeTest {
     @Test
     void movedDiskChangesPlacesOnlyWhenItsCopyIsWhole() {
         beginMove();
+        assertThat(ask(new Request.AddSnapshot(new SnapshotId("s1"), VM, "now")))
+                .isEqualTo(Refusal.REJECT_VOLUME_READ);
         assertThat(ask(move("second"))).isEqualTo(Refusal.REJECT_VOLUME_READ);
         assertThat(ask(new Request.AddVm(
                         World.machine(2).withDisks(with("new-1").disks()))))

@@ -218,7 +218,8 @@ final class ManagerRoutes {
                         writes,
                         parts.views().inventory(),
                         parts.createCluster(),
-                        new VmCopies(parts.link(), parts.probe(), parts.box()))
+                        new VmCopies(parts.link(), parts.probe(), parts.box()),
+                        parts.probe())
                 .routes());
         routes.addAll(new HostRoutes(
                         parts.clusters(),

@@ -4,10 +4,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Waits until every placement group of a pool works by the newest OSD map. An OSD holds a request back until the group
@@ -16,6 +22,9 @@ import java.util.TreeMap;
 final class MapBarrier {
     private static final int GOLDEN_RATIO = 0x9e3779b9;
     private static final int[][] SHIFTS = {{13, 8, 13}, {12, 16, 5}, {3, 10, 15}};
+
+    /** The core asks again after 6 s and then ignores this answer, so a large pool must not be read group by group. */
+    private static final int SIDE_BY_SIDE = 32;
 
     private MapBarrier() {}
 
@@ -30,8 +39,26 @@ final class MapBarrier {
         if (!placed.endsWith("." + Integer.toHexString(hash(names.getLast())))) {
             throw new IOException("pool " + rados.pool() + " places its objects by an unknown hash");
         }
-        for (String name : names) {
-            rados.read(name, 0, 1);
+        Queue<String> left = new ConcurrentLinkedQueue<>(names);
+        List<Future<?>> readers = new ArrayList<>();
+        // Closing waits for every reader, so none outlives the connection.
+        try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
+            while (readers.size() < SIDE_BY_SIDE) {
+                readers.add(threads.submit(() -> {
+                    for (String name = left.poll(); name != null; name = left.poll()) {
+                        rados.read(name, 0, 1);
+                    }
+                    return true;
+                }));
+            }
+        }
+        for (Future<?> reader : readers) {
+            if (reader.state() != Future.State.SUCCESS) {
+                throw new IOException(
+                        reader.state() == Future.State.FAILED
+                                ? reader.exceptionNow().getMessage()
+                                : "the agent is being stopped");
+            }
         }
     }
 

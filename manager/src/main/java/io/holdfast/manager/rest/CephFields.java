@@ -2,6 +2,8 @@ package io.holdfast.manager.rest;
 
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.LeaseProfile;
+import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.manager.ceph.PoolRules;
 import io.holdfast.manager.link.CephRequests;
@@ -93,6 +95,26 @@ final class CephFields {
                 datastore.name(),
                 new Datastore.Location.Ceph(
                         status.getFsid(), ceph.monitors(), ceph.pool(), ceph.user(), ceph.sealedKey()));
+    }
+
+    /** Refuses a shorter lease that one dead Ceph host would outlast. */
+    static void checkLease(State state, LeaseProfile next, DatastoreProbe probe) {
+        if (next.survivedPauseMillis() >= state.cluster().settings().lease().survivedPauseMillis()) {
+            return;
+        }
+        for (Datastore datastore : state.datastores().values()) {
+            if (datastore.location() instanceof Datastore.Location.Ceph) {
+                for (PoolRules.Breach breach :
+                        PoolRules.breaches(datastore.name(), status(state, datastore, probe), next)) {
+                    if (breach.message() == Message.ALARM_CEPH_PAUSE) {
+                        throw ProblemException.about(
+                                "lease",
+                                ProblemText.CEPH_UNFIT,
+                                new Sentence(breach.message(), breach.arguments()).asArgument());
+                    }
+                }
+            }
+        }
     }
 
     /** Has every host try a change first. A wrong one would cost them their leases, and so end every VM there. */

@@ -21,6 +21,7 @@ import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.InventoryView;
@@ -45,6 +46,7 @@ public final class ClusterRoutes {
     private final InventoryView view;
     private final Create create;
     private final VmCopies copies;
+    private final DatastoreProbe probe;
 
     /** Makes an empty cluster and starts its loop. */
     public interface Create {
@@ -53,7 +55,14 @@ public final class ClusterRoutes {
 
     /** Makes the routes. */
     public ClusterRoutes(
-            Clusters clusters, Directory directory, Writes writes, InventoryView view, Create create, VmCopies copies) {
+            Clusters clusters,
+            Directory directory,
+            Writes writes,
+            InventoryView view,
+            Create create,
+            VmCopies copies,
+            DatastoreProbe probe) {
+        this.probe = probe;
         this.copies = copies;
         this.clusters = clusters;
         this.directory = directory;
@@ -141,6 +150,9 @@ public final class ClusterRoutes {
                                 other != loop && other.state().cluster().name().equals(change.name()));
         if (taken) {
             throw ProblemException.about("name", ProblemText.NAME_TAKEN, String.valueOf(change.name()));
+        }
+        if (change.lease() != null) {
+            CephFields.checkLease(loop.state(), change.lease(), probe);
         }
         writes.submit(context, loop, write("ChangeCluster", change, 200));
     }

@@ -83,4 +83,22 @@ final class DiskMoves {
         return disk.datastore().equals(move.copy().datastore())
                 && disk.volume().equals(move.copy().volume());
     }
+
+    /**
+     * Why this VM can't take a snapshot now, which would wait for the move and hold it up; null: no disk of it moves.
+     */
+    static @Nullable Rejected underWay(StepDraft turn, Vm vm) {
+        for (Volume volume : turn.volumes().values()) {
+            if (volume.source() instanceof Volume.Source.Replacement move
+                    && move.vm().equals(vm.id())) {
+                return reject(
+                        Rejected.Code.NOT_NOW,
+                        "vm",
+                        Refusal.REJECT_VOLUME_READ,
+                        move.copy().volume(),
+                        volume.name());
+            }
+        }
+        return null;
+    }
 }

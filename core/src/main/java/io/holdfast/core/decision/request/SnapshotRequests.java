@@ -36,7 +36,12 @@ final class SnapshotRequests {
         if (vm == null) {
             return Rejected.unknown(add.vm());
         }
-        Rejected wrong = Rejected.first(Validation.name(add.name()), busy(turn, vm), start(turn, vm), unfit(turn, vm));
+        Rejected wrong = Rejected.first(
+                Validation.name(add.name()),
+                DiskMoves.underWay(turn, vm),
+                busy(turn, vm),
+                start(turn, vm),
+                unfit(turn, vm));
         if (wrong != null) {
             return wrong;
         }
