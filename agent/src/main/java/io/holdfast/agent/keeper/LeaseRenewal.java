@@ -319,7 +319,10 @@ public final class LeaseRenewal implements OwnLease {
             rule = rule.slotRead(written);
         }
         LeaseRule after = rule();
-        boolean older = slot != null && written == after.generation() && slot.sequence() < acknowledgedSequence;
+        boolean older = slot != null
+                && isOwn(slot)
+                && (written < after.generation()
+                        || (written == after.generation() && slot.sequence() < acknowledgedSequence));
         putBack = older ? putBack + 1 : 0;
         if (written > after.generation()) {
             report("another machine has taken the lease of " + identity.hostId()

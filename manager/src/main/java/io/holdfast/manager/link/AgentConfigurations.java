@@ -86,10 +86,15 @@ public final class AgentConfigurations {
                 state.hosts().values(),
                 state.datastores().values())
                 .toBuilder();
-        welcome.setWitnesses(LeaseView.witnesses(state.hosts().size()));
+        // A witness must see every slot of its host. Where hosts differ in their datastores, all report everything.
+        boolean alike = state.hosts().values().stream()
+                .allMatch(
+                        other -> other.datastores().size() == host.datastores().size()
+                                && other.datastores().containsAll(host.datastores()));
+        welcome.setWitnesses(alike ? LeaseView.witnesses(state.hosts().size()) : 0);
         DatastoreSecrets.open(welcome, box);
         if (state.leading()) {
-            welcome.setMailboxKey(mailboxKey).setSlotKey(slotKeys.of(id.value()));
+            welcome.setMailboxKey(mailboxKey).setSlotKey(slotKeys.of(state, id));
             welcome.setCommit(state.stored().commit());
             welcome.addAllManagers(managers(id.value()));
             Arbiter placed = arbiter.apply(state.epoch());

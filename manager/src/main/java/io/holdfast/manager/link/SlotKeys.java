@@ -51,9 +51,9 @@ public final class SlotKeys {
         numbers.put(hostId, beginsWallMillis);
     }
 
-    /** For the Welcome of an admitted host. */
-    SlotKey of(String hostId) {
-        return key(hostId, numbers.getOrDefault(hostId, 0L));
+    /** For the Welcome. Never older than the key in use: a standing connection may predate a renewed certificate. */
+    SlotKey of(State state, HostId host) {
+        return key(host.value(), Math.max(numbers.getOrDefault(host.value(), 0L), keyInUse(state, host)));
     }
 
     private SlotKey key(String hostId, long number) {
