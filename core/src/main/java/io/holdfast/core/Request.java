@@ -207,7 +207,7 @@ public sealed interface Request {
      * stopped. HA stays paused. Every host must report, but those of which a person states that they are powered off.
      *
      * @param clusterNameAgain the cluster's name, typed by the person
-     * @param forgotten the running VMs that were created after the backup
+     * @param forgotten the running VMs, as their hosts have kept them
      */
     record AdoptRuns(String clusterNameAgain, List<HostId> poweredOff, List<Forgotten> forgotten) implements Request {
         /** A VM and its volumes, as the lost database had them. */

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Leaves a sealed copy of each running VM's settings with its host. When the database is put back from a backup, the
- * hosts return the VMs that were created since. A host can neither read nor change a copy.
+ * hosts return the VMs that were created or changed since. A host can neither read nor change a copy.
  */
 public final class VmCopies {
     private static final Logger LOG = LoggerFactory.getLogger(VmCopies.class);
@@ -79,16 +79,14 @@ public final class VmCopies {
                         .build());
     }
 
-    /**
-     * Asks for each VM that a host reports and the database lacks. Blocks. A VM without a readable copy is left out.
-     */
+    /** Asks for each VM that a host reports. Blocks. A VM without a readable copy is left out. */
     public List<Request.AdoptRuns.Forgotten> fetch(State state) {
         List<Request.AdoptRuns.Forgotten> found = new ArrayList<>();
         for (Host host : state.hosts().values()) {
             HostHealth health = state.health().get(host.id());
             Report report = health != null && health.reporting() ? health.report() : null;
             for (VmStatus status : report == null ? List.<VmStatus>of() : report.vms()) {
-                if (status.state() != VmState.ENDED && !state.vms().containsKey(status.vm())) {
+                if (status.state() != VmState.ENDED) {
                     fetch(state, host, status.vm()).ifPresent(found::add);
                 }
             }

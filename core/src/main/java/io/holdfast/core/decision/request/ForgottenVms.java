@@ -10,7 +10,10 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the running VMs that were created after a backup back into the database, as a part of {@link Adoption}. */
+/**
+ * Puts the running VMs that were created, or got other disks, after a backup back into the database, as a part of
+ * {@link Adoption}.
+ */
 final class ForgottenVms {
     private ForgottenVms() {}
 
@@ -18,13 +21,14 @@ final class ForgottenVms {
     static @Nullable Rejected putBack(StepDraft turn, List<Request.AdoptRuns.Forgotten> all) {
         for (Request.AdoptRuns.Forgotten forgotten : all) {
             Vm vm = forgotten.vm();
-            if (turn.vms().containsKey(vm.id())) {
+            Vm known = turn.vms().get(vm.id());
+            if (known != null && known.disks().equals(vm.disks())) {
                 continue;
             }
             for (Volume volume : forgotten.volumes()) {
                 turn.change(new Change.PutVolume(volume));
             }
-            Rejected rejected = Validation.vm(turn, vm, null);
+            Rejected rejected = Validation.vm(turn, vm, known);
             if (rejected != null) {
                 return rejected;
             }
