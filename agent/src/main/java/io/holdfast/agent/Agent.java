@@ -115,6 +115,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final ExecutorService endWorkers = Workers.bounded("vm-end", 16);
     private final ExecutorService graceWorkers = Workers.bounded("vm-grace", 128);
     private final ExecutorService storageWorkers = Workers.bounded("storage", 4);
+    private final ExecutorService mailWorkers = Workers.bounded("mail", 4);
     private final ExecutorService probeWorkers = Workers.bounded("probe", 16);
     private final ExecutorService migrationWorkers = Workers.bounded("migration", 4);
     private final ExecutorService peerWorkers = Workers.bounded("peer", 8);
@@ -222,7 +223,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 kvm || configuration.migrationLiveEmulated(),
                 backups::giveWayToMove);
         copies = new VmCopies(configuration.runDirectory().resolve("vms"), localRuns);
-        mailbox = new Mailbox(epochs, welcomes, this::memory, vms, storageWorkers, this::changed);
+        mailbox = new Mailbox(epochs, welcomes, this::memory, vms, mailWorkers, this::changed);
         datastores = new DatastoreCommands(leases, areas, welcomes::last);
         ceph = new CephCommands(
                 configuration.hostId(), welcomes::last, localRuns::anyAliveOn, id -> admitted && !leases.held(id));
@@ -423,7 +424,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case ACKNOWLEDGE_ENDED -> new CommandDesk.Work(endWorkers, vms::acknowledge);
             case READ_VM_COPY -> new CommandDesk.Work(probeWorkers, copies::read);
             case PROBE_PEER -> new CommandDesk.Work(probeWorkers, PeerProbe::ask);
-            case WRITE_MAILBOX -> new CommandDesk.Work(storageWorkers, datastores::writeMailbox);
+            case WRITE_MAILBOX -> new CommandDesk.Work(mailWorkers, datastores::writeMailbox);
             case PROBE_DATASTORE -> new CommandDesk.Work(storageWorkers, datastores::probe);
             case CEPH -> new CommandDesk.Work(cephWorkers, ceph::carryOut);
             case INSPECT_DISK -> new CommandDesk.Work(storageWorkers, disks::inspect);

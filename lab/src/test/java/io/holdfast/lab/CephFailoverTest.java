@@ -66,6 +66,10 @@ final class CephFailoverTest {
                         () -> manager.patch("/datastores/fast", Map.of("ceph", Map.of("username", "weak", "key", KEY))))
                 .hasMessageContaining("lacks the right");
         awaitLeases();
+        assertThatThrownBy(
+                        () -> manager.patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", Map.of("profile", "fast"))))
+                .as("a lease that Ceph's pause outlasts")
+                .hasMessageContaining("Nothing was changed");
         done("image", "upload", RESOURCES.resolve("guest.bin").toString(), "--name=counter", "--datastore=fast");
         manager.post(
                 "/vms",

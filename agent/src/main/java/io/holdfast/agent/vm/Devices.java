@@ -11,6 +11,7 @@ import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.ResetVm;
 import io.holdfast.protocol.agent.UnplugDevice;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -74,6 +75,9 @@ public final class Devices {
                 return Results.done(id);
             }
             StorageLogin.tell(parts.hypervisor(), run.datastores(), environment.datastores());
+            if (plug.hasDisk()) {
+                RbdDisks.takeOver(List.of(plug.getDisk()), environment.datastores());
+            }
             parts.hypervisor()
                     .plug(
                             run.uuid(),
@@ -86,7 +90,7 @@ public final class Devices {
             return e.outcomeUnknown()
                     ? Results.failed(id, String.valueOf(e.getMessage()))
                     : notPlugged(id, String.valueOf(e.getMessage()));
-        } catch (IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException e) {
             return notPlugged(id, String.valueOf(e.getMessage()));
         }
     }
