@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.inventory.HaMode;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
@@ -162,6 +163,21 @@ class OldDatabaseTest {
         world.hosts.get(was).powerOff();
         world.until(5000, () -> world.runningOn(vm(1)) != null);
         assertThat(world.placement(1).run()).as("above all that was forgotten").isGreaterThan(1_000_000);
+    }
+
+    @Test
+    void runningVmKeepsTheDisksThatItGotAfterTheBackup() {
+        world.at(4).running.put(vm(1), 2L);
+        world.at(4).incoming.add(vm(1));
+        world.restoreBackup(backup);
+        world.run(3000);
+        Vm now = world.state.vms().get(vm(1)).withDisks(World.machine(77).disks());
+
+        assertThat(world.request(new Request.AdoptRuns(
+                        "cluster", List.of(), List.of(new Request.AdoptRuns.Forgotten(now, List.of())))))
+                .isNull();
+
+        assertThat(world.state.vms().get(vm(1))).isEqualTo(now);
     }
 
     /** Found by the simulator: the target's paused process stood in the way of adoption for ever. */
