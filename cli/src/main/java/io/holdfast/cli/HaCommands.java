@@ -198,7 +198,9 @@ final class HaCommands implements Runnable {
                 setup = Json.parse(answer).path("setup");
                 heardNanos = System.nanoTime();
             } catch (ApiException silent) {
-                if (silent.exitCode() != ExitCode.UNREACHABLE || System.nanoTime() - heardNanos > SILENCE_LIMIT_NANOS) {
+                // A manager that is ending or starting may also answer with an error of its own.
+                boolean passing = silent.exitCode() == ExitCode.UNREACHABLE || silent.exitCode() == ExitCode.FAILED;
+                if (!passing || System.nanoTime() - heardNanos > SILENCE_LIMIT_NANOS) {
                     throw silent;
                 }
                 continue;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * A service that is a systemd unit. Options of a start are handed over in {@code RUN/NAME.env} as
@@ -15,6 +16,9 @@ import java.util.concurrent.TimeUnit;
 final class UnitControl implements ServiceControl {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
+
+    private static final Pattern ALIVE =
+            Pattern.compile("(?m)^(ActiveState=(active|activating|deactivating|reloading)|Job=[1-9]\\d*)$");
 
     private final String unit;
     private final Path environment;
@@ -27,20 +31,19 @@ final class UnitControl implements ServiceControl {
     @Override
     public boolean alive() {
         try {
-            String state = Programs.run(
-                            Duration.ofSeconds(2), List.of("systemctl", "show", "--value", "-p", "ActiveState", unit))
-                    .output()
-                    .strip();
-            return state.equals("active")
-                    || state.equals("activating")
-                    || state.equals("deactivating")
-                    || state.equals("reloading");
+            return alive(
+                    Programs.check(Duration.ofSeconds(2), List.of("systemctl", "show", "-p", "ActiveState,Job", unit)));
         } catch (IOException e) {
             return true; // Unknown: better not start a second one.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
         }
+    }
+
+    /** A start that still waits in systemd's queue leaves the unit "inactive", with a job. */
+    static boolean alive(String properties) {
+        return ALIVE.matcher(properties).find();
     }
 
     @Override

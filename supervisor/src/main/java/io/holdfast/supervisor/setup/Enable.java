@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Turns this single node into the first of a pair. The order is chosen so that the single manager is the last to be
@@ -55,6 +56,12 @@ final class Enable {
     private static final int SECOND_PRIORITY = 253;
     private static final int PASSWORD_BYTES = 24;
     private static final int VOTES = 3;
+
+    /** Galera ends a database whose full copy is disturbed, and a stall of one second is enough for that. */
+    private static final int MOST_JOINS = 3;
+
+    /** The group needs 3 s to forget a member that has died. */
+    private static final Duration REJOIN_PAUSE = Duration.ofSeconds(4);
 
     /** The three machines. */
     record Machines(NodeOperations first, NodeOperations second, NodeOperations arbiter) {}
@@ -308,10 +315,17 @@ final class Enable {
 
     private void secondDatabase() throws IOException, InterruptedException {
         machines.second().perform(Task.DATABASE_JOIN, Map.of());
+        AtomicInteger joins = new AtomicInteger(1);
         await("the other node's database is in sync with three members", COPY_LIMIT, () -> {
             Map<String, String> state = machines.second().perform(Task.DATABASE_STATE, Map.of());
             if (state.getOrDefault("alive", "").equals("false")) {
-                throw new IOException("the other node's database has ended; see \"journalctl -u mariadb\" there");
+                if (joins.incrementAndGet() > MOST_JOINS) {
+                    throw new IOException("the other node's database has ended; see \"journalctl -u mariadb\" there");
+                }
+                progress.detail(SetupStep.SECOND_DATABASE, joins + "/" + MOST_JOINS);
+                Thread.sleep(REJOIN_PAUSE);
+                machines.second().perform(Task.DATABASE_JOIN, Map.of());
+                return false;
             }
             return LocalNode.serves(state) && number(state, "wsrep_cluster_size") == VOTES;
         });

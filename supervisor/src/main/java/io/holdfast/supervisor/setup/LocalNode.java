@@ -40,6 +40,7 @@ final class LocalNode implements NodeOperations {
     static final String KEYS_FOLDER = "/KEYS_FOLDER";
 
     private static final Duration QUERY_LIMIT = Duration.ofSeconds(5);
+    private static final Duration WRITE_LIMIT = Duration.ofSeconds(30);
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(90);
     private static final Duration COPY_LIMIT = Duration.ofMinutes(9);
     private static final Duration SYSTEMD_LIMIT = Duration.ofSeconds(30);
@@ -199,7 +200,8 @@ final class LocalNode implements NodeOperations {
                 "create database if not exists holdfast character set utf8mb4 collate utf8mb4_nopad_bin",
                 "create user if not exists holdfast@'127.0.0.1' identified by '" + password + "'",
                 "grant all on holdfast.* to holdfast@'127.0.0.1'")) {
-            query(statement);
+            // These wait for the disk, which may still be busy with the packages.
+            query(statement, WRITE_LIMIT);
         }
     }
 
@@ -237,7 +239,11 @@ final class LocalNode implements NodeOperations {
     }
 
     private Map<String, String> query(String sql) throws IOException {
-        try (DatabaseConnection connection = DatabaseConnection.open(node.databaseSocket(), "root", QUERY_LIMIT)) {
+        return query(sql, QUERY_LIMIT);
+    }
+
+    private Map<String, String> query(String sql, Duration limit) throws IOException {
+        try (DatabaseConnection connection = DatabaseConnection.open(node.databaseSocket(), "root", limit)) {
             return connection.pairs(sql);
         }
     }

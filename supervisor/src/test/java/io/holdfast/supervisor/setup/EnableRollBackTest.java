@@ -37,6 +37,7 @@ final class EnableRollBackTest {
     private final class StandInMachine implements NodeOperations {
         private final String name;
         private Optional<Task> broken = Optional.empty();
+        private int databaseDeaths;
 
         StandInMachine(String name) {
             this.name = name;
@@ -49,6 +50,9 @@ final class EnableRollBackTest {
             }
             if (broken.equals(Optional.of(task))) {
                 throw new IOException(name + " is broken");
+            }
+            if (task == Task.DATABASE_STATE && databaseDeaths-- > 0) {
+                return Map.of("alive", "false");
             }
             return switch (task) {
                 case FACTS ->
@@ -173,5 +177,13 @@ final class EnableRollBackTest {
         assertThat(done).doesNotContain("first restore stay", "first wipe", "second wipe");
         assertThat(done.getLast()).isEqualTo("second supervise");
         assertThat(said()).contains("\"state\":\"failed\"", "serves as one of a pair");
+    }
+
+    @Test
+    void aFullCopyThatBreaksOffIsTakenAgain() throws Exception {
+        second.databaseDeaths = 1;
+        second.broken = Optional.of(Task.SUPERVISE);
+        run();
+        assertThat(done).containsSequence("second database-join", "second database-join", "second database-flush");
     }
 }
