@@ -44,7 +44,9 @@ final class Detached {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+                // The optimizing compiler stays on: only with it do TLS and SHA-256 use the processor's own
+                // instructions.
+                "-Dsun.net.httpserver.nodelay=true",
                 "--enable-native-access=ALL-UNNAMED",
                 "-Dholdfast.version=" + ProductVersion.running(),
                 "-cp",
