@@ -46,10 +46,6 @@
     <slf4j.version>2.0.18</slf4j.version>
     <jackson.version>2.22.4</jackson.version>
     <surefire.argLine></surefire.argLine>
-    <skipTests>false</skipTests>
-    <!-- The launcher runs the lab's end-to-end tests alone, after all others; each half is skipped by one of these. -->
-    <tests.skip>${skipTests}</tests.skip>
-    <lab.tests.skip>${skipTests}</lab.tests.skip>
   </properties>
 
   <dependencyManagement>
@@ -110,7 +106,6 @@
             <includes><include>**/*Test.java</include></includes>
             <!-- Tests end before the optimizing compiler has earned its time: without it they take half the processor's. -->
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx768m --enable-native-access=ALL-UNNAMED ${surefire.argLine}</argLine>
-            <skipTests>${tests.skip}</skipTests>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

@@ -14,11 +14,10 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- End-to-end tests: the launcher runs them alone, after all others (root pom, lab.tests.skip). -->
+      <!-- End-to-end tests: the launcher runs them alone, after all others. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <skipTests>${lab.tests.skip}</skipTests>
           <excludes>
             <exclude>**/Pair*Test.java</exclude><exclude>**/Installation*Test.java</exclude>
             <exclude>**/AgentServiceTest.java</exclude><exclude>**/HaEnableTest.java</exclude><exclude>**/InstalledPairTest.java</exclude>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# distribution.sh OUT [VERSION]: makes OUT/holdfast-VERSION.tar.gz of the modules that have been built, and OUT/holdfast-VERSION, what is in it:
+# distribution.sh [--no-archive] OUT [VERSION]: makes OUT/holdfast-VERSION.tar.gz of the modules that have been built, and OUT/holdfast-VERSION, what is in it:
 #   VERSION, SCHEMA, SHA256SUMS (of every other file), install.sh, bin/ (start scripts), lib/MODULE/ (jars and start-up cache),
 #   man/ and completion/ (manual pages, completion for bash),
 #   java/ (the Java runtime of JAVA_HOME, as much of it as is needed), console/, systemd/ (units), monitoring/ (for Prometheus and Grafana), doc/, debian-packages.txt,
@@ -8,6 +8,8 @@
 # Runtime and caches are made once for each build, in target/distribution; a minute of a processor.
 set -euo pipefail
 home=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
+archive=1
+[ "$1" != --no-archive ] || { archive='' && shift; }
 mkdir -p "$1"
 out=$(readlink -f "$1")
 built=$(sed -n '0,/<version>/s/.*<version>\(.*\)<\/version>.*/\1/p' "$home/pom.xml")
@@ -74,9 +76,10 @@ for jar in "$tree"/lib/cli/picocli-*.jar "$tree"/lib/manager/unboundid-ldapsdk-*
   cp -p "$kept_jar" "$jar"
 done
 cp -r "$home/README.md" "$home/docs" "$tree/doc/"
+cache manager holdfast-manager &
 cache cli holdfast
 "$tree/bin/holdfast" --manual "$tree"
-cache manager holdfast-manager
+wait $!
 cache agent holdfast-agent
 # Tried from another folder, as on every server.
 mv "$tree" "$tree.moved"
@@ -105,4 +108,4 @@ printf '%s\n' "$version" >"$tree/VERSION"
 find "$home/manager/src/main/resources/io/holdfast/manager/migrations" -name 'V*__*.sql' -printf '%f\n' |
   sed 's/^V\([0-9]*\)__.*/\1/' | sort -n | tail -n 1 >"$tree/SCHEMA"
 (cd "$tree" && find . -type f ! -name SHA256SUMS -print0 | sort -z | xargs -0 sha256sum >SHA256SUMS)
-tar -C "$out" --owner=0 --group=0 --sort=name -c "holdfast-$version" | gzip -1 >"$tree.tar.gz"
+[ -z "$archive" ] || tar -C "$out" --owner=0 --group=0 --sort=name -c "holdfast-$version" | gzip -1 >"$tree.tar.gz"

@@ -71,9 +71,10 @@ test_stages() {
   link_modules
   case $only in
     '')
+      train_programs
       begin_stage scripts one_check check_scripts
       begin_stage console console_tests
-      stage modules module_tests "$(tr ' ' '\n' <<<"$ALL_MODULES" | grep -vx 'simulator\|lab' | xargs)"
+      stage modules with_caches module_tests "$(tr ' ' '\n' <<<"$ALL_MODULES" | grep -vx 'simulator\|lab' | xargs)"
       for name in scripts console; do end_stage $name; done
       # These only compute, and the first lab mostly waits. The later labs need the processors for themselves.
       begin_stage formatting when_idle one_check maven spotless:check
@@ -212,6 +213,18 @@ when_idle() {
   "$@"
 }
 
+train_programs() {
+  aside training train agent
+  train manager
+  await_aside training
+}
+
+# with_caches FUNCTION ARGUMENT...: the agents and managers that tests start use their start-up caches, as installed ones do.
+with_caches() {
+  HOLDFAST_AGENT_LIB=$(class_path agent) HOLDFAST_AGENT_CACHE=$HOLDFAST_HOME/agent/target/holdfast-agent.aot \
+    HOLDFAST_MANAGER_LIB=$(class_path manager) HOLDFAST_MANAGER_CACHE=$HOLDFAST_HOME/manager/target/holdfast-manager.aot "$@"
+}
+
 # module_tests "MODULE...": two modules at a time, for many tests run real daemons and wait in real time.
 module_tests() {
   run_surefire "$STAGE_LOG" -T2 surefire:test -pl "${1// /,}" || failed=$((failed + 1))
@@ -223,9 +236,7 @@ lab_tests() {
   local name
   # Some of these tests look at the console's pages.
   build_console
-  # The jars are those of the stage before; with a cache of another build the programs start without one.
-  train agent
-  train manager
+  train_programs
   # The runs of Surefire in lab/pom.xml, one at a time: on two cores a second lab makes managers late.
   run_surefire "$TEST_LOGS/lab-hosts.log" -pl lab surefire:test@default-test || failed=$((failed + 1))
   for name in "${!ASIDE[@]}"; do wait "${ASIDE[$name]}" || true; done

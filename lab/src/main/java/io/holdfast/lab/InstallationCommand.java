@@ -102,15 +102,7 @@ final class InstallationCommand implements Callable<Integer> {
                 step.done(folder.toString());
             }
             Progress.Step step = progress.begin("Debian " + release);
-            List<String> command = new ArrayList<>(List.of(
-                    "bash",
-                    programs.home()
-                            .resolve("lab/src/main/resources/io/holdfast/lab/host/debian-base.sh")
-                            .toString(),
-                    release,
-                    Installation.base(programs, release).toString()));
-            command.addAll(DEPENDENCIES);
-            Shell.patiently(command);
+            makeDebian(programs, release);
             step.done("as freshly installed");
         }
         return Instance.launch(keep, false);
@@ -118,26 +110,38 @@ final class InstallationCommand implements Callable<Integer> {
 
     /** Makes target/packages of this build. */
     static void makePackages(Programs programs) {
-        make(programs, "target", List.of());
+        make(programs, "target", "");
     }
 
     /** The same build once more, as a later version, where the servers find it beside the first. */
     static void makeNext(Programs programs) {
-        make(programs, "target/next", List.of(Installation.NEXT_VERSION));
+        make(programs, "target/next", Installation.NEXT_VERSION);
         String target = programs.home().resolve("target").toString();
         Shell.run("bash", "-c", "mkdir -p $0/packages/next && mv $0/next/packages/*.deb $0/packages/next/", target);
     }
 
-    private static void make(Programs programs, String folder, List<String> version) {
-        for (String script : List.of("distribution.sh", "debian.sh")) {
-            List<String> command = new ArrayList<>(List.of(
-                    "env",
-                    "JAVA_HOME=" + System.getProperty("java.home"),
-                    "bash",
-                    programs.home().resolve("packaging").resolve(script).toString(),
-                    programs.home().resolve(folder).toString()));
-            command.addAll(version);
-            Shell.patiently(command);
-        }
+    private static void make(Programs programs, String folder, String version) {
+        Shell.patiently(List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "bash",
+                "-ec",
+                "cd \"$0\"; bash packaging/distribution.sh --no-archive \"$@\"; bash packaging/debian.sh \"$@\"",
+                programs.home().toString(),
+                folder,
+                version));
+    }
+
+    /** Makes the clean system of a release, unless it is there already. */
+    static void makeDebian(Programs programs, String release) {
+        List<String> command = new ArrayList<>(List.of(
+                "bash",
+                programs.home()
+                        .resolve("lab/src/main/resources/io/holdfast/lab/host/debian-base.sh")
+                        .toString(),
+                release,
+                Installation.base(programs, release).toString()));
+        command.addAll(DEPENDENCIES);
+        Shell.patiently(command);
     }
 }

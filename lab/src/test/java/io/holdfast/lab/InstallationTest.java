@@ -32,8 +32,13 @@ final class InstallationTest {
     @Test
     void theInstallationPageLeadsToAProtectedVmOnEachDebianAndTheOthersKeepIt() throws Exception {
         Programs programs = Programs.here();
-        InstallationCommand.makePackages(programs);
-        InstallationCommand.makeNext(programs);
+        Parallel.run(List.of(
+                () -> {
+                    InstallationCommand.makePackages(programs);
+                    InstallationCommand.makeNext(programs);
+                },
+                () -> InstallationCommand.makeDebian(programs, "trixie"),
+                () -> InstallationCommand.makeDebian(programs, "bookworm")));
         // Both at once: each waits for its own disks, boots and leases most of the time.
         Parallel.run(FURTHER_PAGES.keySet().stream()
                 .<Runnable>map(release -> () -> install(programs.home(), release))

@@ -66,6 +66,7 @@ final class Installed {
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "bash",
                 Programs.here().home().resolve("packaging/distribution.sh").toString(),
+                "--no-archive",
                 DISTRIBUTION.toString(),
                 version));
     }

@@ -67,6 +67,7 @@ final class ManagerProcess implements AutoCloseable, PowerPanel {
     }
 
     private Process launch() throws IOException {
+        String cache = System.getenv("HOLDFAST_MANAGER_CACHE");
         List<String> command = new ArrayList<>(before);
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -75,8 +76,10 @@ final class ManagerProcess implements AutoCloseable, PowerPanel {
                 "-Xmx128m",
                 "-XX:+ExitOnOutOfMemoryError",
                 "--enable-native-access=ALL-UNNAMED",
+                // The launcher names the jars and their start-up cache.
+                cache == null ? "-Xshare:auto" : "-XX:AOTCache=" + cache,
                 "-cp",
-                System.getProperty("java.class.path"),
+                System.getenv().getOrDefault("HOLDFAST_MANAGER_LIB", System.getProperty("java.class.path")),
                 "io.holdfast.manager.ManagerMain",
                 "--state",
                 directory.resolve("state").toString(),

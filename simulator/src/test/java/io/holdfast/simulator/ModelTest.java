@@ -103,7 +103,9 @@ class ModelTest {
         }
         spin.addAll(List.of("-a", MODEL.toString()));
         run(directory, spin);
-        run(directory, List.of("gcc", "-O2", "-DSAFETY", "-DCOLLAPSE", "-DMEMLIM=3000", "-w", "-o", "pan", "pan.c"));
+        // Optimizing takes 5 s. It pays only for a search of all states; the others end at their first violation.
+        String optimize = broken.equals(AS_IT_IS) || broken.equals(NO_SELF_FENCE) ? "-O2" : "-O0";
+        run(directory, List.of("gcc", optimize, "-DSAFETY", "-DCOLLAPSE", "-DMEMLIM=3000", "-w", "-o", "pan", "pan.c"));
         String output = run(directory, List.of("./pan", "-m300000"));
         int errors = Integer.parseInt(after(output, "errors: "));
         long states = output.lines()

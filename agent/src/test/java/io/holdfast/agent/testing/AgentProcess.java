@@ -71,7 +71,8 @@ public final class AgentProcess implements AutoCloseable {
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("HOLDFAST_AGENT_LIB", classPath());
+        // The launcher names the jars and their start-up cache.
+        builder.environment().putIfAbsent("HOLDFAST_AGENT_LIB", classPath());
         // A program that a test puts there is found before the machine's own.
         builder.environment().merge("PATH", directory.resolve("bin").toString(), (path, first) -> first + ":" + path);
         Path log = directory.resolve("agent.log");

@@ -65,7 +65,7 @@ final class ManagerUnderLoad implements AutoCloseable {
                 "--ipmitool",
                 directory.resolve("ipmitool").toString());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("HOLDFAST_MANAGER_LIB", System.getProperty("java.class.path"));
+        builder.environment().putIfAbsent("HOLDFAST_MANAGER_LIB", System.getProperty("java.class.path"));
         return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("manager.log").toFile()))

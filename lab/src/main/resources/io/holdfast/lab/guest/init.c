@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/reboot.h>
 #include <sys/stat.h>
@@ -127,9 +128,17 @@ static uint64_t end_of_journal(int disk, char *chunk) {
     }
 }
 
+// Where the machine has a keyboard, the button need not be the first device.
 static int open_power_button(void) {
-    int file = open("/dev/input/event0", O_RDONLY | O_NONBLOCK);
-    return file;
+    for (int number = 0; number < 8; number++) {
+        char path[32], name[32] = "";
+        snprintf(path, sizeof path, "/dev/input/event%d", number);
+        int file = open(path, O_RDONLY | O_NONBLOCK);
+        if (file < 0) break;
+        if (ioctl(file, EVIOCGNAME(sizeof name - 1), name) > 0 && !strcmp(name, "Power Button")) return file;
+        close(file);
+    }
+    return -1;
 }
 
 static void power_off_when_pressed(int button) {
