@@ -62,6 +62,7 @@ run_stages() {
   require_packages agent manager management lab installation console test
   [ "$only" = console ] || end_stage build
   if [ "$TOTAL_FAILED" -eq 0 ]; then test_stages "$only" "$fast"; else printf '\nNothing else is run before it builds.\n'; fi
+  print_failures
   print_stages $((SECONDS - began))
   [ "$TOTAL_FAILED" -eq 0 ] && [ "$TOTAL_SKIPPED" -eq 0 ] && [ "$TOTAL_PASSED" -gt 0 ]
 }
@@ -160,6 +161,13 @@ print_stages() {
     printf '%s tests were skipped; each counts as failed.\n' "$TOTAL_SKIPPED"
   fi
   printf '%s passed, %s failed\n' "$TOTAL_PASSED" "$((TOTAL_FAILED + TOTAL_SKIPPED))"
+}
+
+# How the first failures begin. This comes last, because a CI may keep only the end of the output.
+print_failures() {
+  find "$HOLDFAST_HOME"/*/target/surefire-reports -name '*.txt' -exec cat {} + 2>/dev/null |
+    awk '/<<< (FAILURE|ERROR)!$/ { left = 25 } /^-----/ { left = 0 }
+      !/^\tat (org|java)|^$/ && left-- > 0 && shown++ < 55 { print substr($0, 1, 400) }' || true
 }
 
 # print_slowest N: the test classes that took longest, from Surefire's reports. Whoever adds a test sees here what it costs.
