@@ -31,8 +31,10 @@ final class UnitControl implements ServiceControl {
     @Override
     public boolean alive() {
         try {
-            return alive(
-                    Programs.check(Duration.ofSeconds(2), List.of("systemctl", "show", "-p", "ActiveState,Job", unit)));
+            Programs.Result said =
+                    Programs.run(Duration.ofSeconds(2), List.of("systemctl", "show", "-p", "ActiveState,Job", unit));
+            // A systemd that does not answer may still run the unit.
+            return said.code() == 0 ? alive(said.output()) : Files.isDirectory(Path.of("/run/systemd/system"));
         } catch (IOException e) {
             return true; // Unknown: better not start a second one.
         } catch (InterruptedException e) {
