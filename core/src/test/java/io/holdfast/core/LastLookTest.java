@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import java.util.ArrayList;
@@ -203,6 +204,21 @@ class LastLookTest {
 
     private void loseSecondDatastore() {
         world.hosts.values().forEach(host -> host.secondLostNanos = world.nanos);
+    }
+
+    @Test
+    void aVmOutlivesTheDatastoreOfItsReadOnlyDisk() {
+        addSecondDatastore();
+        Disk own = World.machine(5).disks().getFirst();
+        Disk iso = new Disk("iso", FakeHost.SECOND, "debian.iso", 1L << 30, true);
+        assertThat(world.request(new Request.AddVm(World.machine(5).withDisks(List.of(own, iso)))))
+                .isNull();
+        world.until(5000, () -> world.runningOn(vm(5)) != null);
+        Placement before = world.state.placements().get(vm(5));
+        loseSecondDatastore();
+        world.run(30_000);
+        assertThat(world.state.placements().get(vm(5))).isEqualTo(before);
+        assertThat(world.state.recoveries()).isEmpty();
     }
 
     /** The last that the others saw there is a host that renews its lease. They go on saying so. */

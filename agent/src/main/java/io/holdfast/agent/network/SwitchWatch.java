@@ -34,6 +34,7 @@ final class SwitchWatch {
     private final SwitchPorts ports = new SwitchPorts();
     private final Map<String, BondWatch> bonds = new HashMap<>();
     private final Map<String, String> installed = new HashMap<>();
+    private final Map<String, Long> failingSince = new HashMap<>();
     private final Set<Integer> raisedCards = new HashSet<>();
     private long roundNanos = System.nanoTime() - ROUND_NANOS;
     private long rounds;
@@ -88,8 +89,8 @@ final class SwitchWatch {
             SwitchStatus status = bond.status(config, database, ports);
             all.addSwitches(status);
             for (PortGroupConfig group : config.getPortGroupsList()) {
-                if (database.interfaceNamed(SwitchScript.patchPort(group)).attached()) {
-                    tend(config, group, database);
+                if (database.interfaceNamed(SwitchScript.patchPort(group)).attached()
+                        && tended(config, group, database)) {
                     uplinks.put(group.getBridge(), BondWatch.summary(status).build());
                 }
             }
@@ -113,6 +114,21 @@ final class SwitchWatch {
         }
         if (rounds % LLDP_ROUNDS == 1) {
             ports.look(config.getUplinksList());
+        }
+    }
+
+    /** False: this port group cannot get its filter, and counts as down. The other port groups do not suffer for it. */
+    private boolean tended(SwitchConfig config, PortGroupConfig group, OvsDatabase database) throws IOException {
+        try {
+            tend(config, group, database);
+            failingSince.remove(group.getBridge());
+            return true;
+        } catch (IOException failure) {
+            long since = failingSince.computeIfAbsent(group.getBridge(), bridge -> System.nanoTime());
+            if (System.nanoTime() - since < PATIENCE_NANOS / 2) {
+                throw failure;
+            }
+            return false;
         }
     }
 

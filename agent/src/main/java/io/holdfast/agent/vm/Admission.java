@@ -3,6 +3,7 @@ package io.holdfast.agent.vm;
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseStatus;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What a run must pass before a process of it may exist on this host, started or incoming from another host (safety
@@ -59,7 +61,13 @@ final class Admission {
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
         String xml = DomainXml.of(start, environment);
         try {
-            StorageLogin.tell(parts.hypervisor(), localRun.datastores(), environment.datastores());
+            StorageLogin.tell(
+                    parts.hypervisor(),
+                    start.getDisksList().stream()
+                            .map(Disk::getDatastoreId)
+                            .distinct()
+                            .toList(),
+                    environment.datastores());
         } catch (Hypervisor.Failure e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -86,6 +94,23 @@ final class Admission {
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
         checkNotEndedElsewhere(localRun);
         return xml;
+    }
+
+    /**
+     * The datastores whose leases guard a run, sorted: each with a writable disk, and each whose generation the manager
+     * names.
+     */
+    static Set<String> leasedDatastores(StartVm start) {
+        Set<String> leased = new TreeSet<>();
+        for (Disk disk : start.getDisksList()) {
+            String datastore = disk.getDatastoreId();
+            if (!disk.getReadOnly()
+                    || start.getGenerationsList().stream()
+                            .anyMatch(named -> named.getDatastoreId().equals(datastore))) {
+                leased.add(datastore);
+            }
+        }
+        return leased;
     }
 
     void checkNotEnded(LocalRun wanted) throws Refusal {

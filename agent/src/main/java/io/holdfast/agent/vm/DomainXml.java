@@ -49,14 +49,7 @@ public final class DomainXml {
     /** Throws IllegalArgumentException naming what the start asks for that this host doesn't have. */
     public static String of(StartVm start, Environment environment) {
         Placement placement = new Placement(
-                environment.hostId(),
-                start.getVmId(),
-                start.getRun(),
-                start.getDisksList().stream()
-                        .map(Disk::getDatastoreId)
-                        .distinct()
-                        .sorted()
-                        .toList());
+                environment.hostId(), start.getVmId(), start.getRun(), List.copyOf(Admission.leasedDatastores(start)));
         return """
                 <domain type='%s'>
                   <name>%s</name>
@@ -186,8 +179,8 @@ public final class DomainXml {
                         "disk " + disk.getDiskId() + " has a format that this agent doesn't know; upgrade it");
         };
         // With native I/O a killed QEMU ends only after its writes. Else NFS delivers them later (safety argument, 4).
-        return "<driver name='qemu' type='" + format
-                + "' cache='none' io='native' error_policy='stop'/><backingStore/>";
+        return "<driver name='qemu' type='" + format + "' cache='none' io='native' error_policy='"
+                + (disk.getReadOnly() ? "report" : "stop") + "'/><backingStore/>";
     }
 
     private static String interfaces(List<Nic> nics, Environment environment) {

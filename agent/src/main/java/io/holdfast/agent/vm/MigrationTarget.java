@@ -7,7 +7,6 @@ import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
-import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.PrepareIncoming;
 import io.holdfast.protocol.agent.ResumeVm;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,8 +81,7 @@ public final class MigrationTarget implements Runnable {
             spoken(key);
             return Results.done(command.getOperationId());
         }
-        Set<String> datastores = new TreeSet<>();
-        start.getDisksList().stream().map(Disk::getDatastoreId).forEach(datastores::add);
+        Set<String> datastores = Admission.leasedDatastores(start);
         LocalRun localRun = LocalRun.starting(start.getVmId(), start.getRun(), start.getVmName(), datastores)
                 .moving(Transfer.INCOMING);
         boolean added = false;

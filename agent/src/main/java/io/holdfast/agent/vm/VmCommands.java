@@ -12,7 +12,6 @@ import io.holdfast.protocol.agent.ChangeDisc;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disc;
-import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.StartVm;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -104,8 +102,7 @@ public final class VmCommands {
     }
 
     private CommandResult start(Command command, StartVm start, Life life) {
-        Set<String> datastores = new TreeSet<>();
-        start.getDisksList().stream().map(Disk::getDatastoreId).forEach(datastores::add);
+        Set<String> datastores = Admission.leasedDatastores(start);
         LocalRun localRun = LocalRun.starting(start.getVmId(), start.getRun(), start.getVmName(), datastores);
         if (livesHere(localRun)) {
             return Results.done(command.getOperationId());

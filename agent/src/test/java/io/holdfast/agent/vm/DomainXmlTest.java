@@ -62,4 +62,19 @@ class DomainXmlTest {
         assertThat(log).hasSize(0);
         assertThat(folder.resolve("vm1-console.log.1")).hasSize(ConsoleLogs.LARGEST_BYTES + 1);
     }
+
+    @Test
+    void aKilledQemuLivesUntilItsWritesHaveEnded() {
+        assertThat(started(DiskFormat.DISK_RAW)).contains("cache='none'", "io='native'");
+    }
+
+    @Test
+    void aReadOnlyDiskNeedsALeaseOnlyIfTheManagerReliesOnIt() {
+        StartVm.Builder start = StartVm.newBuilder()
+                .addDisks(Disk.newBuilder().setDatastoreId("own"))
+                .addDisks(Disk.newBuilder().setDatastoreId("iso").setReadOnly(true));
+        assertThat(Admission.leasedDatastores(start.build())).containsExactly("own");
+        start.addGenerationsBuilder().setDatastoreId("iso");
+        assertThat(Admission.leasedDatastores(start.build())).containsExactly("iso", "own");
+    }
 }

@@ -84,7 +84,7 @@ public final class PolicyPreview {
         LeaseView leases = health.suspicion() == null ? null : LeaseView.of(turn, host);
         boolean storage = leases != null
                 ? leases.stale(turn.settings().lease().lossMillis())
-                : vm.datastores().stream().anyMatch(datastore -> lost(health, datastore));
+                : vm.writableDatastores().stream().anyMatch(datastore -> lost(health, datastore));
         boolean business = leases != null
                 ? leases.businessFault() && !vm.nics().isEmpty()
                 : vm.nics().stream().map(Nic::network).anyMatch(health.networksDown()::containsKey);

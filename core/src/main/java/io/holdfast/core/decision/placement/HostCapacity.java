@@ -166,8 +166,8 @@ public final class HostCapacity {
     }
 
     /**
-     * Generations that a start on this host may rely on: held now, on every datastore of the VM; null where one is not
-     * held.
+     * Generations that a start on this host relies on. Null unless the host holds a lease on every datastore of the VM:
+     * QEMU cannot start without a read-only disk either.
      */
     public static @Nullable List<LeaseGeneration> heldGenerations(HostHealth health, Vm vm) {
         List<LeaseGeneration> result = new ArrayList<>();
@@ -176,7 +176,10 @@ public final class HostCapacity {
             if (lease == null || !lease.held() || lease.generation() <= 0) {
                 return null;
             }
-            result.add(new LeaseGeneration(datastore, lease.generation()));
+            // The loss of a read-only disk must end no run (hole L5).
+            if (vm.writableDatastores().contains(datastore)) {
+                result.add(new LeaseGeneration(datastore, lease.generation()));
+            }
         }
         return result;
     }

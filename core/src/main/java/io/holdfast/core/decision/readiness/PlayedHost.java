@@ -66,7 +66,7 @@ final class PlayedHost {
     }
 
     private boolean lacksDisk(VmId vm) {
-        return requireNonNull(vms.get(vm)).datastores().stream()
+        return requireNonNull(vms.get(vm)).writableDatastores().stream()
                 .anyMatch(datastore -> lacks(Outage.Plane.STORAGE, datastore.value()));
     }
 
