@@ -42,7 +42,10 @@ final class Quiet {
     }
 
     private static boolean lives(SimHost host) {
-        return !host.frozen() && host.agent().works() && host.agent().holdsAll();
+        return !host.frozen()
+                && host.agent().works()
+                && host.keeper().works()
+                && host.keeper().holdsAll();
     }
 
     /** Every host that has power reports, or has been cut off for long. */

@@ -193,4 +193,11 @@ final class AgentSabotages {
             return false;
         }
     }
+
+    static final class EndedWithoutAgent extends ProductRules {
+        @Override
+        public boolean endedWithoutAgent(boolean processGone) {
+            return true;
+        }
+    }
 }

@@ -48,4 +48,11 @@ class ExplorerTest {
         System.out.println("explorer, sabotaged: " + result);
         assertThat(result.violation()).isNotNull();
     }
+
+    @Test
+    void findsABmcThatIsBelievedOfAHostThatRenews() {
+        assertThat(Explorer.search(Explorer.Budget.SMALL, Sabotage.BMC_BELIEVED_OF_A_HOST_THAT_RENEWS.rules())
+                        .violation())
+                .contains("BMC");
+    }
 }

@@ -1,6 +1,8 @@
 package io.holdfast.simulator;
 
 import static io.holdfast.simulator.fault.FaultKind.*;
+import static io.holdfast.simulator.fault.FaultKind.AGENT_BROKEN;
+import static io.holdfast.simulator.fault.FaultKind.KEEPER_KILLED;
 import static io.holdfast.simulator.fault.FaultKind.OPERATOR_CHANGES_LEASE;
 
 import io.holdfast.core.inventory.LeaseProfile;
@@ -23,8 +25,9 @@ enum Sabotage {
     REVIVE_LATE_ACKNOWLEDGEMENT(AgentSabotages.ReviveLate::new, STORAGE_SLOW, STORAGE_CUT),
     NEVER_KILL_AND_FEED_ALWAYS(AgentSabotages.NeverKill::new),
     FEED_WATCHDOG_ALWAYS(AgentSabotages.FeedAlways::new, STORAGE_CUT, VM_STUCK),
-    KEEP_LEASE_OVER_AGENT_RESTART_WHATEVER_ITS_AGE(
-            AgentSabotages.KeepOverRestart::new, STORAGE_CUT, STORAGE_CUT, STORAGE_CUT, AGENT_KILLED),
+    KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE(
+            AgentSabotages.KeepOverRestart::new, STORAGE_CUT, STORAGE_CUT, STORAGE_CUT, KEEPER_KILLED),
+    KEEPER_CALLS_RUNS_ENDED_WITHOUT_AGENT(AgentSabotages.EndedWithoutAgent::new, AGENT_BROKEN),
     // The observer.
     OBSERVER_COUNTS_WITHOUT_READING(
             AgentSabotages.CountWithoutReading::new, STORAGE_CUT, STORAGE_SILENT, MANAGEMENT_CUT, AGENT_STOPPED),
@@ -115,15 +118,16 @@ enum Sabotage {
      * that make them weigh.
      */
     Options options() {
-        int hosts = this == STORAGE_OBEYS_LATE_ORDERS || this == KEEP_LEASE_OVER_AGENT_RESTART_WHATEVER_ITS_AGE ? 2 : 3;
+        int hosts =
+                this == STORAGE_OBEYS_LATE_ORDERS || this == KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE ? 2 : 3;
         int vms = switch (this) {
             case START_ENDED_RUNS, GONE_AT_AGENT_RESTART_COUNTS_AS_HAND_OVER -> 1;
-            case KEEP_LEASE_OVER_AGENT_RESTART_WHATEVER_ITS_AGE -> 3;
+            case KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE -> 3;
             case STORAGE_OBEYS_LATE_ORDERS -> 8;
             default -> 5;
         };
         LeaseProfile profile = switch (this) {
-            case COUNT_LEASE_FROM_ACKNOWLEDGEMENT, KEEP_LEASE_OVER_AGENT_RESTART_WHATEVER_ITS_AGE -> History.PATIENT;
+            case COUNT_LEASE_FROM_ACKNOWLEDGEMENT, KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE -> History.PATIENT;
             case REVIVE_LATE_ACKNOWLEDGEMENT -> LeaseProfile.FAST;
             default -> null;
         };

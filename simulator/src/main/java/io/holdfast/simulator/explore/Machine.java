@@ -17,6 +17,7 @@ record Machine(
         boolean cut,
         boolean storageCut,
         boolean stopped,
+        boolean bmcSaysOff,
         int boot,
         long generation,
         LeaseRule lease,
@@ -34,6 +35,7 @@ record Machine(
                 newCut,
                 newStorageCut,
                 newStopped,
+                bmcSaysOff,
                 boot,
                 generation,
                 lease,
@@ -52,6 +54,7 @@ record Machine(
                 cut,
                 storageCut,
                 stopped,
+                bmcSaysOff,
                 boot,
                 otherGeneration,
                 other,
@@ -70,6 +73,7 @@ record Machine(
                 cut,
                 storageCut,
                 stopped,
+                bmcSaysOff,
                 boot,
                 generation,
                 lease,
@@ -88,6 +92,7 @@ record Machine(
                 cut,
                 storageCut,
                 stopped,
+                bmcSaysOff,
                 boot,
                 generation,
                 lease,
@@ -129,6 +134,7 @@ record Machine(
                 cut,
                 storageCut,
                 stopped,
+                bmcSaysOff,
                 boot,
                 generation,
                 lease,
@@ -143,5 +149,29 @@ record Machine(
 
     boolean agentWorks() {
         return power && !stopped;
+    }
+
+    Machine withBmcThatSaysOff() {
+        return new Machine(
+                power,
+                cut,
+                storageCut,
+                stopped,
+                true,
+                boot,
+                generation,
+                lease,
+                seen,
+                slot,
+                slotGeneration,
+                highestEpoch,
+                processes,
+                ended,
+                unacknowledged);
+    }
+
+    /** The argument assumes that a host renews its lease while its BMC wrongly says "off" (section 3). */
+    boolean outsideTheArgument() {
+        return power && bmcSaysOff && (stopped || storageCut);
     }
 }

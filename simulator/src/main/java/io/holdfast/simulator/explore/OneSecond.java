@@ -57,6 +57,7 @@ final class OneSecond {
                 machine.cut(),
                 machine.storageCut(),
                 machine.stopped(),
+                machine.bmcSaysOff(),
                 machine.boot(),
                 machine.generation(),
                 machine.lease(),
@@ -158,7 +159,8 @@ final class OneSecond {
             return machine;
         }
         if (machine.stopped()) {
-            long bound = moves.times.lossNanos() + moves.times.watchdogNanos();
+            // A process counts until its last writes in flight have landed.
+            long bound = moves.times.lossNanos() + moves.times.watchdogNanos() + moves.times.inFlightNanos();
             boolean reset = !machine.processes().isEmpty() && now - lease.lastStartNanos() >= bound;
             return reset ? off(machine) : machine;
         }
@@ -236,7 +238,7 @@ final class OneSecond {
                         SearchMoves.now(now),
                         read.host(),
                         read.operation(),
-                        machine.power() ? PowerState.ON : PowerState.OFF,
+                        machine.power() && !machine.bmcSaysOff() ? PowerState.ON : PowerState.OFF,
                         ""));
             case Command.PowerOff off -> {
                 machines.set(SmallCluster.index(off.host()), off(machine));

@@ -34,6 +34,7 @@ final class SearchMoves {
         MANAGEMENT,
         STORAGE,
         AGENT,
+        BMC,
         MANAGER
     }
 
@@ -55,6 +56,7 @@ final class SearchMoves {
         StoredState stored = SmallCluster.stored(2, budget.vms());
         Machine machine = new Machine(
                 true,
+                false,
                 false,
                 false,
                 false,
@@ -113,6 +115,7 @@ final class SearchMoves {
             case MANAGEMENT -> before.with(before.power(), true, before.storageCut(), before.stopped());
             case STORAGE -> before.with(before.power(), before.cut(), true, before.stopped());
             case AGENT -> before.with(before.power(), before.cut(), before.storageCut(), true);
+            case BMC -> before.withBmcThatSaysOff();
             case MANAGER -> before;
         };
         if (fault == Fault.MANAGER) {
@@ -120,7 +123,7 @@ final class SearchMoves {
                 return node;
             }
             leader = -2;
-        } else if (after.equals(before)) {
+        } else if (after.equals(before) || after.outsideTheArgument()) {
             return node;
         }
         machines.set(target, after);

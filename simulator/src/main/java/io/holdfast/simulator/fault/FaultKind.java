@@ -51,6 +51,12 @@ public enum FaultKind {
     BUSINESS_CUT(Target.HOST, 1, 60),
     AGENT_KILLED(Target.HOST, 0, 0),
     AGENT_STOPPED(Target.HOST, 1, 40),
+    /** The agent ends, and cannot start until the fault is over. */
+    AGENT_BROKEN(Target.HOST, 5, 90),
+    KEEPER_KILLED(Target.HOST, 0, 0),
+    KEEPER_STOPPED(Target.HOST, 1, 40),
+    /** The host's state directory is full. */
+    DISK_FULL(Target.HOST, 5, 90),
     VM_KILLED(Target.VM, 0, 0),
     GUEST_SHUT_DOWN(Target.VM, 0, 0),
     /** A VM's process sleeps uninterruptibly: SIGKILL does not end it. */
@@ -152,6 +158,8 @@ public enum FaultKind {
                     MANAGER_SIDE_CUT,
                     HOST_FROZEN,
                     HOST_CLONED,
+                    AGENT_BROKEN,
+                    KEEPER_STOPPED,
                     AGENT_STOPPED -> false;
             default -> true;
         };

@@ -126,7 +126,11 @@ public final class Injector {
             case BUSINESS_CUT -> host.business(on);
             case HOST_CLONED -> host.cloned(on);
             case AGENT_KILLED -> host.agent().die(true);
-            case AGENT_STOPPED -> host.stopAgent(on);
+            case AGENT_STOPPED -> host.agent().stopped(on);
+            case AGENT_BROKEN -> host.agent().broken(on);
+            case KEEPER_KILLED -> host.keeper().die();
+            case KEEPER_STOPPED -> host.keeper().stopped(on);
+            case DISK_FULL -> host.diskFull(on);
             case OPERATOR_DISABLES ->
                 world.request(new Request.SetAdminState(host.id, on ? AdminState.DISABLED : AdminState.ENABLED));
             case OPERATOR_MAINTENANCE ->

@@ -52,7 +52,7 @@ public final class BackWithinBound implements Invariant {
             }
         }
         for (SimHost host : world.hosts()) {
-            if (host.power() && host.agent().works() && !host.agent().holdsAll()) {
+            if (host.power() && host.agent().works() && !host.keeper().holdsAll()) {
                 result.add(host.id + " does not hold all its leases");
             }
         }

@@ -13,6 +13,7 @@ public abstract class Actor {
     private int life;
     private boolean up;
     private int pauses;
+    private int stoppedLife;
 
     protected Actor(World world) {
         this.world = world;
@@ -57,6 +58,16 @@ public abstract class Actor {
     public final void pause() {
         if (up) {
             pauses++;
+        }
+    }
+
+    /** SIGSTOP, or SIGCONT to the same process. */
+    public final void stopped(boolean on) {
+        if (on) {
+            stoppedLife = life;
+            pause();
+        } else if (life == stoppedLife) {
+            resume();
         }
     }
 

@@ -39,14 +39,17 @@ final class AgentAcceptance {
         if (accepted != null && accepted.run() != run) {
             return "run " + accepted.run() + " is awaited here";
         }
-        return leaseRefusal(what.datastores(), generations);
+        if (host.disk.full()) {
+            return "the journal of runs cannot be written";
+        }
+        return leaseRefusal(what.writableDatastores(), generations);
     }
 
     /** Why the leases do not allow it; null: they do. */
     @Nullable
     String leaseRefusal(List<DatastoreId> datastores, List<LeaseGeneration> generations) {
         for (DatastoreId datastore : datastores) {
-            LeaseRule lease = agent.leases[world.storage(datastore).index];
+            LeaseRule lease = host.keeper.leases[world.storage(datastore).index];
             long asked = generation(generations, datastore);
             if (!world.rules.generationAccepted(asked, lease.generation(), lease.held(agent.localNow()))) {
                 return "generation " + asked + " on " + datastore + " is not the present one or not held";
@@ -66,7 +69,7 @@ final class AgentAcceptance {
 
     /** Writes the ownership records, one datastore after the other; {@code done} is told why not, or null. */
     void claim(Vm vm, long run, Consumer<@Nullable String> done) {
-        claim(vm, run, vm.datastores(), 0, done);
+        claim(vm, run, vm.writableDatastores(), 0, done);
     }
 
     private void claim(Vm vm, long run, List<DatastoreId> datastores, int next, Consumer<@Nullable String> done) {

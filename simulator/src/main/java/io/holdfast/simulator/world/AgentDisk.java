@@ -16,6 +16,8 @@ final class AgentDisk {
     long highestCommit;
 
     long mailboxHandled;
+    /** Faults that keep this disk full. */
+    int fillers;
     /** Highest run that has ended here; neither it nor an older one is ever started again. */
     final TreeMap<VmId, Long> endedRuns = new TreeMap<>();
     /** Ends that the manager has not acknowledged. */
@@ -83,5 +85,10 @@ final class AgentDisk {
     void heard(long epoch, long commit) {
         highestCommit = epoch > highestEpoch ? commit : Math.max(highestCommit, commit);
         highestEpoch = Math.max(highestEpoch, epoch);
+    }
+
+    /** No run and no generation can begin. Ends are still reported, from memory. */
+    boolean full() {
+        return fillers > 0;
     }
 }

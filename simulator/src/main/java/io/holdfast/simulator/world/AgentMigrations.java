@@ -85,7 +85,7 @@ final class AgentMigrations {
     void leaseLost(SimStorage storage) {
         for (AgentDisk.Incoming accepted : List.copyOf(host.disk.incoming.values())) {
             VmId vm = accepted.vm().id();
-            if (accepted.vm().datastores().contains(storage.id) && host.process(vm) == null) {
+            if (accepted.vm().writableDatastores().contains(storage.id) && host.process(vm) == null) {
                 host.disk.ended(vm, accepted.run(), EndCause.SELF_FENCED);
             }
         }
@@ -154,7 +154,7 @@ final class AgentMigrations {
                 && !process.incoming
                 && process.migration == null;
         String lease =
-                process != null && runs ? acceptance.leaseRefusal(process.datastores, migrate.generations()) : null;
+                process != null && runs ? acceptance.leaseRefusal(process.writable, migrate.generations()) : null;
         boolean cancelled = migrate.targetRun() <= host.disk.cancelledTargets.getOrDefault(vm, 0L);
         if (process == null || !runs || lease != null || cancelled) {
             String why = !runs ? "it does not run here" : cancelled ? "cancelled" : String.valueOf(lease);
@@ -216,7 +216,7 @@ final class AgentMigrations {
         }
         if (process.incoming) {
             String refusal = process.memoryComplete
-                    ? acceptance.leaseRefusal(process.datastores, resume.generations())
+                    ? acceptance.leaseRefusal(process.writable, resume.generations())
                     : "its memory is not complete";
             if (refusal != null) {
                 result(manager, resume, Outcome.REFUSED, refusal, false);

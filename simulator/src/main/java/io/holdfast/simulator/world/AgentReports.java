@@ -55,19 +55,19 @@ final class AgentReports {
                         memory,
                         true)
                 .withHighestCommit(host.disk.highestCommit)
-                .withLeaseProfile(agent.profile);
+                .withLeaseProfile(agent.host.keeper.profile);
     }
 
     private List<LeaseStatus> leases() {
         List<LeaseStatus> result = new ArrayList<>();
         long now = agent.localNow();
         for (SimStorage storage : agent.host.world.storages) {
-            LeaseRule lease = agent.leases[storage.index];
+            LeaseRule lease = agent.host.keeper.leases[storage.index];
             long age = lease.ageNanos(now);
             result.add(new LeaseStatus(
                     storage.id,
                     lease.generation(),
-                    agent.sequences[storage.index],
+                    agent.host.keeper.sequences[storage.index],
                     age < 0 ? -1 : age / MILLI,
                     lease.held(now),
                     "",
@@ -127,7 +127,8 @@ final class AgentReports {
                             world.host(seen.host()).index,
                             held
                                     && WitnessRule.standsStill(
-                                            seen.unchangedMillis() * MILLI, agent.profile.renewMillis() * MILLI),
+                                            seen.unchangedMillis() * MILLI,
+                                            agent.host.keeper.profile.renewMillis() * MILLI),
                             held && seen.management() == PlaneState.FAULT,
                             held && seen.vms().stream().anyMatch(SlotVm::ended)),
                     WitnessRule.Peer::and);
@@ -168,7 +169,7 @@ final class AgentReports {
         return result;
     }
 
-    SlotContent slot(SimStorage storage, long generation) {
+    SlotContent slot(long generation, long sequence) {
         SimHost host = agent.host;
         List<SlotVm> vms = new ArrayList<>();
         for (SimProcess process : host.processes.values()) {
@@ -184,7 +185,7 @@ final class AgentReports {
         }
         return new SlotContent(
                 generation,
-                agent.sequences[storage.index],
+                sequence,
                 managementSeen() ? PlaneState.OK : PlaneState.FAULT,
                 host.businessDown == 0 ? PlaneState.OK : PlaneState.FAULT,
                 host.disk.mailboxHandled,

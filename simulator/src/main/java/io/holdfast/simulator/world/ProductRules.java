@@ -159,4 +159,9 @@ public class ProductRules {
     public boolean epochRemembered() {
         return true;
     }
+
+    /** Whether the lease keeper calls a run ended while the agent is away. */
+    public boolean endedWithoutAgent(boolean processGone) {
+        return processGone;
+    }
 }

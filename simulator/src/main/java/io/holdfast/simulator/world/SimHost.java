@@ -29,12 +29,14 @@ public final class SimHost {
     public final SimBmc bmc;
     final World world;
     final SimAgent agent;
+    final SimKeeper keeper;
     final TreeMap<VmId, SimProcess> processes = new TreeMap<>();
     /** On the host's disk: survives everything. */
     final AgentDisk disk = new AgentDisk();
 
     boolean power;
     int boot;
+    boolean booted;
     long resetAt = Long.MIN_VALUE / 2;
     Clock clock;
     boolean frozen;
@@ -42,7 +44,7 @@ public final class SimHost {
     boolean watchdogArmed = true;
     private long fedAt;
     private boolean watchdogRuns;
-    private int stoppedLife;
+
     private long believedOffUntil = Long.MIN_VALUE / 2;
     private final ArrayDeque<SecondMachine> clones = new ArrayDeque<>();
     /** Ground truth for the invariants: the last instant at which this host itself had a fault. */
@@ -54,6 +56,7 @@ public final class SimHost {
         id = new HostId("host" + (index + 1));
         clock = newClock();
         bmc = new SimBmc(world, this);
+        keeper = new SimKeeper(world, this);
         agent = new SimAgent(world, this);
     }
 
@@ -69,6 +72,10 @@ public final class SimHost {
 
     public boolean frozen() {
         return frozen;
+    }
+
+    public SimKeeper keeper() {
+        return keeper;
     }
 
     public SimAgent agent() {
@@ -107,6 +114,8 @@ public final class SimHost {
         int mine = boot;
         world.at(world.now() + bootNanos, () -> {
             if (power && boot == mine) {
+                booted = true;
+                keeper.start();
                 agent.start();
                 startWatchdog();
             }
@@ -163,6 +172,8 @@ public final class SimHost {
         resetAt = world.now();
         frozen = false;
         watchdogRuns = false;
+        booted = false;
+        keeper.powerOff();
         agent.die(false);
         agent.forgetBoot();
         for (SimProcess process : List.copyOf(processes.values())) {
@@ -206,7 +217,9 @@ public final class SimHost {
         world.say(id.value(), on ? "frozen" : "goes on after a freeze");
         if (on) {
             agent.pause();
+            keeper.pause();
         } else {
+            keeper.resume();
             agent.resume();
         }
     }
@@ -352,16 +365,19 @@ public final class SimHost {
         }
     }
 
-    /** SIGSTOP to the agent, or SIGCONT. */
-    public void stopAgent(boolean on) {
-        if (on) {
-            stoppedLife = agent.starts();
-            if (agent.up()) {
-                agent.pause();
+    /** The state directory fills up, or has room again. */
+    public void diskFull(boolean on) {
+        disk.fillers += on ? 1 : -1;
+    }
+
+    /** As systemd restarts a service that has died. */
+    void restartSoon(Runnable start) {
+        int mine = boot;
+        world.at(world.now() + world.dice().between(500 * MILLI, 3000 * MILLI), () -> {
+            if (boot == mine && power) {
+                start.run();
             }
-        } else if (agent.up() && agent.starts() == stoppedLife) {
-            agent.resume();
-        }
+        });
     }
 
     /** The VM's process ends by itself, by a crash or by the guest's wish. */
@@ -389,7 +405,7 @@ public final class SimHost {
 
     boolean anyOn(SimStorage storage) {
         for (SimProcess process : processes.values()) {
-            if (process.datastores.contains(storage.id)) {
+            if (process.writable.contains(storage.id)) {
                 return true;
             }
         }
@@ -399,7 +415,7 @@ public final class SimHost {
     List<SimProcess> allOn(SimStorage storage) {
         List<SimProcess> result = new ArrayList<>();
         for (SimProcess process : processes.values()) {
-            if (process.datastores.contains(storage.id)) {
+            if (process.writable.contains(storage.id)) {
                 result.add(process);
             }
         }

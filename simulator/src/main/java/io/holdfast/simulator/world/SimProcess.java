@@ -1,7 +1,6 @@
 package io.holdfast.simulator.world;
 
 import io.holdfast.core.inventory.DatastoreId;
-import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class SimProcess {
     public final Vm vm;
     public final long run;
-    /** Where it has disks; asked often. */
-    final List<DatastoreId> datastores;
     /** Where it has disks that it may write. */
     final List<DatastoreId> writable;
 
@@ -40,12 +37,7 @@ public final class SimProcess {
     SimProcess(Vm vm, long run) {
         this.vm = vm;
         this.run = run;
-        datastores = vm.datastores();
-        writable = vm.disks().stream()
-                .filter(disk -> !disk.readOnly())
-                .map(Disk::datastore)
-                .distinct()
-                .toList();
+        writable = vm.writableDatastores();
     }
 
     /** The target of a live migration that has not been let run. */

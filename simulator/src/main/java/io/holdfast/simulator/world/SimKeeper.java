@@ -1,0 +1,270 @@
+package io.holdfast.simulator.world;
+
+import io.holdfast.agent.rule.LeaseRule;
+import io.holdfast.agent.rule.LeaseTimes;
+import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.PlaneState;
+import io.holdfast.core.health.SlotVm;
+import io.holdfast.core.inventory.LeaseProfile;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The lease keeper of one host: renews the leases, kills VMs without one, and feeds the watchdog. It needs no agent.
+ */
+public final class SimKeeper extends Actor {
+    private static final long MILLI = 1_000_000;
+    /** After this silence of the agent, the keeper itself names the ends of runs. As in the shipped keeper. */
+    private static final long AGENT_AWAY = 10_000 * MILLI;
+
+    private static final SlotContent NOTHING_POSTED =
+            new SlotContent(0, 0, PlaneState.UNKNOWN, PlaneState.UNKNOWN, 0, List.of());
+
+    private final SimHost host;
+    private LeaseTimes times;
+
+    /** The times in force. */
+    LeaseProfile profile;
+
+    /** One for each datastore. */
+    final LeaseRule[] leases;
+
+    final long[] sequences;
+    private final boolean[] outstanding;
+    /** The file in memory of this boot: generation and start of the last acknowledged renewal; generation 0: none. */
+    private final long[] recordGeneration;
+
+    private final long[] recordStart;
+
+    /** Of the last Welcome, which lies on the host's disk. */
+    private LeaseProfile wanted;
+    /** What the agent has posted last. */
+    private SlotContent posted = NOTHING_POSTED;
+
+    private long postedAt;
+
+    SimKeeper(World world, SimHost host) {
+        super(world);
+        this.host = host;
+        int stores = world.settings().datastores();
+        times = world.profile();
+        profile = world.start.cluster().settings().lease();
+        leases = new LeaseRule[stores];
+        sequences = new long[stores];
+        outstanding = new boolean[stores];
+        wanted = profile;
+        recordGeneration = new long[stores];
+        recordStart = new long[stores];
+        Arrays.fill(leases, LeaseRule.none(times));
+    }
+
+    @Override
+    protected Clock clock() {
+        return host.clock;
+    }
+
+    /** The process starts, and keeps a lease only if the record shows it younger than F. */
+    void start() {
+        if (up() || !host.power) {
+            return;
+        }
+        begin();
+        if (host.frozen) {
+            pause();
+        }
+        world.say(host.id.value(), "lease keeper starts");
+        receive(() -> {
+            for (int storage = 0; storage < leases.length; storage++) {
+                outstanding[storage] = false;
+                sequences[storage] = 0;
+                leases[storage] = recordGeneration[storage] == 0
+                        ? LeaseRule.none(times)
+                        : world.rules.restored(times, recordGeneration[storage], recordStart[storage], localNow());
+                watchLoss(storage);
+            }
+            evaluate();
+            takeProfile();
+            cycle();
+        });
+    }
+
+    /** Killed. The host's init brings the keeper back. */
+    public void die() {
+        if (up()) {
+            end();
+            world.say(host.id.value(), "lease keeper ends");
+            host.restartSoon(this::start);
+        }
+    }
+
+    void powerOff() {
+        end();
+        Arrays.fill(recordGeneration, 0);
+        Arrays.fill(leases, LeaseRule.none(times));
+        posted = NOTHING_POSTED;
+    }
+
+    void welcomed(LeaseProfile told) {
+        wanted = told;
+        receive(this::takeProfile);
+    }
+
+    private void takeProfile() {
+        evaluate();
+        profile = wanted;
+        times = Settings.times(profile);
+        for (int index = 0; index < leases.length; index++) {
+            LeaseRule before = leases[index];
+            if (before.phase() != LeaseRule.Phase.HELD) {
+                recordGeneration[index] = 0;
+            }
+            leases[index] = new LeaseRule(times, before.phase(), before.generation(), before.lastStartNanos());
+            watchLoss(index);
+        }
+    }
+
+    /** All its leases are held. */
+    public boolean holdsAll() {
+        for (LeaseRule lease : leases) {
+            if (!lease.held(localNow())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void cycle() {
+        for (SimStorage storage : world.storages) {
+            renew(storage);
+        }
+        evaluate();
+        after(times.renewNanos(), this::cycle);
+    }
+
+    /** A run counts from its announcement on, also without a process. Only the agent can take it back. */
+    private boolean guards(SimStorage storage) {
+        return host.anyOn(storage)
+                || (!host.disk.incoming.isEmpty()
+                        && host.disk.incoming.values().stream()
+                                .anyMatch(run -> run.vm().writableDatastores().contains(storage.id)));
+    }
+
+    private SlotContent slot(long generation, long sequence) {
+        if (host.agent.works()) {
+            posted = host.agent.reports.slot(generation, sequence);
+            postedAt = world.now();
+            return posted;
+        }
+        if (world.now() - postedAt <= AGENT_AWAY) {
+            return new SlotContent(
+                    generation,
+                    sequence,
+                    posted.management(),
+                    posted.business(),
+                    posted.mailboxAcknowledged(),
+                    posted.vms());
+        }
+        List<SlotVm> runs = posted.vms().stream()
+                .map(run -> new SlotVm(run.vm(), run.run(), world.rules.endedWithoutAgent(gone(run))))
+                .toList();
+        return new SlotContent(
+                generation, sequence, PlaneState.UNKNOWN, PlaneState.UNKNOWN, posted.mailboxAcknowledged(), runs);
+    }
+
+    private boolean gone(SlotVm run) {
+        SimProcess process = host.process(run.vm());
+        return (process == null || process.run != run.run()) && !host.disk.accepts(run.vm(), run.run());
+    }
+
+    private void renew(SimStorage storage) {
+        int index = storage.index;
+        LeaseRule lease = leases[index].tick(localNow());
+        boolean over = lease.phase() == LeaseRule.Phase.NONE || lease.phase() == LeaseRule.Phase.LOST;
+        if (over && !outstanding[index] && !guards(storage) && !host.disk.full()) {
+            long generation = host.disk.nextGeneration(storage.id);
+            lease = lease.begin(Math.max(generation, lease.generation() + 1), false);
+            sequences[index] = 0;
+            over = false;
+        }
+        leases[index] = lease;
+        if (over || outstanding[index]) {
+            return;
+        }
+        outstanding[index] = true;
+        long started = localNow();
+        long generation = lease.generation();
+        sequences[index]++;
+        storage.writeSlot(
+                host.index,
+                slot(generation, sequences[index]),
+                () -> receive(() -> {
+                    outstanding[index] = false;
+                    acknowledged(index, generation, started);
+                }),
+                () -> receive(() -> outstanding[index] = false));
+    }
+
+    private void acknowledged(int index, long generation, long started) {
+        LeaseRule before = leases[index];
+        leases[index] = world.rules.acknowledged(before, generation, started, localNow());
+        if (leases[index].held(localNow())) {
+            recordGeneration[index] = leases[index].generation();
+            recordStart[index] = leases[index].lastStartNanos();
+            if (before.phase() != LeaseRule.Phase.HELD) {
+                world.say(host.id.value(), "holds " + world.storages.get(index).id + " generation " + generation);
+                host.agent.reportSoon();
+            }
+        }
+        watchLoss(index);
+    }
+
+    private void watchLoss(int index) {
+        long loss = leases[index].lossNanos();
+        if (loss != Long.MAX_VALUE) {
+            after(Math.max(0, loss - localNow()), () -> {
+                if (leases[index].lossNanos() <= localNow()) {
+                    evaluate();
+                }
+            });
+        }
+    }
+
+    /** Loss of a lease, the duty to kill, and the watchdog. */
+    private void evaluate() {
+        boolean feed = true;
+        for (SimStorage storage : world.storages) {
+            int index = storage.index;
+            LeaseRule before = leases[index];
+            leases[index] = before.tick(localNow());
+            if (before.phase() == LeaseRule.Phase.HELD && leases[index].phase() == LeaseRule.Phase.LOST) {
+                world.say(host.id.value(), "has lost " + storage.id + " generation " + before.generation());
+                host.agent.leaseLost();
+            }
+            LeaseRule.Duty duty = world.rules.duty(leases[index], guards(storage), localNow());
+            feed &= duty.feedWatchdog();
+            if (duty.kill()) {
+                killAll(storage);
+            }
+        }
+        if (feed) {
+            host.feedWatchdog();
+        }
+    }
+
+    void killAll(SimStorage storage) {
+        for (SimProcess process : host.allOn(storage)) {
+            if (!process.dying) {
+                host.kill(
+                        process,
+                        EndCause.SELF_FENCED,
+                        clock().trueLength(world.dice().between(5 * MILLI, times.killNanos() * 8 / 10)));
+            }
+        }
+    }
+
+    void reaped() {
+        if (works()) {
+            evaluate();
+        }
+    }
+}
