@@ -3,6 +3,7 @@ package io.holdfast.manager.link;
 import com.google.protobuf.ByteString;
 import io.holdfast.core.State;
 import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -81,11 +82,8 @@ public final class SlotKeys {
                                 .clearBusiness()
                                 .clearMailboxAcknowledged()
                                 .clearVms());
-                DatastoreId datastore = new DatastoreId(seen.getDatastoreId());
-                Host owner = state.hosts().get(new HostId(seen.getHostId()));
-                // A host that has left a datastore leaves its last slot behind.
-                if (owner != null && owner.datastores().contains(datastore) && seen.getObserverHeld()) {
-                    forged.add(datastore);
+                if (seen.getObserverHeld() && !leftOver(state, seen)) {
+                    forged.add(new DatastoreId(seen.getDatastoreId()));
                 }
             }
         }
@@ -94,6 +92,20 @@ public final class SlotKeys {
                 .forEach(lease -> forged.add(new DatastoreId(lease.getDatastoreId())));
         long inUse = keyInUse(report, known);
         return new Checked(sound.build(), inUse, List.copyOf(forged), inUse != known || !forged.isEmpty());
+    }
+
+    /**
+     * A slot from before is no forgery: that of a removed host, or of a host that has left the datastore or rejoins it.
+     */
+    private boolean leftOver(State state, LeaseObservation seen) {
+        DatastoreId datastore = new DatastoreId(seen.getDatastoreId());
+        Host owner = state.hosts().get(new HostId(seen.getHostId()));
+        if (owner == null || !owner.datastores().contains(datastore) || keyInUse(state, owner.id()) == 0) {
+            return true;
+        }
+        HostHealth health = state.health().get(owner.id());
+        var lease = health == null ? null : health.lease(datastore);
+        return (lease == null || !lease.held()) && sealed(seen);
     }
 
     private boolean genuine(State state, LeaseObservation seen) {
