@@ -911,7 +911,7 @@ paths:
       operationId: enrolHost
       x-role: administrator
       summary: A new certificate for the host's agent, and all it needs to connect
-      description: Answered only to programs on the management node itself, over its loopback. Not idempotent by key, for no private key is stored. Each call gives a further valid certificate.
+      description: Answered only to programs on the management node itself, over its loopback. Not idempotent by key, for no private key is stored. Each call makes all older certificates of the host worthless.
       responses:
         '201':
           description: Bundle for agent.properties; the key is not kept by the manager

@@ -164,11 +164,21 @@ final class HostCommands implements Runnable {
                             required = true,
                             description =
                                     "Where agent.properties and the PEM files go; copy them into /etc/holdfast of the host")
-                    Path folder)
+                    Path folder,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "Also if its agent is connected: the present certificate stops counting at once")
+                    boolean force)
             throws IOException {
         Session session = root.session();
         EnrolmentFolder out = new EnrolmentFolder(folder);
         out.checkEmpty();
+        if (!force
+                && Json.string(session.api().read(ApiClient.path("hosts", name)), "agent", "state")
+                        .equals("connected")) {
+            throw root.wrong(session.words().of("host.enrolConnected", name));
+        }
         String answer = session.api().post(ApiClient.path("hosts", name) + "/enrolment", null);
         out.write(Json.parse(answer));
         return session.done(

@@ -175,7 +175,11 @@ class ChangeTest {
         server.on("POST /hosts/host1/enrolment", 201, "enrolment");
         Path out = folder.resolve("host1");
 
-        Run run = Run.of(server, "host enrol host1 --out " + out);
+        server.on("GET /hosts/host1", 200, "host");
+        assertThat(Run.of(server, "host enrol host1 --out " + out).err()).contains("is connected", "--force");
+        assertThat(server.requests()).hasSize(1);
+
+        Run run = Run.of(server, "host enrol host1 --force --out " + out);
 
         assertThat(run.exitCode()).isZero();
         assertThat(out.resolve("key.pem")).hasContent("KEY PEM\n");

@@ -77,8 +77,8 @@ final class AgentRouter implements AgentListener {
     }
 
     @Override
-    public HostCertificates.Worth worth(String hostId, long beginsWallMillis) {
-        return certificates.worth(hostId, beginsWallMillis);
+    public boolean mayRenew(String hostId, long beginsWallMillis) {
+        return certificates.mayRenew(hostId, beginsWallMillis);
     }
 
     @Override

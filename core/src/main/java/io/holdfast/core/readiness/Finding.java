@@ -153,8 +153,8 @@ public enum Finding {
             "时钟与管理节点相差 {0} 秒。请让两者都与时间服务器同步，例如使用 chrony。"),
     CLOCK_UNKNOWN("The agent does not tell its time. Update the host.", "代理没有上报时间。请更新该主机。"),
     HOST_CERTIFICATE_ENDS(
-            "The agent's certificate ends in {0} days. Make a new one: \"holdfast host enrol {1} --out FOLDER\".",
-            "代理的证书将在 {0} 天后到期。请重新注册：\"holdfast host enrol {1} --out FOLDER\"。"),
+            "The agent's certificate ends in {0} days. Make a new one: \"holdfast host enrol {1} --force --out FOLDER\".",
+            "代理的证书将在 {0} 天后到期。请重新注册：\"holdfast host enrol {1} --force --out FOLDER\"。"),
     VERSION_SAME("The agent has the manager's version.", "代理与管理节点版本一致。"),
     VERSION_OTHER(
             "The agent has version {0}, the manager has {1}. Update the older one.", "代理版本为 {0}，管理节点版本为 {1}。请更新较旧的一方。"),

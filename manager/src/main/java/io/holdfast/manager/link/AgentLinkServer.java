@@ -18,7 +18,6 @@ import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.CertificateUtils;
 import io.holdfast.manager.pki.CertificateAuthority;
-import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.IssuedCertificate;
 import io.holdfast.manager.pki.LazyAuthority;
 import io.holdfast.protocol.agent.AgentLinkGrpc;
@@ -67,8 +66,8 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     /** Reports are a few kilobytes; the largest is a host with a thousand VMs. */
     private static final int MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 
-    private static final String REPLACED = "This host has been enrolled anew since, and has used its new certificate:"
-            + " copy the folder of the last enrolment, or enrol it again";
+    private static final String REPLACED =
+            "This host has been enrolled anew since:" + " copy the folder of the last enrolment, or enrol it again";
     private static final long RENEWAL_PAUSE_NANOS = TimeUnit.HOURS.toNanos(12);
 
     /** A host that refuses a step, or can't store it, is asked again after this time. */
@@ -331,7 +330,9 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                     // it may be another machine's, and would be taken for this host's.
                     return;
                 }
-                if (message.hasCertificateEndsWallMillis()) {
+                if (!listener.trusts(hostId, certificate.getNotBefore().getTime())) {
+                    end(Status.UNAUTHENTICATED.withDescription(REPLACED));
+                } else if (message.hasCertificateEndsWallMillis()) {
                     listener.certificate(hostId, message.getCertificateEndsWallMillis());
                 } else if (message.hasReport()) {
                     authorities = message.getReport().getAuthorities();
@@ -349,11 +350,8 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             if (now - lookedNanos >= RENEWAL_PAUSE_NANOS) {
                 lookedNanos = now;
                 Thread.ofVirtual().start(() -> {
-                    switch (listener.worth(hostId, certificate.getNotBefore().getTime())) {
-                        case CURRENT -> renewWhenDue();
-                        case OLDER ->
-                            LOG.info("Host {} has not used the certificate of its last enrolment yet", hostId);
-                        case REPLACED -> end(Status.UNAUTHENTICATED.withDescription(REPLACED));
+                    if (listener.mayRenew(hostId, certificate.getNotBefore().getTime())) {
+                        renewWhenDue();
                     }
                 });
             }
@@ -385,7 +383,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             }
             sentAuthorities = trusted;
             sentNanos = System.nanoTime();
-            if (listener.worth(hostId, certificate.getNotBefore().getTime()) == HostCertificates.Worth.CURRENT) {
+            if (listener.mayRenew(hostId, certificate.getNotBefore().getTime())) {
                 String next = authority.get().renewForHost(hostId, certificate.getPublicKey());
                 send(ManagerMessage.newBuilder()
                         .setAuthorities(

@@ -3,7 +3,6 @@ package io.holdfast.manager.link;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Hello;
@@ -29,9 +28,9 @@ public interface AgentListener {
         return true;
     }
 
-    /** The same by what is stored now, and whether it may be renewed; may wait. */
-    default HostCertificates.Worth worth(String hostId, long beginsWallMillis) {
-        return HostCertificates.Worth.CURRENT;
+    /** Whether this certificate may earn a newer one. May wait for the database. */
+    default boolean mayRenew(String hostId, long beginsWallMillis) {
+        return true;
     }
 
     /** The certificate with which an agent has connected ends then, by the wall clock; before its {@link #welcome}. */

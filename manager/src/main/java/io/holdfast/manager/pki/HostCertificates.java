@@ -1,5 +1,6 @@
 package io.holdfast.manager.pki;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
@@ -9,24 +10,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Which certificates of hosts still count. A host may be enrolled anew because its old certificate was lost or stolen.
- * From the first connection with the new one on, older ones are refused; until then the host goes on with the old one.
+ * So an enrolment makes all older certificates of that host worthless.
  */
 public final class HostCertificates {
     private static final String KIND = "enrolment";
     private static final Logger LOG = LoggerFactory.getLogger(HostCertificates.class);
 
+    /** A standby learns of an enrolment within this time. */
+    private static final long FRESH_NANOS = 30_000_000_000L;
+
     private final Ledger ledger;
+    private final AtomicLong refreshedNanos = new AtomicLong(System.nanoTime());
     private final RecordJson json = new RecordJson();
     private volatile Map<String, Enrolment> enrolments = Map.of();
     private long readNanos = System.nanoTime();
 
-    /** As stored, for each host. @param used the host has connected with the certificate that was made then */
-    private record Enrolment(long beginsWallMillis, boolean used) {}
+    /** As stored, for each host. Former versions also stored whether the certificate was used. */
+    @JsonIgnoreProperties("used")
+    private record Enrolment(long beginsWallMillis) {}
 
     /** Begins to read what is stored: a database that is away must not keep the manager from starting. */
     public HostCertificates(Ledger ledger) {
@@ -55,62 +62,28 @@ public final class HostCertificates {
     }
 
     /** A certificate was made for a host that begins then. */
-    public void made(String host, long beginsWallMillis) throws DeposedException {
-        store(host, new Enrolment(beginsWallMillis, false));
-    }
-
-    private void store(String host, Enrolment enrolment) throws DeposedException {
+    public synchronized void made(String host, long beginsWallMillis) throws DeposedException {
+        Enrolment enrolment = new Enrolment(beginsWallMillis);
         ledger.storeAccess(List.of(new AccessRecord(KIND, host, json.write(enrolment))));
+        Map<String, Enrolment> more = new HashMap<>(enrolments);
+        more.put(host, enrolment);
+        enrolments = more;
     }
 
-    /**
-     * Whether the host may connect with a certificate that begins then. Never waits for the database: what has changed
-     * there counts from the next connection on.
-     */
+    /** Whether the host may speak with a certificate that begins then. Never waits for the database. */
     public boolean counts(String host, long beginsWallMillis) {
-        Enrolment enrolment = enrolments.get(host);
-        boolean counts = enrolment == null || !enrolment.used() || beginsWallMillis >= enrolment.beginsWallMillis();
-        if (counts) {
-            Thread.ofVirtual().start(() -> learn(host, beginsWallMillis));
+        long now = System.nanoTime();
+        long refreshed = refreshedNanos.get();
+        if (now - refreshed > FRESH_NANOS && refreshedNanos.compareAndSet(refreshed, now)) {
+            Thread.ofVirtual().start(() -> reload(now));
         }
-        return counts;
-    }
-
-    /** What a host's certificate is worth. */
-    public enum Worth {
-        /** That of the last enrolment, or newer: it may be renewed. */
-        CURRENT,
-        /** Of before the last enrolment, whose certificate hasn't been used yet: it counts, and is not renewed. */
-        OLDER,
-        /** It counts no more. */
-        REPLACED
-    }
-
-    /** By what the database says now; may wait for it. */
-    public Worth worth(String host, long beginsWallMillis) {
-        learn(host, beginsWallMillis);
         Enrolment enrolment = enrolments.get(host);
-        if (enrolment == null || beginsWallMillis >= enrolment.beginsWallMillis()) {
-            return Worth.CURRENT;
-        }
-        return enrolment.used() ? Worth.REPLACED : Worth.OLDER;
+        return enrolment == null || beginsWallMillis >= enrolment.beginsWallMillis();
     }
 
-    /** A host has connected with this certificate. */
-    void learn(String host, long beginsWallMillis) {
-        learn(host, beginsWallMillis, System.nanoTime());
-    }
-
-    private synchronized void learn(String host, long beginsWallMillis, long askedNanos) {
-        reload(askedNanos);
-        Enrolment enrolment = enrolments.get(host);
-        if (enrolment != null && !enrolment.used() && beginsWallMillis >= enrolment.beginsWallMillis()) {
-            try {
-                store(host, new Enrolment(enrolment.beginsWallMillis(), true));
-                reload(System.nanoTime());
-            } catch (DeposedException | StorageException later) {
-                LOG.debug("Left to the leader, or to the next connection: {}", later.getMessage());
-            }
-        }
+    /** The same by what the database says now, for a stolen certificate must earn no new one. May wait. */
+    public boolean mayRenew(String host, long beginsWallMillis) {
+        reload(System.nanoTime());
+        return counts(host, beginsWallMillis);
     }
 }

@@ -53,6 +53,7 @@ class AgentLinkServerTest {
     private volatile String reachedAt = "";
     private volatile Duration ahead = Duration.ZERO;
     private volatile long certificateEnds;
+    private volatile boolean enrolledAnew;
 
     /** Knows host h1 only. */
     private final class Listener implements AgentListener {
@@ -69,6 +70,11 @@ class AgentLinkServerTest {
         @Override
         public void reached(String hostId, String address) {
             reachedAt = address;
+        }
+
+        @Override
+        public boolean trusts(String hostId, long beginsWallMillis) {
+            return !enrolledAnew;
         }
 
         @Override
@@ -209,6 +215,19 @@ class AgentLinkServerTest {
         old.onNext(AgentMessage.newBuilder().setCertificateEndsWallMillis(7).build());
         old.onCompleted();
         await().until(() -> certificateEnds == 7);
+    }
+
+    @Test
+    void aNewEnrolmentEndsTheOpenStreamOfTheOldCertificate() throws Exception {
+        Client client = new Client();
+        var agent = open(authority.issueForHost("h1"), client);
+        agent.onNext(hello("h1"));
+        assertThat(client.next()).isInstanceOf(ManagerMessage.class);
+        enrolledAnew = true;
+        agent.onNext(report(1));
+        assertThat(client.next()).isEqualTo(Status.Code.UNAUTHENTICATED);
+        assertThat(List.of(String.valueOf(nextHeard()), String.valueOf(nextHeard())))
+                .containsExactly("connected h1", "disconnected h1");
     }
 
     @Test

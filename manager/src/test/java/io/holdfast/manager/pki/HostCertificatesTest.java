@@ -2,11 +2,13 @@ package io.holdfast.manager.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLedger;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +17,7 @@ class HostCertificatesTest {
     Path directory;
 
     @Test
-    void anOldCertificateIsWorthlessOnceTheNewOneWasUsed() throws Exception {
+    void anOldCertificateIsWorthlessAfterANewEnrolment() throws Exception {
         Database database = Database.sqlite(directory.resolve("holdfast.db"));
         database.migrate();
         SecretBox box = SecretBox.openOrCreate(directory.resolve("secrets.key"));
@@ -23,20 +25,15 @@ class HostCertificatesTest {
             ledger.takeLeadership("test");
             HostCertificates certificates = new HostCertificates(ledger);
             certificates.made("h1", 2000);
-            certificates.learn("h1", 1000);
-            assertThat(certificates.counts("h1", 1000))
-                    .as("the new one is still on its way to the host")
-                    .isTrue();
-            assertThat(certificates.worth("h1", 1000))
-                    .as("a stolen one must not be renewed meanwhile")
-                    .isEqualTo(HostCertificates.Worth.OLDER);
-            certificates.learn("h1", 2000);
-            assertThat(certificates.worth("h1", 1000)).isEqualTo(HostCertificates.Worth.REPLACED);
             assertThat(certificates.counts("h1", 1000)).isFalse();
             assertThat(certificates.counts("h1", 2000)).isTrue();
             assertThat(certificates.counts("h2", 1000)).as("another host").isTrue();
             HostCertificates restarted = new HostCertificates(ledger);
-            restarted.learn("h1", 1000);
+            ledger.storeAccess(
+                    List.of(new AccessRecord("enrolment", "h3", "{\"beginsWallMillis\":2000,\"used\":true}")));
+            assertThat(restarted.mayRenew("h3", 1000))
+                    .as("stored by a former version")
+                    .isFalse();
             assertThat(restarted.counts("h1", 1000)).as("after a restart").isFalse();
         }
     }
