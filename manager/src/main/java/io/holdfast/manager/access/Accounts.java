@@ -95,6 +95,29 @@ public final class Accounts {
                 .findFirst();
     }
 
+    private record SessionKey(String key) {}
+
+    /** Empty before the first sign-in. */
+    String sessionKey() {
+        return setting(SessionKey.class).map(SessionKey::key).orElse("");
+    }
+
+    /** Stores this key for sessions, unless there is one. */
+    void keepSessionKey(String fresh) {
+        if (!sessionKey().isEmpty()) {
+            return;
+        }
+        synchronized (this) {
+            try {
+                if (sessionKey().isEmpty()) {
+                    set(new SessionKey(fresh));
+                }
+            } catch (DeposedException | StorageException later) {
+                // A database that refuses must keep no administrator out. The next sign-in tries again.
+            }
+        }
+    }
+
     boolean sessionEnded(String session) {
         return known().ended().containsKey(session);
     }

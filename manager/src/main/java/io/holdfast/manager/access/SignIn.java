@@ -324,14 +324,20 @@ public final class SignIn {
         return begin(account, "");
     }
 
+    /** A signature also needs the cluster's secret, so that a copy of the database signs nobody in. */
+    private String signature(String content) {
+        return secret.sign("session" + accounts.sessionKey(), content);
+    }
+
     private Session begin(Account account, String mark) {
+        accounts.keepSessionKey(randomText());
         return signed(account, mark + randomText(), wallMillis.getAsLong() + SESSION.toMillis());
     }
 
     private Session signed(Account account, String id, long ends) {
         String content = text(account.name().getBytes(StandardCharsets.UTF_8)) + "." + account.generation() + "." + id
                 + "." + ends;
-        return new Session(SESSION_PREFIX + content + "." + secret.sign("session", content), account, ends);
+        return new Session(SESSION_PREFIX + content + "." + signature(content), account, ends);
     }
 
     /** What stands in a link that lets this account in once, until {@link #LINK} is over. */
@@ -465,7 +471,7 @@ public final class SignIn {
 
     private Optional<Caller> session(String text) {
         int end = text.lastIndexOf('.');
-        if (end < 0 || !ClusterSecret.same(text.substring(end + 1), secret.sign("session", text.substring(0, end)))) {
+        if (end < 0 || !ClusterSecret.same(text.substring(end + 1), signature(text.substring(0, end)))) {
             return Optional.empty();
         }
         // Signed by us, so the parts are of the right form.
