@@ -16,6 +16,7 @@
     <jackson.version>2.22.4</jackson.version>
     <angus.version>2.0.5</angus.version>
     <greenmail.version>2.1.13</greenmail.version>
+    <openid.provider.version>3.0.1</openid.provider.version>
     <openid.version>11.39</openid.version>
     <syslog.version>1.0.1</syslog.version>
     <webauthn.version>0.32.0.RELEASE</webauthn.version>
@@ -46,6 +47,10 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><version>${openid.provider.version}</version><scope>test</scope>
+      <!-- A second logger. -->
+      <exclusions><exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope>
       <!-- Angus Mail again, in one jar with its interface; and JUnit 4. -->
       <exclusions><exclusion><groupId>org.eclipse.angus</groupId><artifactId>jakarta.mail</artifactId></exclusion><exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion></exclusions>

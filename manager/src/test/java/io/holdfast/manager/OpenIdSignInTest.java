@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.holdfast.manager.RestClient.Answer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.http.HttpClient;
@@ -16,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import no.nav.security.mock.oauth2.MockOAuth2Server;
+import no.nav.security.mock.oauth2.token.DefaultOAuth2TokenCallback;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,6 +130,36 @@ class OpenIdSignInTest {
                     .as("signed by somebody else")
                     .isEqualTo(503);
             assertThat(root.get("/accounts").body().path("items")).hasSize(1);
+        }
+    }
+
+    /**
+     * Our own provider can lie, but it may share a misreading of the standard with the manager. This one is by others.
+     */
+    @Test
+    void theCodeFlowWorksWithAProviderOfAKeptLibrary() throws Exception {
+        MockOAuth2Server provider = new MockOAuth2Server();
+        provider.start(InetAddress.getLoopbackAddress(), 0);
+        try (TwinAgents agents = new TwinAgents();
+                TestManager root = TestManager.start(directory, agents, new TestManager.Panel());
+                RestClient browser = new RestClient(root.manager.restPort(), "")) {
+            Answer set =
+                    root.send("PUT", "/openid", """
+                    {"issuer": "http://127.0.0.1:%d/bank", "clientId": "holdfast", "clientSecret": "secret",
+                     "roles": [{"group": "vm-team", "role": "operator"}]}""".formatted(provider.baseUrl().port()));
+            assertThat(set.status()).as("%s", set.body()).isEqualTo(200);
+            provider.enqueueCallback(new DefaultOAuth2TokenCallback(
+                    "bank",
+                    "person-1",
+                    "JWT",
+                    List.of("holdfast"),
+                    Map.of("preferred_username", "li.na", "groups", List.of("vm-team"))));
+
+            Answer in = arrive(browser, travel(browser));
+
+            assertThat(in.body().path("roles").toString()).as("%s", in.body()).isEqualTo("[\"operator\"]");
+        } finally {
+            provider.shutdown();
         }
     }
 }

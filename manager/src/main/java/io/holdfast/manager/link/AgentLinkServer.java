@@ -320,6 +320,10 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
 
         @Override
         public void onNext(AgentMessage message) {
+            if (!listener.trusts(hostId, certificate.getNotBefore().getTime())) {
+                end(Status.UNAUTHENTICATED.withDescription(REPLACED));
+                return;
+            }
             if (message.hasHello()) {
                 greet(message);
                 return;
@@ -330,9 +334,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                     // it may be another machine's, and would be taken for this host's.
                     return;
                 }
-                if (!listener.trusts(hostId, certificate.getNotBefore().getTime())) {
-                    end(Status.UNAUTHENTICATED.withDescription(REPLACED));
-                } else if (message.hasCertificateEndsWallMillis()) {
+                if (message.hasCertificateEndsWallMillis()) {
                     listener.certificate(hostId, message.getCertificateEndsWallMillis());
                 } else if (message.hasReport()) {
                     authorities = message.getReport().getAuthorities();
