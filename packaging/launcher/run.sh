@@ -66,7 +66,8 @@ train() {
 lab_packages() {
   case ${1:-} in fault | status | down) return ;; esac
   printf 'agent\nmanager\nlab\n'
-  [ "${1:-}" != installation ] || echo installation
+  case ${1:-} in installation | soak) echo "$1" ;; esac
+  [ "${2:-}" != peers ] || echo peers
   [ "${2:-}" != planes ] || echo planes
   case " $* " in " bench management "* | *" --management pair "* | *" --management=pair "*) echo management ;; esac
 }

@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         subcommands = {
             BenchCommand.Failover.class,
+            PeersBench.class,
             BenchCommand.Migration.class,
             PlanesBench.class,
             BenchCommand.ManagementFaults.class

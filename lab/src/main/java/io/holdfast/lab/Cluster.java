@@ -24,6 +24,7 @@ public final class Cluster {
     private static final long CONNECT_LIMIT_MILLIS = 120_000;
     private static final long RUNNING_LIMIT_MILLIS = 120_000;
     private static final long LOOK_EVERY_MILLIS = 100;
+    private static final long NOTICED_MILLIS = 2_000;
 
     private final Lab lab;
     private final ManagerClient client;
@@ -216,9 +217,50 @@ public final class Cluster {
         }
     }
 
-    private void startVms(Progress.Step step) {
+    /** Puts right what faults have broken, and waits until every host may take VMs again. */
+    void mend(Progress.Step step) {
+        lab.restore();
+        Waiting.until(
+                client::answers,
+                LOOK_EVERY_MILLIS,
+                CONNECT_LIMIT_MILLIS,
+                () -> "the manager does not come back; see " + lab.manager().log());
+        // After a short fault, the manager has not yet missed the host.
+        Waiting.pause(NOTICED_MILLIS);
+        awaitHosts(step);
+        awaitLeases(step);
+        liftHolds();
+    }
+
+    /** Moves a running VM, and waits until it has arrived. */
+    void move(String vm, String host) {
+        client.post("/vms/" + vm + "/actions/move", Map.of("host", host));
+        Waiting.until(
+                () -> vmsOn(host).contains(vm),
+                LOOK_EVERY_MILLIS,
+                RUNNING_LIMIT_MILLIS,
+                () -> vm + " does not move: " + describe(vm));
+        awaitState(vm, "running");
+    }
+
+    /** Powers a VM off, and waits for that. */
+    void stop(String vm) {
+        client.post("/vms/" + vm + "/actions/stop", Map.of("force", true));
+        awaitState(vm, "stopped");
+    }
+
+    void awaitState(String vm, String state) {
+        Waiting.until(
+                () -> client.vm(vm).path("state").asText().equals(state),
+                LOOK_EVERY_MILLIS,
+                RUNNING_LIMIT_MILLIS,
+                () -> vm + " is not " + state + ", but " + describe(vm));
+    }
+
+    /** Starts all VMs, and waits until every guest writes. */
+    void startVms(Progress.Step step) {
         vmNames().forEach(vm -> client.post("/vms/" + vm + "/actions/start", Map.of()));
-        awaitWriting(step, 0);
+        awaitWriting(step, lab.clock());
     }
 
     /** Names of all VMs, in order. */

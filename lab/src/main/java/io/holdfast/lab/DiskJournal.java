@@ -153,4 +153,20 @@ final class DiskJournal {
         }
         return logs;
     }
+
+    /** Forgets all records and what was acknowledged, while the VM is stopped. */
+    synchronized void empty(Path hosts) {
+        try (RandomAccessFile image = new RandomAccessFile(volume.toFile(), "rw")) {
+            long length = image.length();
+            image.setLength(begin);
+            image.setLength(length);
+            for (Path log : consoleLogs(hosts)) {
+                Files.delete(log);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the journal of " + vm + " can't be emptied", e);
+        }
+        next = 0;
+        boots.clear();
+    }
 }

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
             BenchCommand.class,
             PlanesBench.Scenarios.class,
             InstallationCommand.class,
+            Soak.class,
             LabLauncher.FaultCommand.class,
             LabLauncher.StatusCommand.class,
             LabLauncher.Down.class,

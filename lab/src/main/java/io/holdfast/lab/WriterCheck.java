@@ -31,4 +31,11 @@ public record WriterCheck(int records, int boots, List<String> twoWriters, List<
     public boolean clean() {
         return twoWriters.isEmpty() && lostWrites.isEmpty();
     }
+
+    /** @throws LabException naming what is wrong */
+    void requireClean() {
+        if (!clean()) {
+            throw new LabException("a VM had two writers, or lost a write: " + this);
+        }
+    }
 }

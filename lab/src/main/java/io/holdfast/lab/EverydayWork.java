@@ -1,0 +1,96 @@
+package io.holdfast.lab;
+
+import io.holdfast.cli.Main;
+import io.holdfast.cli.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+
+/**
+ * What an administrator types between the faults of a {@link Soak}. One VM goes through its whole life, over and over.
+ */
+final class EverydayWork {
+    private static final String VM = "daily";
+
+    /** In the order in which they are done. */
+    enum Kind {
+        CREATE,
+        SNAPSHOT,
+        MOVE,
+        BACKUP,
+        RESTORE,
+        DELETE;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final Lab lab;
+    private final Cluster cluster;
+    private final Random random;
+
+    /** Adds a shared folder as a datastore, and a repository for backups. */
+    EverydayWork(Session session, Random random) {
+        this.lab = session.lab();
+        this.cluster = session.cluster();
+        this.random = random;
+        String folder = lab.paths().root().resolve("folder").toString();
+        Shell.run("mkdir", folder);
+        type("datastore add folder --path " + folder);
+        lab.client()
+                .put(
+                        "/backup-repositories/nas",
+                        Map.of("location", folder + "/repository", "password", "a long passphrase"));
+    }
+
+    /** @throws LabException when the manager refuses the work, or the work fails */
+    void perform(Kind kind) {
+        if (kind != Kind.CREATE) {
+            cluster.awaitState(VM, "running");
+        }
+        switch (kind) {
+            case CREATE -> type("vm create " + VM + " --cpu 1 --memory 64MiB --disk folder:1GiB --start");
+            case SNAPSHOT -> type("snapshot create " + VM + " before");
+            case MOVE -> move(Lab.vmName(1 + random.nextInt(lab.options().vms())));
+            case BACKUP -> type("vm-backup create " + VM + " --repository nas");
+            case RESTORE -> {
+                delete();
+                type("vm-backup restore " + VM);
+                type("vm start " + VM);
+            }
+            case DELETE -> delete();
+        }
+    }
+
+    private void move(String vm) {
+        int present = lab.host(lab.client().vm(vm).at("/host/name").asText()).number();
+        cluster.move(vm, "host" + (present % lab.hosts().size() + 1));
+    }
+
+    private void delete() {
+        cluster.stop(VM);
+        type("vm delete " + VM);
+        lab.client().items("/volumes").stream()
+                .map(volume -> volume.path("name").asText())
+                .filter(name -> name.startsWith(VM))
+                .forEach(name -> type("volume delete " + name));
+    }
+
+    private void type(String command) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        Map<String, String> environment = Map.of(
+                "HOLDFAST_SERVER",
+                "http://" + lab.manager().address() + ":" + ManagerNode.REST_PORT,
+                "HOLDFAST_TOKEN",
+                RootKey.value());
+        if (Main.run(Terminal.plain(out), out, name -> environment.getOrDefault(name, ""), command.split(" ", -1))
+                != 0) {
+            throw new LabException("holdfast " + command + ": " + said.toString(StandardCharsets.UTF_8));
+        }
+    }
+}
