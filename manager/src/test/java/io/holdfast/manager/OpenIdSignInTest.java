@@ -140,6 +140,7 @@ class OpenIdSignInTest {
     void theCodeFlowWorksWithAProviderOfAKeptLibrary() throws Exception {
         MockOAuth2Server provider = new MockOAuth2Server();
         provider.start(InetAddress.getLoopbackAddress(), 0);
+        warmUp(provider);
         try (TwinAgents agents = new TwinAgents();
                 TestManager root = TestManager.start(directory, agents, new TestManager.Panel());
                 RestClient browser = new RestClient(root.manager.restPort(), "")) {
@@ -160,6 +161,23 @@ class OpenIdSignInTest {
             assertThat(in.body().path("roles").toString()).as("%s", in.body()).isEqualTo("[\"operator\"]");
         } finally {
             provider.shutdown();
+        }
+    }
+
+    /** Its first answers load Kotlin's reflection, which may take longer than the manager waits for a provider. */
+    private static void warmUp(MockOAuth2Server provider) throws IOException, InterruptedException {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            for (HttpRequest.Builder request : List.of(
+                    HttpRequest.newBuilder(provider.wellKnownUrl("bank").uri()),
+                    HttpRequest.newBuilder(provider.jwksUrl("bank").uri()),
+                    HttpRequest.newBuilder(provider.tokenEndpointUrl("bank").uri())
+                            .header("Content-Type", "application/x-www-form-urlencoded")
+                            .POST(HttpRequest.BodyPublishers.ofString(
+                                    "grant_type=client_credentials&client_id=a&client_secret=b&scope=c")))) {
+                assertThat(client.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                                .statusCode())
+                        .isEqualTo(200);
+            }
         }
     }
 }
