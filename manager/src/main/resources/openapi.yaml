@@ -905,6 +905,18 @@ paths:
       responses:
         '204': {description: Removed}
         default: {$ref: '#/components/responses/Problem'}
+  /hosts/{host}/performance:
+    parameters: [{$ref: '#/components/parameters/Host'}]
+    get:
+      operationId: getHostPerformance
+      x-role: viewer
+      x-scope: cluster
+      summary: What the host has used of CPU, memory, disk and network, for up to a year
+      parameters:
+        - {name: period, in: query, required: false, schema: {type: string, enum: [hour, day, week, month, year], default: hour}}
+      responses:
+        '200': {description: The history, content: {application/json: {schema: {$ref: '#/components/schemas/Performance'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /hosts/{host}/enrolment:
     parameters: [{$ref: '#/components/parameters/Host'}]
     post:
@@ -1494,6 +1506,18 @@ paths:
       description: As the screen, but the WebSocket carries the plain bytes of the first serial port. What the guest said before is in a log on its host.
       responses:
         '201': {description: Opened, content: {application/json: {schema: {$ref: '#/components/schemas/Screen'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/performance:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: getVmPerformance
+      x-role: viewer
+      x-scope: group
+      summary: What the virtual machine has used of CPU, memory, disk and network, for up to a year
+      parameters:
+        - {name: period, in: query, required: false, schema: {type: string, enum: [hour, day, week, month, year], default: hour}}
+      responses:
+        '200': {description: The history, content: {application/json: {schema: {$ref: '#/components/schemas/Performance'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/guest:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -3274,6 +3298,25 @@ components:
           required: [en, zh]
           properties: {en: {type: string}, zh: {type: string}}
     ReadinessState: {type: string, enum: [ok, unknown, warning, problem], description: '`unknown`: nobody has measured it, or not lately. `warning`: VMs are protected, but less well than they could be. `problem`: some VM is not protected, or would not be after the next fault.'}
+    Performance:
+      type: object
+      description: '`holdfast help performance` says what each figure measures.'
+      required: [from, stepMillis, cpuCores, memoryBytes, receivedBytesPerSecond, sentBytesPerSecond, readBytesPerSecond, writtenBytesPerSecond, iops, latencyMillis]
+      properties:
+        from: {type: string, format: date-time, description: When the first step begins}
+        stepMillis: {type: integer, format: int64}
+        cpuCores: {$ref: '#/components/schemas/Series'}
+        memoryBytes: {$ref: '#/components/schemas/Series'}
+        receivedBytesPerSecond: {$ref: '#/components/schemas/Series'}
+        sentBytesPerSecond: {$ref: '#/components/schemas/Series'}
+        readBytesPerSecond: {$ref: '#/components/schemas/Series'}
+        writtenBytesPerSecond: {$ref: '#/components/schemas/Series'}
+        iops: {$ref: '#/components/schemas/Series'}
+        latencyMillis: {$ref: '#/components/schemas/Series'}
+    Series:
+      type: array
+      description: The average of each step, oldest first. The last step is not over yet. Null means that nothing was measured.
+      items: {type: [number, 'null']}
     Readiness:
       type: object
       required: [state, checks, vms]

@@ -46,6 +46,7 @@ import io.holdfast.agent.system.Links;
 import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.ServiceManager;
+import io.holdfast.agent.usage.UsageSampler;
 import io.holdfast.agent.vm.Adoption;
 import io.holdfast.agent.vm.Devices;
 import io.holdfast.agent.vm.DomainXml;
@@ -277,6 +278,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("inventory", inventory);
         daemon("libvirtd-watch", libvirtd);
         daemon("heartbeats", heartbeats);
+        daemon("usage", new UsageSampler(localRuns, configuration.libvirtUri(), welcomes, links.all()));
         daemon("backup-sweep", backups);
         daemon("thaw", snapshots.thawing());
         daemon("io-errors", ioErrors);

@@ -65,6 +65,7 @@ public final class Main {
         commands.put("setup", () -> new SetupCommand(root));
         commands.put("join", () -> new JoinCommand(root));
         commands.put("status", () -> new StatusCommand(root));
+        commands.put("performance", () -> new PerformanceCommands(root));
         commands.put("check", () -> new CheckCommand(root));
         commands.put("availability", () -> new AvailabilityCommand(root));
         commands.put("what-if", () -> new WhatIfCommand(root));

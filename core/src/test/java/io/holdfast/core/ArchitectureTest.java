@@ -163,6 +163,7 @@ class ArchitectureTest {
                 "ALARM_ROLE_GIVEN_TO_GROUP",
                 "ALARM_BACKUP_LATE",
                 "ALARM_BACKUP_PRUNE",
+                "ALARM_PERFORMANCE_HISTORY",
                 "ALARM_DISK_FULL",
                 "ALARM_TPM_UNSAVED",
                 "ALARM_CEPH_HEALTH",

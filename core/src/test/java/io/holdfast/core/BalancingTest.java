@@ -14,6 +14,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Load balancing on the real core. A host has 32 GiB and 8 cores. */
@@ -109,6 +110,18 @@ class BalancingTest {
             runAutomatically(3);
         }
         assertThat(world.sent(Command.MigrateVm.class)).isEmpty();
+    }
+
+    @Test
+    void theVmThatIsMeasuredAsBusyMovesAndNotItsQuietNeighbour() {
+        for (int host = 1; host <= 3; host++) {
+            on(host, 2, 2);
+        }
+        world.at(1).otherLoad = 6;
+        world.run(180_000);
+        Balancing measured =
+                new Balancing(world.state, world.now(), List.of(), Map.of(World.vm(1), 0.0, World.vm(2), 1.0));
+        assertThat(measured.recommend().moves().getFirst().vm().id()).isEqualTo(World.vm(2));
     }
 
     @Test

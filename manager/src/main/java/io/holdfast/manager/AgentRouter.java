@@ -14,6 +14,7 @@ import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.link.SlotKeys;
+import io.holdfast.manager.performance.PerformanceHistory;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.readiness.HostSights;
 import io.holdfast.manager.store.Ledger;
@@ -21,6 +22,7 @@ import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Hello;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.UsageSample;
 import io.holdfast.protocol.agent.Welcome;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +39,7 @@ final class AgentRouter implements AgentListener {
     private final ArbiterSights arbiters;
     private final HostCertificates certificates;
     private final HostSights hosts;
+    private final PerformanceHistory performance;
     private volatile @Nullable CommandRunner runner;
 
     AgentRouter(
@@ -46,7 +49,9 @@ final class AgentRouter implements AgentListener {
             HostSessions sessions,
             ArbiterSights arbiters,
             HostSights hosts,
-            Ledger ledger) {
+            Ledger ledger,
+            PerformanceHistory performance) {
+        this.performance = performance;
         certificates = new HostCertificates(ledger);
         this.hosts = hosts;
         this.sessions = sessions;
@@ -134,6 +139,12 @@ final class AgentRouter implements AgentListener {
                 loop.learn(now -> new Event.SealsChecked(now, id, checked.keyInUse(), checked.forged()));
             }
         });
+    }
+
+    @Override
+    public void sampled(String hostId, UsageSample sample) {
+        HostId id = new HostId(hostId);
+        clusters.of(id).ifPresent(loop -> performance.sampled(loop.state(), id, sample));
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.notify.Notifier;
 import io.holdfast.manager.notify.Outbox;
+import io.holdfast.manager.performance.PerformanceHistory;
 import io.holdfast.manager.pki.LazyAuthority;
 import io.holdfast.manager.pki.ManagerNames;
 import io.holdfast.manager.power.PowerControl;
@@ -89,6 +90,7 @@ public final class Manager implements AutoCloseable {
             Thread.ofPlatform().name("timers").daemon().factory());
     private final EventHub hub;
     private final ArbiterSights arbiters;
+    private final PerformanceHistory performance;
     private final ReadinessDesk readiness;
     /** Null while it is being made: the loops begin before. */
     private volatile @Nullable ArbiterPlacer arbiter;
@@ -194,7 +196,9 @@ public final class Manager implements AutoCloseable {
         DatabaseWatch database = new DatabaseWatch(
                 ledger, clusters, live, this::wallMillis, () -> world.end().accept(End.DATABASE_REFUSES));
         HostSessions sessions = new HostSessions(link, PROBE_LIMIT);
-        AgentRouter router = new AgentRouter(configurations, clusters, probe, sessions, arbiters, hostSights, ledger);
+        performance = new PerformanceHistory(settings.state(), world.clock());
+        AgentRouter router =
+                new AgentRouter(configurations, clusters, probe, sessions, arbiters, hostSights, ledger, performance);
         router.results(runner);
         Leading.Pair pair = world.pair();
         Supplier<SupervisorWatch.Sight> supervisor = pair == null ? () -> SupervisorWatch.NONE : pair.supervisor();
@@ -269,6 +273,7 @@ public final class Manager implements AutoCloseable {
                         setup,
                         notifier,
                         readiness,
+                        performance,
                         people,
                         new AuditTrail(
                                 ledger, leadership, this::wallMillis, secret.auditKey(settings.state(), pair != null)),
@@ -279,6 +284,7 @@ public final class Manager implements AutoCloseable {
         leading.startTicks(timers, TICK_MILLIS);
         var _ = timers.scheduleAtFixedRate(database::look, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         var _ = timers.scheduleAtFixedRate(monitor::round, 1, POWER_SECONDS, TimeUnit.SECONDS);
+        performance.start();
         readiness.start();
         LOG.info(
                 "{}: REST on port {}, agents on port {}, {} hosts",
@@ -355,6 +361,7 @@ public final class Manager implements AutoCloseable {
         timers.shutdownNow();
         notifier.close();
         close(arbiter, "arbiter's placer");
+        performance.close();
         readiness.close();
         live.close();
         renewal.close();

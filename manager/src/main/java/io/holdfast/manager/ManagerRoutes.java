@@ -27,6 +27,7 @@ import io.holdfast.manager.network.SwitchRollout;
 import io.holdfast.manager.network.SwitchSights;
 import io.holdfast.manager.network.SwitchView;
 import io.holdfast.manager.notify.Notifier;
+import io.holdfast.manager.performance.PerformanceHistory;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.LazyAuthority;
 import io.holdfast.manager.power.PowerControl;
@@ -63,6 +64,7 @@ import io.holdfast.manager.rest.Metrics;
 import io.holdfast.manager.rest.OpenIdRoutes;
 import io.holdfast.manager.rest.OperatingSystemRoutes;
 import io.holdfast.manager.rest.PasskeyRoutes;
+import io.holdfast.manager.rest.PerformanceRoutes;
 import io.holdfast.manager.rest.PolicyRoutes;
 import io.holdfast.manager.rest.ReadinessRoutes;
 import io.holdfast.manager.rest.ReceiverRoutes;
@@ -138,6 +140,7 @@ final class ManagerRoutes {
             SetupProgram setup,
             Notifier notifier,
             ReadinessDesk readiness,
+            PerformanceHistory performance,
             People people,
             AuditTrail audit,
             @Nullable WebCertificate certificate) {}
@@ -265,6 +268,9 @@ final class ManagerRoutes {
                         new AdmissionControl(parts.readiness()))
                 .routes());
         routes.addAll(new DeviceRoutes(directory, writes, parts.views().vms(), look, works, parts.probe()).routes());
+        routes.addAll(new PerformanceRoutes(
+                        directory, parts.performance(), parts.identity().wallMillis())
+                .routes());
         routes.addAll(new OperatingSystemRoutes().routes());
         ScreenRoutes screens = new ScreenRoutes(directory, parts.sessions(), doorkeeper);
         routes.addAll(screens.routes());
@@ -282,7 +288,8 @@ final class ManagerRoutes {
         parts.notifier().start(new AlarmNotices(parts.clusters(), story, management::status));
         routes.addAll(new ReadinessRoutes(parts.clusters(), directory, parts.readiness()).routes());
         routes.addAll(new WhatIfRoutes(directory, parts.readiness()).routes());
-        BalanceDesk balance = new BalanceDesk(parts.clusters(), parts.ledger(), parts.readiness()::now);
+        BalanceDesk balance = new BalanceDesk(
+                parts.clusters(), parts.ledger(), parts.readiness()::now, parts.performance()::busyCores);
         balance.start(parts.timers());
         routes.addAll(
                 new BalanceRoutes(directory, writes, balance, parts.views().vms()).routes());
@@ -328,6 +335,7 @@ final class ManagerRoutes {
         all.addAll(parts.people().forwarder().alarms());
         all.addAll(backups.alarms());
         all.addAll(parts.renewal().alarms());
+        all.addAll(parts.performance().alarms());
         all.addAll(ceph.alarms());
         all.addAll(files.alarms(parts.identity().wallMillis().getAsLong()));
         all.addAll(parts.readiness().alarms());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,8 @@ class BalanceRoutesTest {
                     manager.ledger,
                     () -> new Now(
                             System.nanoTime() + ahead.addAndGet(60_000) * 1_000_000,
-                            System.currentTimeMillis() + ahead.get()));
+                            System.currentTimeMillis() + ahead.get()),
+                    Map::of);
             for (int look = 0; look < 10; look++) {
                 desk.look();
             }

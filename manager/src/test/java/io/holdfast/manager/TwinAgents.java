@@ -4,6 +4,7 @@ import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentListener;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.SnapshotWork;
+import io.holdfast.protocol.agent.UsageSample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -58,6 +59,11 @@ final class TwinAgents implements AutoCloseable {
     AgentLink attach(AgentListener newListener) {
         detach();
         return join(newListener);
+    }
+
+    /** A host tells every manager what it uses. */
+    synchronized void sample(TwinHost host, UsageSample sample) {
+        listeners.forEach(listener -> listener.sampled(host.id(), sample));
     }
 
     /** The link for one more manager: agents report to all that there are. */

@@ -83,7 +83,8 @@ public final class HostFacts {
         return load;
     }
 
-    private static long busyTicks() throws IOException {
+    /** Hundredths of a second that all cores together have been busy since the boot. */
+    public static long busyTicks() throws IOException {
         String stat = Files.readString(Path.of("/proc/stat"), StandardCharsets.US_ASCII);
         String[] fields = stat.substring(0, stat.indexOf('\n')).split(" +");
         long busy = 0;

@@ -15,6 +15,7 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Hello;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.UsageSample;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,6 +38,7 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
     private final BlockingQueue<Carried> carried = new LinkedBlockingQueue<>();
     private final Map<String, CommandResult> results = new ConcurrentHashMap<>();
     private final AtomicInteger operations = new AtomicInteger();
+    private volatile UsageSample usage = UsageSample.getDefaultInstance();
     private volatile Welcome welcome;
     private volatile @Nullable Report report;
     private volatile @Nullable StreamObserver<ManagerMessage> agent;
@@ -112,6 +114,7 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
                                 .build());
                     }
                     case REPORT -> report = message.getReport();
+                    case USAGE -> usage = message.getUsage();
                     case RESULT -> results.put(message.getResult().getOperationId(), message.getResult());
                     case CERTIFICATE_ENDS_WALL_MILLIS, KIND_NOT_SET -> {}
                 }
@@ -213,5 +216,10 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
             running.shutdownNow();
             agent = null;
         }
+    }
+
+    /** The latest sample; an empty one before the first. */
+    public UsageSample usage() {
+        return usage;
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * for unequal hosts too. Each move lowers the sum of all strains, so under a steady load no series of moves can come
  * back to its beginning. The next move is the one that removes the most strain for its cost.
  *
- * <p>Agents report the busy cores of a host, not of each VM. A VM is assumed to take along the part of them that
+ * <p>A VM takes its measured busy cores along. Until it is measured, it takes the part of its host's busy cores that
  * corresponds to its virtual cores.
  */
 public final class Balancer {
@@ -35,7 +35,7 @@ public final class Balancer {
 
     private static final double COST_PER_BYTE = 0.000005 / (1L << 30);
 
-    /** Busy cores waver, and a VM's part of them is a guess. */
+    /** Busy cores waver, so their future is a guess. */
     private static final double COST_OF_A_GUESS = 0.01;
 
     private static final double OVERFILLED = 1.02;
@@ -46,6 +46,7 @@ public final class Balancer {
     private final Map<VmId, HostId> homes;
     private final Map<VmId, List<Rule>> rules = new HashMap<>();
     private final Map<VmId, Set<HostId>> barred = new HashMap<>();
+    private final Map<VmId, Double> measuredCores;
     private final double cpuOvercommit;
     private final double allCores;
     private final double allMemory;
@@ -60,6 +61,12 @@ public final class Balancer {
      * @param cpuOvercommit virtual cores per physical core
      */
     public Balancer(PlanProblem cluster, double cpuOvercommit) {
+        this(cluster, cpuOvercommit, Map.of());
+    }
+
+    /** The same with the busy cores of those VMs that have been measured. */
+    public Balancer(PlanProblem cluster, double cpuOvercommit, Map<VmId, Double> measuredCores) {
+        this.measuredCores = new HashMap<>(measuredCores);
         this.cpuOvercommit = cpuOvercommit;
         homes = new HashMap<>(cluster.running());
         for (PlanHost host : cluster.hosts()) {
@@ -206,7 +213,10 @@ public final class Balancer {
 
     /** A host with a VM from {@code home} ({@code sign} 1), or without it (-1). */
     private PlanHost changed(PlanHost host, PlanVm vm, PlanHost home, int sign) {
-        double taken = vm.cpuCores() * Math.min(1, busyCores(home) / home.cpuUsed());
+        double measured = measuredCores.getOrDefault(vm.id(), Double.NaN);
+        double taken = measured >= 0
+                ? Math.min(measured, Math.min(vm.cpuCores(), busyCores(home)))
+                : vm.cpuCores() * Math.min(1, busyCores(home) / home.cpuUsed());
         return new PlanHost(
                 host.id(),
                 host.cpuCapacity(),

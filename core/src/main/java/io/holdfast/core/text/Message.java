@@ -436,6 +436,10 @@ public enum Message implements Wording {
             WARNING,
             "A backup of the manager is due every night, and none was made for {0} days. Find out why: \"journalctl -u holdfast-backup\". Then make one: \"holdfast backup create\".",
             "管理节点应每晚备份，但已有 {0} 天没有备份。请查明原因：\"journalctl -u holdfast-backup\"，然后备份：\"holdfast backup create\"。"),
+    ALARM_PERFORMANCE_HISTORY(
+            WARNING,
+            "The performance history cannot be written to {0}: {1}. Only the charts are affected. Make room on the disk, or delete the file if it is damaged.",
+            "无法将性能历史写入 {0}：{1}。仅图表受影响。请清理磁盘空间；如果文件已损坏，请将其删除。"),
     ALARM_SYSLOG(
             WARNING,
             "The audit does not reach the syslog server: {0}. The entries are kept, and sent later. Check the server that \"holdfast audit settings\" names.",

@@ -112,6 +112,7 @@ public final class Permissions {
             viewer            GET    /hosts                                          cluster
             administrator     POST   /hosts
             viewer            GET    /hosts/{host}                                   cluster
+            viewer            GET    /hosts/{host}/performance                       cluster
             administrator     PATCH  /hosts/{host}
             administrator     DELETE /hosts/{host}                                   cluster
             administrator     POST   /hosts/{host}/enrolment
@@ -137,6 +138,7 @@ public final class Permissions {
             viewer            GET    /vms                                            group
             operator          POST   /vms                                            cluster
             viewer            GET    /vms/{vm}                                       group
+            viewer            GET    /vms/{vm}/performance                           group
             operator          PATCH  /vms/{vm}                                       cluster
             operator          DELETE /vms/{vm}                                       cluster
             operator          POST   /vms/{vm}/actions/start                         group

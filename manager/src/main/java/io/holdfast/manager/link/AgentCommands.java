@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Snapshot;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.manager.performance.Period;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.Boot;
 import io.holdfast.protocol.agent.CancelMigration;
@@ -252,6 +253,7 @@ public final class AgentCommands {
                 .setLeader(leader)
                 .setLease(lease(cluster.settings().lease()))
                 .setLeaseSlot(host.leaseSlot())
+                .setUsageIntervalMillis((int) Period.HOUR.stepMillis())
                 .setReportIntervalMillis(cluster.settings().reportIntervalMillis())
                 .setClusterId(cluster.id().value());
         datastores.stream()

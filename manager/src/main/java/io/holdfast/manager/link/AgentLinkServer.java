@@ -340,6 +340,8 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                     authorities = message.getReport().getAuthorities();
                     lookAtCertificate();
                     listener.reported(hostId, message.getReport());
+                } else if (message.hasUsage()) {
+                    listener.sampled(hostId, message.getUsage());
                 } else if (message.hasResult()) {
                     listener.resulted(hostId, message.getResult());
                 }

@@ -7,6 +7,7 @@ import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Hello;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.UsageSample;
 import io.holdfast.protocol.agent.Welcome;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,9 @@ public interface AgentListener {
     void connected(String hostId, Hello hello);
 
     void reported(String hostId, Report report);
+
+    /** What a host and its VMs have used in the last minute. */
+    default void sampled(String hostId, UsageSample sample) {}
 
     void resulted(String hostId, CommandResult result);
 

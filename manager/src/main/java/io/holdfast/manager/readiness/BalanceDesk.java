@@ -9,6 +9,7 @@ import io.holdfast.core.decision.readiness.AutomaticBalancing;
 import io.holdfast.core.decision.readiness.Balancing;
 import io.holdfast.core.inventory.BalancingMode;
 import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.Balance;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.engine.Answer;
@@ -45,10 +46,13 @@ public final class BalanceDesk {
     private final Clusters clusters;
     private final Ledger ledger;
     private final Supplier<Now> clock;
+    private final Supplier<Map<VmId, Double>> busyCores;
     private final Map<ClusterId, AutomaticBalancing> automatic = new HashMap<>();
     private final Semaphore looking = new Semaphore(1);
 
-    public BalanceDesk(Clusters clusters, Ledger ledger, Supplier<Now> clock) {
+    /** @param busyCores of each VM that has been measured lately */
+    public BalanceDesk(Clusters clusters, Ledger ledger, Supplier<Now> clock, Supplier<Map<VmId, Double>> busyCores) {
+        this.busyCores = busyCores;
         this.clusters = clusters;
         this.ledger = ledger;
         this.clock = clock;
@@ -155,7 +159,7 @@ public final class BalanceDesk {
                     .filter(Balancing::needs)
                     .forEach(recent::add);
             if (page.isEmpty() || now.wallMillis() - page.getLast().entry().wallMillis() > Balancing.MEMORY_MILLIS) {
-                return new Balancing(state, now, recent);
+                return new Balancing(state, now, recent, busyCores.get());
             }
             before = page.getLast().id();
         }

@@ -49,6 +49,7 @@ public final class Balancing {
     private static final int MOST_TRIES = 60;
 
     private final StepDraft turn;
+    private final Map<VmId, Double> measuredCores;
     private final List<TimelineEntry> recent;
 
     /**
@@ -58,6 +59,12 @@ public final class Balancing {
      *     The timeline is stored, so a new leader remembers the same moves.
      */
     public Balancing(State state, Now now, List<TimelineEntry> recent) {
+        this(state, now, recent, Map.of());
+    }
+
+    /** The same with the busy cores of those VMs that have been measured. */
+    public Balancing(State state, Now now, List<TimelineEntry> recent, Map<VmId, Double> measuredCores) {
+        this.measuredCores = measuredCores;
         turn = new StepDraft(state, now);
         this.recent = List.copyOf(recent);
     }
@@ -146,7 +153,8 @@ public final class Balancing {
         PlanProblem whole = RestartPlanning.problem(turn, vms);
         return new Balancer(
                 new PlanProblem(whole.hosts(), vms, homes, whole.rules(), whole.score()),
-                turn.settings().cpuOvercommit());
+                turn.settings().cpuOvercommit(),
+                measuredCores);
     }
 
     private PlanVm demand(Vm vm, List<TimelineEntry> moves) {

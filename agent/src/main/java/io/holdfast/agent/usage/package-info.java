@@ -1,0 +1,5 @@
+/** Measures what the host and its VMs use. See docs/performance.md. */
+@NullMarked
+package io.holdfast.agent.usage;
+
+import org.jspecify.annotations.NullMarked;
