@@ -16,6 +16,10 @@ export default defineConfig({
   test: {
     environment: "happy-dom",
     setupFiles: ["src/testing/setup.ts"],
+    // Loading Ant Design and the DOM anew for each file took three quarters of the time. setup.ts resets what is shared.
+    isolate: false,
+    maxWorkers: 1,
+    unstubGlobals: true,
     css: false,
     restoreMocks: true,
     testTimeout: 20_000,

@@ -6,7 +6,6 @@ import { reference } from "../testing/samples";
 import { Switches } from "./NetworksPage";
 import { PolicyTable } from "./PolicyPage";
 
-vi.mock("../access/identity", async (original) => ({ ...(await original<object>()), useMay: () => true }));
 afterEach(() => vi.restoreAllMocks());
 
 const patient = { timeout: 60_000 };

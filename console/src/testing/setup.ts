@@ -1,5 +1,5 @@
 import { cleanup, configure } from "@testing-library/react";
-import { afterEach, beforeEach } from "vitest";
+import { afterAll, afterEach, beforeEach, vi } from "vitest";
 import { identityIs } from "../access/identity";
 
 // The default of one second is too short while other tests take the processors.
@@ -18,3 +18,13 @@ beforeEach(() =>
 );
 
 afterEach(() => cleanup());
+
+// Test files share the DOM and the libraries, but each gets the console's own modules afresh, with all their state.
+afterAll(() => {
+  vi.useRealTimers();
+  vi.resetModules();
+  localStorage.clear();
+  sessionStorage.clear();
+  history.replaceState(null, "", "/");
+  document.body.replaceChildren();
+});
