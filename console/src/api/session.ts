@@ -3,12 +3,13 @@ import { apiBase, client } from "./client";
 import { observeServerTime } from "./clock";
 import { connection } from "./connection";
 import { store, streamKinds } from "./store";
-import { EventStream } from "./stream";
+import { EventStream, type StreamMessage } from "./stream";
 
 // Keeps the page fed: one event stream, and a poll of the status that proves the manager alive. The stream alone can't:
 // a peer that lost its power closes nothing, and the browser would wait for ever.
 
 const pollMillis = 2000;
+const fewVms = 100;
 
 /** Tells that the manager answers only what everybody may know: the session has ended. */
 export let whenStranger: () => void = () => undefined;
@@ -18,11 +19,25 @@ export function onStranger(act: () => void): void {
 }
 
 export function startSession(): () => void {
+  const waiting: StreamMessage[] = [];
+
+  /** A large cluster is drawn once for many messages, and at least once a second. */
+  function take(message: StreamMessage): void {
+    const vms = store.read().vms.length;
+    if (waiting.push(message) > 1) return;
+    if (vms < fewVms) draw();
+    else setTimeout(draw, Math.min(1000, vms / 4));
+  }
+
+  function draw(): void {
+    for (const message of waiting.splice(0)) if (!isEnded) store.apply(message);
+  }
+
   const stream = new EventStream({
     url: `${apiBase}/events/stream`,
     kinds: streamKinds,
     monitor: connection,
-    onMessage: (message) => store.apply(message),
+    onMessage: take,
   });
   let isEnded = false;
   let managerStart = "";

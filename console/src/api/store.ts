@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react";
+import { byName } from "../model/cluster";
 import type { Alarm, Cluster, Failover, Host, ManagerStatus, TimelineEvent, Vm } from "../model/types";
 import { adaptAlarm, adaptCluster, adaptEvent, adaptHost, adaptStatus, adaptVm, instant } from "./adapt";
 import { adaptFailover } from "./adaptFailover";
@@ -118,7 +119,8 @@ function snapshot(data: Schemas["Snapshot"]): Live {
     status: adaptStatus(data.status),
     clusters: data.clusters.map(adaptCluster),
     hosts: data.hosts.map(adaptHost),
-    vms: data.vms.map(adaptVm),
+    // Pages sort by name at each change, which is quick for a list that is in order already.
+    vms: data.vms.map(adaptVm).sort(byName),
     failovers: data.failovers.map(adaptFailover).sort(newestFirst),
     alarms: data.alarms
       .filter((alarm) => alarm.active)

@@ -29,6 +29,17 @@ const hostsRoute = createRoute({
   path: "/hosts",
   component: lazyRouteComponent(() => import("../inventory/HostsPage"), "HostsPage"),
 });
+const PerformancePage = lazyRouteComponent(() => import("../performance/PerformancePage"), "PerformancePage");
+const hostPerformanceRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/hosts/$hostName/performance",
+  component: PerformancePage,
+});
+const vmPerformanceRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/vms/$vmName/performance",
+  component: PerformancePage,
+});
 const vmsRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/vms",
@@ -144,7 +155,9 @@ export const router = createRouter({
     homeRoute,
     clusterRoute,
     hostsRoute,
+    hostPerformanceRoute,
     vmsRoute,
+    vmPerformanceRoute,
     screenRoute,
     consoleRoute,
     datastoresRoute,

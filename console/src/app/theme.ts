@@ -16,6 +16,16 @@ export function antdTheme(name: ThemeName): ThemeConfig {
       colorError: palette.fault,
       colorLink: palette.accent,
       colorTextBase: palette.text,
+      // Ant Design's own greys, and its white on our light accent of the dark theme, have too little contrast.
+      colorTextSecondary: palette.textMuted,
+      colorTextTertiary: palette.textMuted,
+      colorTextDescription: palette.textMuted,
+      colorTextPlaceholder: palette.textMuted,
+      colorInfoBg: palette.busySoft,
+      colorSuccessBg: palette.okSoft,
+      colorWarningBg: palette.degradedSoft,
+      colorErrorBg: palette.faultSoft,
+      colorPrimaryBg: palette.accentSoft,
       colorBgLayout: palette.page,
       colorBgContainer: palette.surface,
       colorBgElevated: palette.raised,
@@ -29,6 +39,8 @@ export function antdTheme(name: ThemeName): ThemeConfig {
       motionDurationSlow: "0.16s",
     },
     components: {
+      Button: { primaryColor: palette.onAccent, dangerColor: palette.onAccent },
+      Form: { itemMarginBottom: 16, verticalLabelPadding: "0 0 2px" },
       Table: {
         cellPaddingBlockMD: 8,
         cellPaddingInlineMD: 12,

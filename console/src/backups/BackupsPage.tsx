@@ -79,7 +79,7 @@ function Jobs() {
         repository: (job) => job.repository,
         status: (job) =>
           job.stage === "running" ? (
-            <Progress percent={job.percent} status="active" size="small" />
+            <Progress aria-label={text(job.stage)} percent={job.percent} status="active" size="small" />
           ) : (
             <>
               {text(job.stage)}

@@ -52,6 +52,9 @@ export function ClusterPage() {
   );
 }
 
+/** More tiles make the page slow, and nobody reads them. */
+const mostTiles = 600;
+
 interface BoardProps {
   hosts: readonly Host[];
   vms: readonly Vm[];
@@ -78,7 +81,13 @@ function Board({ hosts, vms, held }: BoardProps) {
     <div className="board" ref={board}>
       <section aria-label={t("cluster.hosts")} className="hosts">
         {cards.map(({ host, vms }) => (
-          <HostCard key={host.id} host={host} vms={vms} isHeld={held.has(host.id)} />
+          <HostCard
+            key={host.id}
+            host={host}
+            vms={vms}
+            tileLimit={Math.ceil(mostTiles / hosts.length)}
+            isHeld={held.has(host.id)}
+          />
         ))}
       </section>
       {vms.length > 0 ? <Unplaced vms={unplaced} /> : null}

@@ -1,4 +1,4 @@
-import { useId } from "react";
+import { memo, useId } from "react";
 import { CapacityBar } from "../common/CapacityBar";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
@@ -6,20 +6,20 @@ import { useFormats } from "../i18n/format";
 import { hostWord } from "../model/cluster";
 import { type Host, planeNames, type Vm } from "../model/types";
 import { FactLine, PlaneLight } from "./PlaneLight";
-import { VmTile } from "./VmTile";
+import { VmTiles } from "./VmTile";
 
 interface HostCardProps {
   host: Host;
   /** It takes no VMs for now, although it may look well. */
   isHeld?: boolean;
   vms: readonly Vm[];
+  tileLimit?: number;
 }
 
 const factNames = ["power", "bmc", "agent", "watchdog"] as const;
 
-export function HostCard({ host, vms, isHeld = false }: HostCardProps) {
+export function HostCard({ host, vms, tileLimit, isHeld = false }: HostCardProps) {
   const words = useWords();
-  const formats = useFormats();
   const title = useId();
   const state = words.hostState(hostWord(host));
   return (
@@ -38,6 +38,21 @@ export function HostCard({ host, vms, isHeld = false }: HostCardProps) {
         {isHeld ? <span className="host-note">{words.hostState("held")}</span> : null}
         <span className="host-address">{host.address}</span>
       </header>
+      <HostFigures host={host} />
+      <ul className="tiles" aria-label={words.t("host.vms", { count: vms.length })}>
+        <VmTiles vms={vms} place={host.id} limit={tileLimit} />
+        {vms.length === 0 ? <li className="tiles-empty">{words.t("host.empty")}</li> : null}
+      </ul>
+    </article>
+  );
+}
+
+/** A change of a VM does not draw these anew. */
+const HostFigures = memo(function HostFigures({ host }: { host: Host }) {
+  const words = useWords();
+  const formats = useFormats();
+  return (
+    <>
       <div className="planes">
         {planeNames.map((name) => (
           <PlaneLight key={name} plane={host.planes[name]} />
@@ -56,12 +71,6 @@ export function HostCard({ host, vms, isHeld = false }: HostCardProps) {
         />
         <CapacityBar label={words.t("host.memory")} capacity={host.memory} show={formats.bytes} />
       </div>
-      <ul className="tiles" aria-label={words.t("host.vms", { count: vms.length })}>
-        {vms.map((vm) => (
-          <VmTile key={vm.id} vm={vm} place={host.id} />
-        ))}
-        {vms.length === 0 ? <li className="tiles-empty">{words.t("host.empty")}</li> : null}
-      </ul>
-    </article>
+    </>
   );
-}
+});

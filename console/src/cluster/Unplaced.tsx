@@ -1,7 +1,7 @@
 import { useId } from "react";
 import { useTranslation } from "react-i18next";
 import type { Vm } from "../model/types";
-import { VmTile } from "./VmTile";
+import { VmTiles } from "./VmTile";
 
 export function Unplaced({ vms }: { vms: readonly Vm[] }) {
   const { t } = useTranslation();
@@ -18,9 +18,7 @@ export function Unplaced({ vms }: { vms: readonly Vm[] }) {
       </header>
       {vms.length ? (
         <ul className="tiles">
-          {vms.map((vm) => (
-            <VmTile key={vm.id} vm={vm} place="" />
-          ))}
+          <VmTiles vms={vms} place="" />
         </ul>
       ) : null}
     </section>

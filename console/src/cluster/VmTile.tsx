@@ -1,8 +1,11 @@
+import { Link } from "@tanstack/react-router";
 import { Tooltip } from "antd";
+import { memo } from "react";
 import { vmTone } from "../app/palette";
 import { VmGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { mostUrgent } from "../model/cluster";
 import type { Vm } from "../model/types";
 
 interface VmTileProps {
@@ -12,7 +15,7 @@ interface VmTileProps {
 }
 
 /** A VM as a tile; data-flip lets useFlip carry it to its new host before the person's eyes. */
-export function VmTile({ vm, place }: VmTileProps) {
+const VmTile = memo(function VmTile({ vm, place }: VmTileProps) {
   const words = useWords();
   const formats = useFormats();
   const state = words.vm(vm.state);
@@ -34,6 +37,23 @@ export function VmTile({ vm, place }: VmTileProps) {
       </Tooltip>
       {reason && place === "" ? <span className="tile-reason">{reason}</span> : null}
     </li>
+  );
+});
+
+/** The tiles of one place, and a link to the list for the VMs beyond `limit`. */
+export function VmTiles({ vms, place, limit = 100 }: { vms: readonly Vm[]; place: string; limit?: number }) {
+  const words = useWords();
+  return (
+    <>
+      {mostUrgent(vms, limit).map((vm) => (
+        <VmTile key={vm.id} vm={vm} place={place} />
+      ))}
+      {vms.length > limit ? (
+        <li>
+          <Link to="/vms">{words.t("cluster.more", { number: vms.length - limit })}</Link>
+        </li>
+      ) : null}
+    </>
   );
 }
 

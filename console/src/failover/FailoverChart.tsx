@@ -11,7 +11,7 @@ interface FailoverChartProps {
   now: number;
 }
 
-/** Evidence, proofs and VMs as lanes over one axis of milliseconds since detection. */
+/** Evidence, verdict, proofs, plan and the start of each VM as lanes over one axis of milliseconds since detection. */
 export function FailoverChart({ failover, now }: FailoverChartProps) {
   const words = useWords();
   const formats = useFormats();
@@ -26,9 +26,11 @@ export function FailoverChart({ failover, now }: FailoverChartProps) {
         {view.verdict === null ? null : <span className="chart-line chart-verdict" style={{ left: x(view.verdict) }} />}
       </div>
       <EvidenceLane failover={failover} view={view} x={x} />
+      <VerdictLane failover={failover} view={view} x={x} />
       {proofGroups(failover, view).map((group) => (
         <ProofLane key={group.kind} group={group} x={x} />
       ))}
+      <PlanLane view={view} x={x} />
       {view.vms.map((lane) => (
         <VmLaneRow key={lane.recovery.vmId} lane={lane} x={x} width={view.end - view.start} />
       ))}
@@ -75,18 +77,7 @@ function EvidenceLane({ failover, view, x }: { failover: Failover; view: Chart; 
   const words = useWords();
   const formats = useFormats();
   return (
-    <Lane
-      name={words.t("failover.lane.evidence")}
-      value={
-        view.verdict === null || !failover.verdict ? null : (
-          <>
-            <span className="outcome outcome-failed">{words.hostState(failover.verdict)}</span>{" "}
-            {formats.duration(view.verdict)}
-          </>
-        )
-      }
-      className="lane-evidence"
-    >
+    <Lane name={words.t("failover.lane.evidence")} value={null} className="lane-evidence">
       {view.evidence.map((mark) => {
         const item = failover.evidence[mark.index];
         if (!item) return null;
@@ -102,6 +93,56 @@ function EvidenceLane({ failover, view, x }: { failover: Failover; view: Chart; 
           </Tooltip>
         );
       })}
+    </Lane>
+  );
+}
+
+function VerdictLane({ failover, view, x }: { failover: Failover; view: Chart; x: Place }) {
+  const words = useWords();
+  const formats = useFormats();
+  if (view.verdict === null || !failover.verdict) return null;
+  return (
+    <Lane
+      name={words.t("failover.lane.verdict")}
+      data={{ "data-lane": "verdict" }}
+      className="lane-proof"
+      value={
+        <>
+          <span className="outcome outcome-failed">{words.hostState(failover.verdict)}</span>{" "}
+          {formats.duration(view.verdict)}
+        </>
+      }
+    >
+      <span className="bar bar-proof-failed" style={span(x, 0, view.verdict)} />
+    </Lane>
+  );
+}
+
+/** One mark for each moment at which VMs were given a new host. */
+function PlanLane({ view, x }: { view: Chart; x: Place }) {
+  const words = useWords();
+  const formats = useFormats();
+  const times = view.vms.flatMap(
+    (lane) => lane.segments.find(({ step }) => step === "placed" || step === "starting")?.start ?? [],
+  );
+  if (times.length === 0) return null;
+  return (
+    <Lane
+      name={words.t("failover.lane.plan")}
+      data={{ "data-lane": "plan" }}
+      className="lane-proof"
+      value={
+        <>
+          <span className="outcome">{`${words.phase("placed")} ${times.length}/${view.vms.length}`}</span>{" "}
+          {formats.duration(Math.max(...times))}
+        </>
+      }
+    >
+      {[...new Set(times)].map((at) => (
+        <span key={at} className="evidence-mark" style={{ left: x(at) }}>
+          <StatusGlyph light="ok" size={13} />
+        </span>
+      ))}
     </Lane>
   );
 }

@@ -26,6 +26,8 @@ describe("the failover on the first page", () => {
     expect(panel.querySelector(".stopwatch-value")?.textContent).toBe("2.40 s");
     expect(panel.querySelectorAll('[data-phase-state="done"]')).toHaveLength(6);
     expect(panel.querySelector('[data-proof="powered-off"]')?.getAttribute("data-outcome")).toBe("won");
+    expect(panel.querySelector('[data-lane="verdict"]')?.textContent).toContain("Dead");
+    expect(panel.querySelector('[data-lane="plan"]')?.textContent).toContain("2/2");
     expect(panel.querySelector('[data-lane-vm="ledger"]')?.getAttribute("data-recovery")).toBe("running");
   });
 

@@ -2,6 +2,7 @@ import { accessTexts } from "./access.en";
 import { backupsEn } from "./backupTexts";
 import { datastoresEn } from "./datastoreTexts";
 import { networksEn, policyEn } from "./networkTexts";
+import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
 import { vmEn } from "./vmTexts";
 
@@ -92,6 +93,7 @@ export const en = {
   policy: policyEn,
   light: { ok: "OK", degraded: "Degraded", fault: "Fault", unknown: "Unknown" },
   plane: { management: "Management", storage: "Storage", business: "Business", power: "Power" },
+  performance: performanceEn,
   planeTip: {
     title: "{{plane}} network: {{light}}",
     since: "Since {{time}} ({{age}})",
@@ -270,6 +272,7 @@ export const en = {
     none: "none so far",
     hosts: "Hosts",
     unplaced: "Without a host",
+    more: "and {{number}} more",
     unplacedHint: "Virtual machines that are stopped, or that wait for a proof, a place or a start.",
     unplacedEmpty: "Every virtual machine has a host.",
     noHosts: "No hosts yet",
@@ -308,7 +311,7 @@ export const en = {
     chart: "Timeline",
     chartLabel: "Timeline of the failover in milliseconds since detection",
     axis: "ms since detection",
-    lane: { evidence: "Evidence", proofs: "Proofs", vms: "Virtual machines" },
+    lane: { verdict: "Verdict", plan: "Plan", evidence: "Evidence", proofs: "Proofs", vms: "Virtual machines" },
     evidenceTitle: "Evidence",
     evidenceHint: "What each plane said, in the order in which it was learned.",
     proofsTitle: "Proofs tried",

@@ -42,8 +42,7 @@ export const readinessEn = {
     cpu: "vCPUs assigned",
     busy: "CPU busy",
     load: "Load now → after all moves",
-    explained:
-      "The load of a host is the highest of its three figures. The CPU use of a single virtual machine is an estimate.",
+    explained: "The load of a host is the highest of its three figures.",
   },
   availability: {
     "host-failed": "Host failed",

@@ -42,7 +42,7 @@ export const readinessZh = {
     cpu: "vCPU 分配率",
     busy: "CPU 使用率",
     load: "当前负载 → 全部迁移后",
-    explained: "主机负载取三项指标中的最高值。单台虚拟机的 CPU 用量为估算值。",
+    explained: "主机负载取三项指标中的最高值。",
   },
   availability: {
     "host-failed": "主机故障",

@@ -3,6 +3,7 @@ import { backupsZh } from "./backupTexts";
 import { datastoresZh } from "./datastoreTexts";
 import type { Texts } from "./en";
 import { networksZh, policyZh } from "./networkTexts";
+import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
 import { vmZh } from "./vmTexts";
 
@@ -67,7 +68,7 @@ export const zh: Texts = {
   nav: { label: "主导航", skip: "跳到内容" },
   header: {
     language: "Language: switch to English",
-    languageShort: "EN",
+    languageShort: "English",
     toDark: "切换到深色主题",
     toLight: "切换到浅色主题",
     alarms_one: "{{count}} 条告警",
@@ -93,6 +94,7 @@ export const zh: Texts = {
   policy: policyZh,
   light: { ok: "正常", degraded: "降级", fault: "故障", unknown: "未知" },
   plane: { management: "管理网络", storage: "存储网络", business: "业务网络", power: "电源" },
+  performance: performanceZh,
   planeTip: {
     title: "{{plane}}：{{light}}",
     since: "自 {{time}}（{{age}}）",
@@ -270,6 +272,7 @@ export const zh: Texts = {
     none: "尚无",
     hosts: "主机",
     unplaced: "未在主机上",
+    more: "另有 {{number}} 台",
     unplacedHint: "已停止的虚拟机，以及正在等待隔离证明、放置或启动的虚拟机。",
     unplacedEmpty: "所有虚拟机都在主机上。",
     noHosts: "还没有主机",
@@ -308,7 +311,7 @@ export const zh: Texts = {
     chart: "时间线",
     chartLabel: "故障切换时间线，单位为自检测起的毫秒",
     axis: "自检测起的毫秒数",
-    lane: { evidence: "证据", proofs: "隔离证明", vms: "虚拟机" },
+    lane: { verdict: "判定", plan: "重启计划", evidence: "证据", proofs: "隔离证明", vms: "虚拟机" },
     evidenceTitle: "证据",
     evidenceHint: "各平面给出的信息，按获知的先后排列。",
     proofsTitle: "尝试过的隔离证明",

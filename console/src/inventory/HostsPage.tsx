@@ -1,3 +1,4 @@
+import { Link } from "@tanstack/react-router";
 import { Input, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
 import { useLive } from "../api/store";
@@ -5,7 +6,7 @@ import { usePageTitle } from "../app/usePageTitle";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import { hostWord } from "../model/cluster";
+import { compareNames, hostWord } from "../model/cluster";
 import { type Fact, type Host, planeNames } from "../model/types";
 
 export function HostsPage() {
@@ -33,14 +34,12 @@ export function HostsPage() {
         dataSource={rows}
         loading={!live.isKnown}
         pagination={{ hideOnSinglePage: true, pageSize: 100, showSizeChanger: false }}
-        scroll={{ x: true }}
+        className="wide-table"
         locale={{ emptyText: words.t(text ? "table.noMatch" : "cluster.noHosts") }}
       />
     </div>
   );
 }
-
-const compare = (a: string, b: string) => a.localeCompare(b, "en", { numeric: true });
 
 function useColumns(): TableColumnsType<Host> {
   const words = useWords();
@@ -57,8 +56,12 @@ function useColumns(): TableColumnsType<Host> {
       title: words.t("table.name"),
       key: "name",
       defaultSortOrder: "ascend",
-      sorter: (a, b) => compare(a.name, b.name),
-      render: (_, host) => <strong>{host.name}</strong>,
+      sorter: (a, b) => compareNames(a.name, b.name),
+      render: (_, host) => (
+        <Link to="/hosts/$hostName/performance" params={{ hostName: host.name }} title={words.t("performance.title")}>
+          <strong>{host.name}</strong>
+        </Link>
+      ),
     },
     {
       title: words.t("table.state"),

@@ -31,7 +31,20 @@ export function VmCard({ id, onClose }: { id: string; onClose: () => void }) {
   });
   const does = (work: () => Promise<unknown>) => act.mutate(work);
   return (
-    <Drawer open width={620} title={vm.data?.name} onClose={onClose} data-testid="vm-card">
+    <Drawer
+      open
+      width={620}
+      title={vm.data?.name}
+      onClose={onClose}
+      extra={
+        vm.data ? (
+          <Link to="/vms/$vmName/performance" params={{ vmName: vm.data.name }}>
+            {words.t("performance.title")}
+          </Link>
+        ) : null
+      }
+      data-testid="vm-card"
+    >
       {act.error ? <Alert type="error" showIcon message={act.error.message} /> : null}
       {vm.data ? (
         <Space direction="vertical" size="large" style={{ width: "100%" }}>
@@ -274,7 +287,10 @@ function Devices({ vm, does, isBusy }: { vm: Vm; does: Does; isBusy: boolean }) 
             <InputNumber min={1} precision={0} />
           </Form.Item>
           <Form.Item name="datastore">
-            <Select options={directories.data.map((store) => ({ value: store.id, label: store.name }))} />
+            <Select
+              aria-label={words.t("page.datastores")}
+              options={directories.data.map((store) => ({ value: store.id, label: store.name }))}
+            />
           </Form.Item>
           <Button htmlType="submit" loading={isBusy}>
             {words.t("vmCard.addDisk")}

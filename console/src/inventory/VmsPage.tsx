@@ -11,6 +11,7 @@ import { usePageTitle } from "../app/usePageTitle";
 import { VmGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { compareNames } from "../model/cluster";
 import type { Vm } from "../model/types";
 import { CloneButton } from "./CloneVm";
 import { NewVm } from "./NewVm";
@@ -42,6 +43,12 @@ export function VmsPage() {
     mutationFn: (act: (vm: string) => Promise<unknown>) => Promise.all(chosen.map((id) => act(String(id)))),
     onSuccess: () => setChosen([]),
   });
+  // Of thousands of VMs some always change. Only the rows of those are drawn anew; the key covers what all rows share.
+  const columns = useColumns(setCard).map((column) => ({
+    ...column,
+    shouldCellUpdate: (vm: Vm, was: Vm) => vm !== was,
+  }));
+  const look = `${useFormats().locale} ${useIdentity()?.roles}`;
   usePageTitle(words.t("page.vms"));
   const rows = live.vms.filter((vm) => vm.name.toLowerCase().includes(text.toLowerCase()) && isShown(vm, shown));
   return (
@@ -84,6 +91,7 @@ export function VmsPage() {
       {many.error ? <Alert type="error" showIcon closable message={many.error.message} /> : null}
       {card ? <VmCard id={card} onClose={() => setCard(null)} /> : null}
       <Table
+        key={look}
         rowKey="id"
         size="middle"
         rowSelection={
@@ -91,18 +99,16 @@ export function VmsPage() {
             ? { selectedRowKeys: chosen, onChange: setChosen, getCheckboxProps: (vm) => ({ disabled: !operates(vm) }) }
             : undefined
         }
-        columns={useColumns(setCard)}
+        columns={columns}
         dataSource={rows}
         loading={!live.isKnown}
-        pagination={{ hideOnSinglePage: true, pageSize: 100, showSizeChanger: false }}
-        scroll={{ x: true }}
+        pagination={{ hideOnSinglePage: true, pageSize: 25, showSizeChanger: false }}
+        className="wide-table"
         locale={{ emptyText: words.t(live.vms.length ? "table.noMatch" : "table.empty") }}
       />
     </div>
   );
 }
-
-const compare = (a: string, b: string) => a.localeCompare(b, "en", { numeric: true });
 
 function useColumns(onOpen: (id: string) => void): TableColumnsType<Vm> {
   const words = useWords();
@@ -113,7 +119,7 @@ function useColumns(onOpen: (id: string) => void): TableColumnsType<Vm> {
       title: words.t("table.name"),
       key: "name",
       defaultSortOrder: "ascend",
-      sorter: (a, b) => compare(a.name, b.name),
+      sorter: (a, b) => compareNames(a.name, b.name),
       render: (_, vm) => (
         <Button type="link" size="small" onClick={() => onOpen(vm.id)}>
           <strong>{vm.name}</strong>
@@ -159,7 +165,7 @@ function useColumns(onOpen: (id: string) => void): TableColumnsType<Vm> {
     {
       title: words.t("table.host"),
       key: "host",
-      sorter: (a, b) => compare(a.hostName ?? "", b.hostName ?? ""),
+      sorter: (a, b) => compareNames(a.hostName ?? "", b.hostName ?? ""),
       render: (_, vm) => vm.hostName ?? words.t("table.none"),
     },
     {

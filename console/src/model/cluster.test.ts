@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { adaptHost, adaptVm } from "../api/adapt";
 import { apiHost, apiVm } from "../testing/samples";
-import { figures, hostWord, picture, worst } from "./cluster";
+import { figures, hostWord, mostUrgent, picture, worst } from "./cluster";
 
 describe("the picture of a cluster", () => {
   const hosts = ["host10", "host2", "host1"].map((name) => adaptHost(apiHost(name)));
@@ -14,6 +14,12 @@ describe("the picture of a cluster", () => {
       ["host2", ["vm1"]],
       ["host10", []],
     ]);
+  });
+
+  it("keeps a VM that is down in view when tiles are left out", () => {
+    const running = adaptVm(apiVm("a", "host1"));
+    const down = { ...running, name: "z", state: "waiting" as const };
+    expect(mostUrgent([running, running, down], 2)).toEqual([down, running]);
   });
 
   it("never loses a VM: one on an unknown host is shown without a host", () => {

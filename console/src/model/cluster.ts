@@ -14,8 +14,10 @@ export interface Picture {
   unplaced: Vm[];
 }
 
-const byName = (a: { name: string }, b: { name: string }) =>
-  a.name.localeCompare(b.name, "en", { numeric: true, sensitivity: "base" });
+/** Puts vm2 before vm10. It is made once: localeCompare with options makes a collator for each comparison. */
+export const compareNames = new Intl.Collator("en", { numeric: true, sensitivity: "base" }).compare;
+
+export const byName = (a: { name: string }, b: { name: string }) => compareNames(a.name, b.name);
 
 export function picture(hosts: readonly Host[], vms: readonly Vm[]): Picture {
   const known = new Set(hosts.map((host) => host.id));
@@ -24,6 +26,12 @@ export function picture(hosts: readonly Host[], vms: readonly Vm[]): Picture {
     hosts: [...hosts].sort(byName).map((host) => ({ host, vms: sorted.filter((vm) => vm.hostId === host.id) })),
     unplaced: sorted.filter((vm) => vm.hostId === null || !known.has(vm.hostId)),
   };
+}
+
+/** At most `limit` of the VMs. If some must be left out, those that should run and do not come first. */
+export function mostUrgent(vms: readonly Vm[], limit: number): readonly Vm[] {
+  const isAway = (vm: Vm) => Number(vm.isWanted && vm.state !== "running");
+  return vms.length <= limit ? vms : vms.toSorted((a, b) => isAway(b) - isAway(a)).slice(0, limit);
 }
 
 /** Hosts that take no VMs for now because they went and came back too often (safety argument, section 5). */

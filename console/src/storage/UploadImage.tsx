@@ -40,7 +40,9 @@ export function UploadImage() {
       >
         {words.t("volume.upload")}
       </Button>
-      {upload.isPending ? <Progress type="circle" size={28} percent={Math.round(share * 100)} /> : null}
+      {upload.isPending ? (
+        <Progress aria-label={words.t("volume.upload")} type="circle" size={28} percent={Math.round(share * 100)} />
+      ) : null}
       {upload.error ? (
         <span className="text-fault" role="alert">
           {upload.error.message}

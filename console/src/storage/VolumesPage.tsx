@@ -83,6 +83,7 @@ function Spaces() {
         return (
           <span key={id} className="with-glyph">
             <Progress
+              aria-label={name}
               type="circle"
               size={28}
               percent={Math.round(used * 100)}
