@@ -292,6 +292,27 @@ export class MockCluster {
     }
   }
 
+  /** 50 hosts and 5,000 VMs, of which 100 change each second. */
+  crowd() {
+    this.hosts = Array.from({ length: 50 }, (_, at) => this.newHost(at + 1));
+    this.vms = Array.from({ length: 5000 }, (_, at) => ({
+      ...this.newVm(1),
+      id: `v${at}`,
+      name: `vm${(at * 7919) % 5000}`,
+      host: this.reference(this.hosts[at % 50]),
+    }));
+    this.countPlaced();
+    const begun = Date.now();
+    let sent = 0;
+    setInterval(() => {
+      while (sent < (Date.now() - begun) / 10) {
+        const vm = this.vms[sent++ % this.vms.length];
+        vm.run++;
+        this.publish("vm", vm);
+      }
+    }, 10);
+  }
+
   cut(hostName) {
     const host = this.hosts.find((item) => item.name === hostName);
     if (!host || host.state === "dead") return;

@@ -2,12 +2,13 @@
 // and for its component check in a real browser. It serves dist/ too.
 //   node e2e/mock-server.mjs [--port 7489] [--dist dist] [--pace 1] [--cut-after MILLIS] [--no-bmc] [--stay-dead]
 // POST /mock/cut?host=host2 cuts a host's power; POST /mock/restore brings it back; POST /mock/hang?millis=8000 goes silent;
-// POST /mock/lose-node takes the leading management node away.
+// POST /mock/lose-node takes the leading management node away; POST /mock/crowd makes 5,000 VMs that keep changing.
 import { createReadStream, existsSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join, normalize } from "node:path";
 import { MockCluster } from "./mock-cluster.mjs";
 import { MockManagement } from "./mock-management.mjs";
+import { pageAnswer } from "./mock-pages.mjs";
 
 const flags = process.argv.slice(2);
 const value = (name, fallback) => (flags.includes(name) ? flags[flags.indexOf(name) + 1] : fallback);
@@ -129,13 +130,21 @@ function api(path, query, request, response) {
   }
   if (parts[0] === "vms" && parts[2] === "snapshot-plan") return json(response, { everyMinutes: 1440, keep: 7 });
   if (parts[0] === "vms" && parts[2] === "snapshots") return json(response, { items: snapshots });
-  const list = cluster.lists()[parts[0]];
-  return list && parts.length === 1 ? json(response, { items: list }) : problem(response, `There is no ${path}.`);
+  if (parts[0] === "vms" && parts.length === 2)
+    return json(
+      response,
+      cluster.vms.find((vm) => vm.id === parts[1] || vm.name === parts[1]),
+    );
+  if (parts[2] === "screen" || parts[2] === "console") return problem(response, "The mock runs no guests.");
+  const items = path === "/datastores" ? undefined : cluster.lists()[path.slice(1)];
+  const answer = items ? { items } : pageAnswer(path);
+  return answer ? json(response, answer) : problem(response, `There is no ${path}.`);
 }
 
 function control(path, query, response) {
   if (path === "/mock/cut") cluster.cut(query.get("host") ?? "host2");
   if (path === "/mock/lose-node") management.change("takeover", 6000, management.leader);
+  if (path === "/mock/crowd") cluster.crowd();
   if (path === "/mock/restore") cluster.restore();
   if (path === "/mock/hang") silentUntil = Date.now() + Number(query.get("millis") ?? 8000);
   if (path === "/mock/drop") for (const open of streams) open.destroy();

@@ -1,0 +1,216 @@
+// What the mock answers for the pages that only read: invented figures in the shapes of openapi.yaml.
+import { readFileSync } from "node:fs";
+import yaml from "js-yaml";
+
+const gib = 1024 ** 3;
+const ago = (hours) => new Date(Date.now() - hours * 3_600_000).toISOString();
+const cluster = { id: "c1", name: "lab" };
+const hosts = [1, 2, 3].map((number) => ({ id: `h${number}`, name: `host${number}` }));
+const vms = ["billing", "ledger", "gateway", "mail"].map((name, index) => ({ id: `v${index + 1}`, name }));
+const nfs = { id: "d2", name: "nfs" };
+const reached = hosts.map((host) => ({ host, state: "ok", lastWriteMillis: 4 }));
+const sum = (unplannedMillis, percent) => ({ serviceMillis: 172_800_000, unplannedMillis, plannedMillis: 0, percent });
+const actions = ["keep", "migrate-or-keep", "migrate-or-restart", "stop-and-restart"];
+
+function performance() {
+  const line = (size, phase, swing = 1) =>
+    Array.from({ length: 60 }, (_, at) =>
+      at === 41 ? null : size * (1 + swing * (0.4 * Math.sin(at / 7 + phase) + 0.12 * Math.sin(at * at + phase))),
+    );
+  return {
+    from: ago(1),
+    stepMillis: 60_000,
+    cpuCores: line(1.2, 0),
+    memoryBytes: line(3.4 * gib, 4, 0.1),
+    readBytesPerSecond: line(2e7, 1),
+    writtenBytesPerSecond: line(8e6, 3),
+    receivedBytesPerSecond: line(3e6, 2),
+    sentBytesPerSecond: line(5e6, 0),
+    iops: line(900, 1),
+    latencyMillis: line(1.4, 2),
+  };
+}
+
+const answers = {
+  "/hosts/{host}/performance": performance(),
+  "/vms/{vm}/performance": performance(),
+  "/authority": { subject: "CN=Holdfast lab", ends: ago(-80_000), step: "done" },
+  "/audit": {
+    items: vms.map((vm, id) => ({
+      id,
+      at: ago(id),
+      actor: "li.na",
+      details: {
+        from: "192.0.2.7",
+        roles: ["operator"],
+        operation: "POST /vms/{vm}/actions/start",
+        path: `/vms/${vm.name}/actions/start`,
+        status: 202,
+      },
+    })),
+  },
+  "/audit/settings": { retentionDays: 365 },
+  "/backup-repositories": { items: [{ name: "vault", location: "sftp:backup.example.com:/holdfast" }] },
+  "/backup-policies": {
+    items: [
+      {
+        name: "nightly",
+        repository: "vault",
+        start: "01:00",
+        timeZone: "UTC",
+        everyHours: 24,
+        windowHours: 5,
+        keepDaily: 7,
+        keepWeekly: 4,
+        testEveryDays: 30,
+      },
+    ],
+  },
+  "/backup-status": { items: vms.map((vm) => ({ vm, policy: "nightly", recent: true })) },
+  "/backup-repositories/{repository}/backups": {
+    items: vms.map((vm) => ({
+      id: `5e1f07${vm.id}`,
+      vm,
+      policy: "nightly",
+      frozen: true,
+      readBytes: gib,
+      disks: [{ sizeBytes: 40 * gib }],
+    })),
+  },
+  "/clusters/{cluster}": { ...cluster, reserve: { hosts: 1, rack: false, admission: "warn" } },
+  "/clusters/{cluster}/availability": {
+    cluster,
+    month: ago(0).slice(0, 7),
+    zone: "UTC",
+    from: ago(48),
+    to: ago(0),
+    sum: { ...sum(14_900, 99.998), serviceMillis: 691_200_000 },
+    vms: vms.map((vm) => ({ vm, sum: vm === vms[1] ? sum(14_900, 99.991) : sum(0, 100) })),
+    causes: [{ downMillis: 14_900 }],
+    downtimes: [{ vm: vms[1], downMillis: 14_900, failover: "f1" }],
+  },
+  "/clusters/{cluster}/balance": {
+    hosts: [
+      [0.72, 0.53],
+      [0.2, 0.39],
+      [0.45, 0.45],
+    ].map(([before, after], at) => ({
+      host: hosts[at],
+      memory: before,
+      cpu: before / 2,
+      busy: before / 3,
+      before,
+      after,
+    })),
+    moves: [
+      {
+        vm: vms[1],
+        from: { host: hosts[0], before: 0.72, after: 0.53 },
+        to: { host: hosts[1], before: 0.2, after: 0.39 },
+        gain: 0.19,
+        memoryBytes: 6 * gib,
+      },
+    ],
+  },
+  "/clusters/{cluster}/policy": {
+    rows: Array.from({ length: 8 }, (_, bits) => {
+      const [management, storage, business] = [4, 2, 1].map((bit) => (bits & bit ? "fault" : "ok"));
+      const action = bits > 5 ? "restart-when-proven" : actions[[0, 1, 3, 3, 0, 3][bits]];
+      return {
+        row: `${management}-${storage}-${business}`,
+        management,
+        storage,
+        business,
+        action,
+        choices: actions,
+        locked: bits % 4 !== 1,
+      };
+    }),
+  },
+  "/clusters/{cluster}/switches": {
+    items: [
+      {
+        name: "vms",
+        definition: {
+          uplinks: ["eno3", "eno4"],
+          bond: "lacp",
+          mtu: 1500,
+          portGroups: [{ name: "office", vlan: 20, antiSpoofing: true }],
+        },
+        vms: { office: ["billing", "mail"] },
+        hosts: hosts.map(({ name }, port) => ({
+          name,
+          state: "applied",
+          uplinks: [1, 2].map((side) => ({
+            name: `eno${side + 2}`,
+            active: true,
+            speedMegabits: 10_000,
+            switchPort: `tor${side} ${port + 1}`,
+          })),
+        })),
+      },
+    ],
+  },
+  "/datastores": {
+    items: [
+      { id: "d1", name: "san", iscsi: { portal: "10.77.2.2:3260", target: "iqn.2026-01.com.example:san" } },
+      { ...nfs, sharedPath: { path: "/srv/nfs" }, space: { capacityBytes: 4096 * gib, freeBytes: 2500 * gib } },
+    ].map((store) => ({
+      ...store,
+      cluster,
+      hosts: reached,
+      leaseProfile: "standard",
+      survivesMillis: 4000,
+      inFlightMillis: 2000,
+    })),
+  },
+  "/receivers": {
+    items: [
+      {
+        name: "on-call",
+        webhook: { url: "https://alerts.example.com/holdfast" },
+        delivery: { state: "ok", lastDelivered: ago(2) },
+      },
+    ],
+  },
+  "/volumes": {
+    items: vms.map((vm) => ({
+      id: vm.id,
+      name: `${vm.name}-disk1`,
+      datastore: nfs,
+      format: "qcow2",
+      sizeBytes: 40 * gib,
+      stage: "ready",
+      vms: [vm],
+    })),
+  },
+};
+
+let contract;
+
+/** Adds each required field that `given` lacks, with the emptiest value that the schema allows. */
+function complete(schema, given) {
+  if (schema.$ref) return complete(contract.components.schemas[schema.$ref.split("/").at(-1)], given);
+  if (schema.allOf) return schema.allOf.reduce((value, part) => complete(part, value), given);
+  if (schema.oneOf) return given ?? complete(schema.oneOf[0]);
+  if ([schema.type].flat().includes("null") && schema.format !== "date-time") return given ?? null;
+  if (schema.items) return (given ?? []).map((item) => complete(schema.items, item));
+  if (schema.properties) {
+    const fields = Object.entries(schema.properties).filter(
+      ([name]) => schema.required?.includes(name) || given?.[name],
+    );
+    return { ...given, ...Object.fromEntries(fields.map(([name, field]) => [name, complete(field, given?.[name])])) };
+  }
+  if (schema.format === "date-time") return given ?? ago(9);
+  return given ?? schema.enum?.[0] ?? { string: "", boolean: false, object: {} }[schema.type] ?? 0;
+}
+
+/** The answer to any GET of the contract, so that a new page opens without work here. Undefined: no such path. */
+export function pageAnswer(path) {
+  contract ??= yaml.load(readFileSync(`${import.meta.dirname}/../../manager/src/main/resources/openapi.yaml`, "utf8"));
+  const route = Object.keys(contract.paths).find((known) =>
+    new RegExp(`^${known.replace(/{\w+}/g, "[^/]+")}$`).test(path),
+  );
+  const schema = contract.paths[route]?.get?.responses[200]?.content?.["application/json"]?.schema;
+  return schema && complete(schema, answers[route]);
+}

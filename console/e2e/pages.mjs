@@ -1,0 +1,113 @@
+// Walks through every page of the router after one page load, and says what is wrong with each.
+import { fileURLToPath } from "node:url";
+import { axeFaults, keyboardFaults, layoutFaults } from "./layout.mjs";
+
+/** What the mock has for the parameters of routes. */
+const examples = { $hostName: "host1", $vmName: "billing", $failoverId: "f1" };
+
+/** Dialogs that count as pages: on which page, under which name, and what opens them. */
+const dialogs = {
+  "/datastores": { "new-datastore": "main .ant-btn-primary" },
+  "/networks": { "new-switch": "main .ant-btn-primary" },
+  "/notifications": { "new-receiver": "main .ant-btn-primary" },
+  "/vms": { "vm-card": "tr.ant-table-row button:has(strong)", "new-vm": ".page-head .ant-btn-primary" },
+};
+
+/** Lets a host of the mock fail and come back, so that there is a failover to show. */
+export async function playFailover(base) {
+  await fetch(`${base}/mock/cut`, { method: "POST" });
+  while (((await (await fetch(`${base}/api/v1/failovers/f1`)).json()).state ?? "running") === "running") {
+    await new Promise((resolve) => setTimeout(resolve, 200));
+  }
+  await fetch(`${base}/mock/restore`, { method: "POST" });
+}
+
+/** Waits until nothing has loaded or moved for five frames. */
+async function settle(page) {
+  await page.evaluate(() => {
+    window.calmFrames = 0;
+  });
+  await page.waitForFunction(() => {
+    const isBusy =
+      window.openRequests > 0 ||
+      document.fonts.status !== "loaded" ||
+      !document.querySelector("h1, h2") ||
+      document.querySelector('.ant-skeleton, .ant-spin-spinning, [class*="-appear"]') ||
+      document.getAnimations().some((one) => one.playState === "running" && one.effect.getTiming().iterations === 1);
+    window.calmFrames = isBusy ? 0 : window.calmFrames + 1;
+    return window.calmFrames > 5;
+  });
+}
+
+function countRequests() {
+  const plain = window.fetch;
+  window.openRequests = 0;
+  window.fetch = (...request) => {
+    window.openRequests++;
+    return plain(...request).finally(() => window.openRequests--);
+  };
+}
+
+/** Opens one page after the other, and yields its name. */
+async function* open(page, address, only) {
+  const load = async () => {
+    await page.goto(address);
+    await page.waitForSelector('[data-vm], [data-testid="sign-in"]');
+    await page.addScriptTag({ path: fileURLToPath(import.meta.resolve("axe-core/axe.min.js")) });
+    await page.evaluate(countRequests);
+  };
+  await load();
+  const routes = await page.evaluate(() => Object.keys(window.__TSR_ROUTER__.routesByPath));
+  for (const route of routes.filter((path) => path !== "/" && only.test(path))) {
+    await page.evaluate(
+      (to) => window.__TSR_ROUTER__.navigate({ to }),
+      route.replace(/\$\w+/g, (name) => examples[name] ?? "1"),
+    );
+    const title = route
+      .slice(1)
+      .replace(/s?\/\$\w+/g, "")
+      .replaceAll("/", "-");
+    yield title;
+    for (const [index, tab] of (await page.locator('main [role="tab"]').all()).slice(1).entries()) {
+      await tab.dispatchEvent("click");
+      yield `${title}-${index + 2}`;
+    }
+    for (const [name, opener] of Object.entries(dialogs[route] ?? {})) {
+      await page.locator(opener).first().press("Enter");
+      await page.waitForSelector('[role="dialog"]');
+      yield name;
+      await page.keyboard.press("Escape");
+      await page.waitForSelector('[role="dialog"]', { state: "hidden" });
+    }
+  }
+  if (!only.test("/sign-in")) return;
+  await page.route("**/api/v1/session", (request) => request.fulfill({ status: 401, json: {} }));
+  await load();
+  yield "sign-in";
+  await page.unrouteAll();
+}
+
+/**
+ * Yields `{ name, width, faults }` while the browser shows that page. Axe looks at the first width only.
+ * Without `geometry`, nothing is checked that depends on fonts or on the times that the mock happened to take.
+ */
+export async function* inspectPages(page, base, { locale, theme, widths, only = /./, geometry = true }) {
+  const errors = [];
+  page.on("pageerror", (error) => errors.push(error.message));
+  page.setDefaultTimeout(120_000);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  for await (const name of open(page, `${base}/cluster?locale=${locale}&theme=${theme}`, only)) {
+    for (const width of widths) {
+      await page.setViewportSize({ width, height: width === 1920 ? 1080 : 860 });
+      await settle(page);
+      const faults = [
+        ...errors.splice(0),
+        ...(await page.locator('.failure, .empty-state[role="alert"]').allInnerTexts()),
+      ];
+      if (geometry) faults.push(...(await page.evaluate(layoutFaults)));
+      if (width === widths[0])
+        faults.push(...(await page.evaluate(keyboardFaults)), ...(await page.evaluate(axeFaults, geometry)));
+      yield { name, width, faults: [...new Set(faults)] };
+    }
+  }
+}

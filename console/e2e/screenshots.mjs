@@ -1,0 +1,52 @@
+// Checks every page in both languages, both themes and two widths, and makes the pictures for docs/.
+//   console/screenshots.sh [--all DIRECTORY] [--only PATTERN] [--looks en-light,zh-dark]
+// --all also keeps every picture of the matrix there; --only chooses routes. The exit code is 1 if a page has a fault.
+import { mkdirSync, writeFileSync } from "node:fs";
+import { parseArgs } from "node:util";
+import { openBrowser } from "./browser.mjs";
+import { inspectPages, playFailover } from "./pages.mjs";
+import { withMock } from "./with-mock.mjs";
+
+const { all, only, looks } = parseArgs({
+  options: {
+    all: { type: "string" },
+    only: { type: "string", default: "." },
+    looks: { type: "string", default: "en-light,zh-dark,en-dark,zh-light" },
+  },
+}).values;
+const docs = `${import.meta.dirname}/../../docs/images/console`;
+/** The documents keep every page in English and light, and these in Chinese and dark too. */
+const keptInChinese = ["cluster", "vm-performance", "management"];
+
+const { page, close } = await openBrowser();
+// Playwright writes only PNG and JPEG. WebP takes a third of the space.
+const devTools = await page.context().newCDPSession(page);
+
+async function shoot(directory, name) {
+  const { data } = await devTools.send("Page.captureScreenshot", { format: "webp", quality: 70 });
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(`${directory}/${name}.webp`, data, "base64");
+}
+
+async function walk(base, look) {
+  const [locale, theme] = look.split("-");
+  await playFailover(base);
+  for await (const { name, width, faults } of inspectPages(page, base, {
+    locale,
+    theme,
+    widths: [1280, 1920],
+    only: new RegExp(only),
+  })) {
+    console.log([`${faults.length ? "FAILED" : "ok"} ${name} ${look} ${width}`, ...faults].join("\n  "));
+    if (faults.length) process.exitCode = 1;
+    if (all) await shoot(all, `${name}-${look}-${width}`);
+    if (width === 1280 && look === "en-light") await shoot(docs, name);
+    if (width === 1280 && look === "zh-dark" && keptInChinese.includes(name)) await shoot(docs, `${name}-zh-dark`);
+  }
+}
+
+try {
+  for (const look of looks.split(",")) await withMock((base) => walk(base, look));
+} finally {
+  await close();
+}
