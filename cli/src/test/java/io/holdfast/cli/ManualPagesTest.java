@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -16,10 +16,10 @@ import picocli.CommandLine;
 class ManualPagesTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private static Path folder = Path.of("");
 
-    @BeforeEach
-    void write() throws IOException {
+    @BeforeAll
+    static void write() throws IOException {
         ManualPages.write(folder);
     }
 
@@ -51,7 +51,8 @@ class ManualPagesTest {
 
     @Test
     void noPageHasAMistakeInItsForm() throws Exception {
-        assertThat(bash("for page in man/*.1; do LC_ALL=C.UTF-8 man -l --warnings \"$page\" 2>&1 >/dev/null; done"))
+        // What man --warnings runs, but once for all pages.
+        assertThat(bash("preconv -e UTF-8 man/*.1 | groff -t -mandoc -Tutf8 -wmac -z"))
                 .isEmpty();
     }
 
