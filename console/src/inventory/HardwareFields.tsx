@@ -4,7 +4,7 @@ import { useWords } from "../common/Words";
 
 const bootDevices = ["disk", "cdrom", "network"] as const;
 
-/** Boot order, CPU model and TPM, as the fields below `hardware` of a form. */
+/** Boot order, CPU model, devices and TPM, as the fields below `hardware` of a form. */
 export function HardwareFields({ hardware }: { hardware: Schemas["Hardware"] }) {
   const words = useWords();
   return (
@@ -27,7 +27,16 @@ export function HardwareFields({ hardware }: { hardware: Schemas["Hardware"] }) 
             ]}
           />
         </Form.Item>
+        <Form.Item name={["hardware", "diskBus"]} label={words.t("hardware.diskBus")}>
+          <Select style={{ width: 146 }} options={["virtio-scsi", "virtio-blk", "sata"].map((value) => ({ value }))} />
+        </Form.Item>
+        <Form.Item name={["hardware", "nicModel"]} label={words.t("hardware.nicModel")}>
+          <Select style={{ width: 146 }} options={["virtio", "e1000e"].map((value) => ({ value }))} />
+        </Form.Item>
       </Space>
+      <Form.Item name={["hardware", "windows"]} valuePropName="checked" noStyle>
+        <Checkbox>{words.t("hardware.windows")}</Checkbox>
+      </Form.Item>
       <Form.Item name={["hardware", "tpm"]} valuePropName="checked" extra={words.t("hardware.tpmHint")}>
         <Checkbox disabled={hardware.firmware === "bios"}>{words.t("hardware.tpm")}</Checkbox>
       </Form.Item>

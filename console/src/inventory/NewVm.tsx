@@ -13,6 +13,8 @@ interface Wanted {
   diskGib: number;
   datastore: string;
   image?: string;
+  system?: string;
+  drivers?: string;
   user: string;
   sshKey: string;
   network?: string;
@@ -61,9 +63,12 @@ function NewVmForm({ onClose }: { onClose: () => void }) {
     const { cpuCores, firmware, tpm } = os;
     form.setFieldsValue({ cpuCores, firmware, tpm, memoryGib: os.memoryBytes / gib, diskGib: os.diskBytes / gib });
   };
+  const system = Form.useWatch("system", form);
+  const windows = systems.data?.find((one) => one.id === system)?.windows === true;
   const create = useMutation({
     mutationFn: async (wanted: Wanted) => {
       const image = images.find((volume) => volume.id === wanted.image);
+      const drivers = images.find((volume) => volume.id === wanted.drivers);
       const isDisc = image !== undefined && volumeKind(image) === "disc";
       const vm = unwrap(
         "vm",
@@ -84,6 +89,8 @@ function NewVmForm({ onClose }: { onClose: () => void }) {
             hardware: {
               firmware: wanted.firmware,
               tpm: wanted.tpm === true,
+              windows,
+              ...(drivers ? { drivers: { datastore: drivers.datastore.id, volume: drivers.file } } : {}),
               ...(isDisc ? { disc: { datastore: image.datastore.id, volume: image.file } } : {}),
             },
             // biome-ignore lint/suspicious/noExplicitAny: fields with defaults may be left out
@@ -169,6 +176,16 @@ function NewVmForm({ onClose }: { onClose: () => void }) {
               onChange={suit}
             />
           </Form.Item>
+          {windows ? (
+            <Form.Item
+              name="drivers"
+              label={words.t("hardware.drivers")}
+              extra={words.t("hardware.driversHint")}
+              initialValue={images.find((image) => /^virtio-win.*\.iso$/i.test(image.name))?.id}
+            >
+              <Select allowClear placeholder={words.t("hardware.noDisc")} options={choices(images, "disc")} />
+            </Form.Item>
+          ) : null}
           <Form.Item name="cpuCores" label={words.t("table.cpu")}>
             <InputNumber min={1} precision={0} />
           </Form.Item>

@@ -9,6 +9,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { MoveDisk } from "../storage/MoveDisk";
 import { useDirectories } from "../storage/volumes";
+import { Drives } from "./Drives";
 import { HardwareFields } from "./HardwareFields";
 import { PowerSchedule } from "./PowerSchedule";
 
@@ -56,6 +57,7 @@ export function VmCard({ id, onClose }: { id: string; onClose: () => void }) {
           <Devices vm={vm.data} does={does} isBusy={act.isPending} />
           <Typography.Text type="secondary">{words.t("vmCard.hint")}</Typography.Text>
           <Allowed to="operator" on={{ cluster: vm.data.cluster.name }}>
+            <Drives vm={vm.data} does={does} />
             <PowerSchedule
               schedule={vm.data.schedule}
               onSave={(schedule) =>

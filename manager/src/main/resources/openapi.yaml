@@ -1362,6 +1362,7 @@ paths:
               properties:
                 disc: {$ref: '#/components/schemas/NewDisc'}
                 force: {type: boolean, default: false, description: Also when the guest holds the drive closed}
+                drivers: {type: boolean, default: false, description: Means the second drive of a Windows VM}
             examples:
               change: {value: {disc: {datastore: store, volume: drivers.iso}}}
               eject: {value: {}}
@@ -2291,11 +2292,22 @@ components:
         tpm: {$ref: '#/components/schemas/Tpm'}
         bootOrder: {$ref: '#/components/schemas/BootOrder'}
         cpuModel: {$ref: '#/components/schemas/CpuModel'}
+        diskBus: {$ref: '#/components/schemas/DiskBus'}
+        nicModel: {$ref: '#/components/schemas/NicModel'}
+        windows: {$ref: '#/components/schemas/Windows'}
         discFirst: {type: boolean, description: It boots from the disc even when its first disk can be booted from}
         disc:
           oneOf:
             - {type: 'null'}
             - {type: object, required: [datastore, volume], properties: {datastore: {$ref: '#/components/schemas/Reference'}, volume: {type: string}}}
+        drivers:
+          description: The disc in the second drive
+          oneOf:
+            - {type: 'null'}
+            - {type: object, required: [datastore, volume], properties: {datastore: {$ref: '#/components/schemas/Reference'}, volume: {type: string}}}
+    DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata], description: 'Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
+    NicModel: {type: string, enum: [virtio, e1000e], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
+    Windows: {type: boolean, description: 'The VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
     Tpm: {type: boolean, description: 'It has a TPM 2.0, whose state is saved beside the first disk. Needs q35 and UEFI'}
     BootOrder: {type: array, minItems: 1, items: {type: string, enum: [disk, cdrom, network]}, description: 'Devices that the firmware tries. Default: `disk`, `cdrom`'}
     CpuModel: {type: string, description: '`host-model`, or a model of libvirt with features besides, such as `EPYC,+ibpb`. In a request also `auto`, the default: the newest model that every host has now'}
@@ -2309,7 +2321,7 @@ components:
         timeZone: {type: string, description: 'Of the IANA database. Default: UTC', examples: [Asia/Shanghai]}
     OperatingSystem:
       type: object
-      required: [id, name, cpuCores, memoryBytes, diskBytes, firmware, tpm]
+      required: [id, name, cpuCores, memoryBytes, diskBytes, firmware, tpm, windows]
       properties:
         id: {type: string, examples: [win11]}
         name: {type: string}
@@ -2318,6 +2330,7 @@ components:
         diskBytes: {type: integer}
         firmware: {type: string, enum: [bios, uefi, secure-boot]}
         tpm: {type: boolean}
+        windows: {type: boolean}
     HardwareChange:
       type: object
       description: What is left out stays. A running VM gets the change at its next start.
@@ -2325,6 +2338,9 @@ components:
         tpm: {$ref: '#/components/schemas/Tpm'}
         bootOrder: {$ref: '#/components/schemas/BootOrder'}
         cpuModel: {$ref: '#/components/schemas/CpuModel'}
+        diskBus: {$ref: '#/components/schemas/DiskBus'}
+        nicModel: {$ref: '#/components/schemas/NicModel'}
+        windows: {$ref: '#/components/schemas/Windows'}
     NewHardware:
       type: object
       properties:
@@ -2334,8 +2350,12 @@ components:
         tpm: {$ref: '#/components/schemas/Tpm'}
         bootOrder: {$ref: '#/components/schemas/BootOrder'}
         cpuModel: {$ref: '#/components/schemas/CpuModel'}
+        diskBus: {$ref: '#/components/schemas/DiskBus'}
+        nicModel: {$ref: '#/components/schemas/NicModel'}
+        windows: {$ref: '#/components/schemas/Windows'}
         discFirst: {type: boolean, default: false, description: 'Short for the boot order `cdrom`, `disk`'}
         disc: {$ref: '#/components/schemas/NewDisc'}
+        drivers: {$ref: '#/components/schemas/NewDisc'}
     Screen:
       type: object
       required: [path, run, host]

@@ -442,7 +442,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case SNAPSHOT_RUN, GROW_DISK -> new CommandDesk.Work(diskWorkers, snapshots::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
-            case OPEN_SCREEN, RECEIVE_VOLUME, COPY_VOLUME, BACKUP_WORK, KIND_NOT_SET ->
+            case OPEN_SCREEN, RECEIVE_VOLUME, SEND_VOLUME, COPY_VOLUME, BACKUP_WORK, KIND_NOT_SET ->
                 new CommandDesk.Work(
                         Runnable::run,
                         c -> Results.refused(

@@ -30,7 +30,8 @@ final class Greeting {
                             .setAccelerator(kvm ? "kvm" : "tcg")
                             .setMachine(machine.id())
                             .setKnowsHardware(true)
-                            .setKnowsDiskWork(true))
+                            .setKnowsDiskWork(true)
+                            .setKnowsGuestDevices(true))
                     .build();
         } catch (IOException e) {
             throw new IllegalStateException("/proc can't be read", e);

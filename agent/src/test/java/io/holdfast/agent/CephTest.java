@@ -24,6 +24,7 @@ import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.GrowDisk;
+import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.InspectDisk;
 import io.holdfast.protocol.agent.LeaseGeneration;
@@ -107,7 +108,9 @@ class CephTest {
                     .setRun(run)
                     .setMemoryBytes(32L << 20)
                     .addDisks(DISK)
-                    .setHardware(Hardware.newBuilder().setDrive(true))
+                    .setHardware(Hardware.newBuilder()
+                            .setDrive(true)
+                            .setDevices(GuestDevices.newBuilder().setDiskBus(GuestDevices.DiskBus.VIRTIO_SCSI)))
                     .addGenerations(
                             LeaseGeneration.newBuilder().setDatastoreId("fast").setGeneration(generation));
         }

@@ -9,16 +9,20 @@ import io.holdfast.agent.testing.SavedTpm;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
 import io.holdfast.agent.testing.TestNetwork;
+import io.holdfast.protocol.agent.ChangeDisc;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.MigrateVm;
 import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.PrepareIncoming;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
@@ -26,6 +30,7 @@ import io.holdfast.protocol.agent.ResumeVm;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
+import io.holdfast.protocol.agent.UnplugDevice;
 import io.holdfast.protocol.agent.Welcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,10 +41,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TPM, CPU model and boot order on two real hosts with a shared directory. Each boot of the guest changes its TPM. */
+/**
+ * TPM, CPU model, disk buses and boot order on two real hosts with a shared directory. Each boot of the guest changes
+ * its TPM.
+ */
 class HardwareTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String VM = "7a9619ff-8b86-4d01-b42d-00c04fc964ff";
+    private static final Disk MORE = Disk.newBuilder()
+            .setDiskId("disk1")
+            .setDatastoreId("store")
+            .setVolume("more.img")
+            .build();
 
     @TempDir(factory = DiskDirectory.class)
     Path directory;
@@ -89,6 +102,8 @@ class HardwareTest {
         one.host().awaitGuestWrites(SOON);
         assertThat(one.virsh("dumpxml"))
                 .containsSubsequence("<boot dev='hd'/>", "<boot dev='network'/>", "policy='require' name='aes'");
+        assertThat(one.virsh("dumpxml")).contains("<target dev='sdc' bus='sata'/>", "offset='localtime'");
+        plug(one, 1);
         stop(one, 1);
         SavedTpm first = SavedTpm.of(saved(1));
         await("no keys stay on the host")
@@ -97,6 +112,8 @@ class HardwareTest {
 
         two.done(Command.newBuilder().setStartVm(definition(two, 2, "qemu64")));
         awaitSaved(2, first.after(1));
+        two.host().awaitGuestWrites(SOON);
+        plug(two, 2);
 
         one.done(Command.newBuilder()
                 .setPrepareIncoming(PrepareIncoming.newBuilder()
@@ -117,6 +134,10 @@ class HardwareTest {
         one.done(Command.newBuilder()
                 .setResumeVm(ResumeVm.newBuilder().setVmId(VM).setRun(3).addGenerations(one.lease())));
         awaitSaved(3, first.after(2));
+        assertThat(one.virsh("domblklist")).containsPattern("sdb .*drivers.iso").containsPattern("sdd .*more.img");
+        one.done(Command.newBuilder()
+                .setUnplugDevice(UnplugDevice.newBuilder().setVmId(VM).setRun(3).setDisk(MORE)));
+        assertThat(one.virsh("domblklist")).doesNotContain("more.img");
 
         Path obstacle = Files.createDirectory(saved(3).resolveSibling("3.new"));
         one.agent().kill();
@@ -134,6 +155,33 @@ class HardwareTest {
                 .as("a model that the host lacks keeps no VM down")
                 .contains("<tpm")
                 .doesNotContain("Icelake");
+    }
+
+    /** As an imported Windows: SATA at first, and virtio-scsi when it has its drivers. */
+    private static GuestDevices devices(long run) {
+        return GuestDevices.newBuilder()
+                .setWindows(true)
+                .setDiskBus(run == 1 ? GuestDevices.DiskBus.SATA : GuestDevices.DiskBus.VIRTIO_SCSI)
+                .build();
+    }
+
+    /** Adds a disk, and puts a disc into the second drive. */
+    private void plug(Side side, long run) throws Exception {
+        Files.write(directory.resolve("net/more.img"), new byte[1 << 16]);
+        Files.write(directory.resolve("net/drivers.iso"), new byte[1 << 16]);
+        side.done(Command.newBuilder()
+                .setPlugDevice(PlugDevice.newBuilder()
+                        .setVmId(VM)
+                        .setRun(run)
+                        .setDevices(devices(run))
+                        .setDisk(MORE)));
+        side.done(Command.newBuilder()
+                .setChangeDisc(ChangeDisc.newBuilder()
+                        .setVmId(VM)
+                        .setRun(run)
+                        .setMachine(Machine.Q35_TPM)
+                        .setSecondDrive(true)
+                        .setDisc(Disc.newBuilder().setDatastoreId("store").setVolume("drivers.iso"))));
     }
 
     private static void stop(Side side, long run) {
@@ -164,6 +212,8 @@ class HardwareTest {
                         .setVolume("disk.img"))
                 .setHardware(Hardware.newBuilder()
                         .setMachine(Machine.Q35_TPM)
+                        .setDrive(true)
+                        .setDevices(devices(run))
                         .addBootOrder("hd")
                         .addBootOrder("network")
                         .setCpuModel(cpuModel)

@@ -16,6 +16,9 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.GuestDevices;
+import io.holdfast.protocol.agent.GuestDevices.DiskBus;
+import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.ListBackups;
@@ -310,6 +313,8 @@ class VmBackupTest {
                                 .setRun(++run)
                                 .setCpuCores(1)
                                 .setMemoryBytes(32L << 20)
+                                .setHardware(Hardware.newBuilder()
+                                        .setDevices(GuestDevices.newBuilder().setDiskBus(bus())))
                                 .addAllDisks(DISKS)
                                 .addGenerations(LeaseGeneration.newBuilder()
                                         .setDatastoreId("nfs-1")
@@ -331,11 +336,17 @@ class VmBackupTest {
         write(1, what);
     }
 
+    /** The runs take turns. */
+    private DiskBus bus() {
+        return run % 2 == 1 ? DiskBus.VIRTIO_SCSI : DiskBus.VIRTIO_BLK;
+    }
+
     /** By the VM's own QEMU, as its guest would. */
     private void write(int disk, String what) throws Exception {
-        shell(
-                "virsh qemu-monitor-command vm1 --hmp 'qemu-io -d /machine/peripheral/virtio-disk%d/virtio-backend \"write -f %s\"'"
-                        .formatted(disk, what));
+        String device = bus() == DiskBus.VIRTIO_SCSI
+                ? "scsi0-0-0-" + disk
+                : "/machine/peripheral/virtio-disk" + disk + "/virtio-backend";
+        shell("virsh qemu-monitor-command vm1 --hmp 'qemu-io -d %s \"write -f %s\"'".formatted(device, what));
     }
 
     private void remember(String backup) throws Exception {

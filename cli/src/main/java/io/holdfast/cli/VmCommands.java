@@ -87,6 +87,9 @@ final class VmCommands implements Runnable {
             @Option(names = "--cdrom", paramLabel = "IMAGE", description = "Disc in its drive: see image upload")
                     @Nullable
                     String cdrom,
+            @Option(names = "--drivers", paramLabel = "IMAGE", description = "For Windows: the virtio drivers disc")
+                    @Nullable
+                    String drivers,
             @Option(names = "--firmware", paramLabel = "KIND", description = "bios, uefi or secure-boot") @Nullable
                     String chosenFirmware,
             @Option(names = "--nic", paramLabel = "NETWORK[=MAC]", description = "May be repeated") @Nullable
@@ -132,6 +135,12 @@ final class VmCommands implements Runnable {
             if (cdrom != null) {
                 hardware.set("disc", disc(session, cdrom));
             }
+        }
+        if (os.path("windows").asBoolean()) {
+            body.withObjectProperty("hardware").put("windows", true);
+        }
+        if (drivers != null) {
+            body.withObjectProperty("hardware").set("drivers", disc(session, drivers));
         }
         devices.put(body);
         guest.put(root, session, body);
@@ -357,9 +366,13 @@ final class VmCommands implements Runnable {
             @Parameters(paramLabel = "IMAGE", arity = "0..1", description = "Without one the disc is taken out")
                     @Nullable
                     String image,
+            @Option(names = "--drivers", description = "The second drive of a Windows VM") boolean drivers,
             @Option(names = "--force", description = "Also when the guest holds the drive closed") boolean force) {
         Session session = root.session();
         ObjectNode body = Json.object().put("force", force);
+        if (drivers) {
+            body.put("drivers", true);
+        }
         if (image != null) {
             body.set("disc", disc(session, image));
         }
@@ -502,6 +515,8 @@ final class VmCommands implements Runnable {
                 .add("bootOrder", VmHardware.order(vm.path("hardware")))
                 .add("cpuModel", Json.string(vm, "hardware", "cpuModel"))
                 .add("disc", Json.string(vm, "hardware", "disc", "volume"))
+                .add("drivers", Json.string(vm, "hardware", "drivers", "volume"))
+                .add("guestDevices", VmHardware.devices(vm.path("hardware")))
                 .add("nextStart", nextStart(vm.path("next")))
                 .add("powerSchedule", VmSchedule.shown(session, vm))
                 .add("tags", tags(vm))
@@ -539,7 +554,8 @@ final class VmCommands implements Runnable {
                 ? Json.string(next, "cpuCores") + " CPU, "
                         + Bytes.text(next.path("memoryBytes").asLong()) + ", "
                         + VmHardware.firmware(next.path("hardware")) + ", " + VmHardware.order(next.path("hardware"))
-                        + ", " + Json.string(next, "hardware", "cpuModel")
+                        + ", " + Json.string(next, "hardware", "cpuModel") + ", "
+                        + VmHardware.devices(next.path("hardware"))
                 : "";
     }
 

@@ -28,7 +28,34 @@ final class VmHardware {
     @Nullable
     String cpuModel;
 
+    @Option(
+            names = "--disk-bus",
+            paramLabel = "BUS",
+            description = "virtio-scsi, virtio-blk, or sata, which needs no driver")
+    @Nullable
+    String diskBus;
+
+    @Option(names = "--nic-model", paramLabel = "MODEL", description = "virtio, or e1000e, which needs no driver")
+    @Nullable
+    String nicModel;
+
+    @Option(
+            names = "--windows",
+            negatable = true,
+            description = "Clock and timers for Windows, and a drive for drivers")
+    @Nullable
+    Boolean windows;
+
     void put(ObjectNode body) {
+        if (diskBus != null) {
+            body.withObjectProperty("hardware").put("diskBus", diskBus);
+        }
+        if (nicModel != null) {
+            body.withObjectProperty("hardware").put("nicModel", nicModel);
+        }
+        if (windows != null) {
+            body.withObjectProperty("hardware").put("windows", windows);
+        }
         if (tpm != null) {
             body.withObjectProperty("hardware").put("tpm", tpm);
         }
@@ -42,6 +69,13 @@ final class VmHardware {
 
     static String firmware(JsonNode hardware) {
         return Json.string(hardware, "firmware") + (hardware.path("tpm").asBoolean() ? ", TPM 2.0" : "");
+    }
+
+    static String devices(JsonNode hardware) {
+        return !hardware.has("diskBus")
+                ? ""
+                : Json.string(hardware, "diskBus") + ", " + Json.string(hardware, "nicModel")
+                        + (hardware.path("windows").asBoolean() ? ", Windows" : "");
     }
 
     static String order(JsonNode hardware) {

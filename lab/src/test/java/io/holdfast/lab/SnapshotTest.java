@@ -46,7 +46,7 @@ final class SnapshotTest {
                         "qemu-monitor-command",
                         VM,
                         "--hmp",
-                        "qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"write -P " + pattern + " 0 1M\"");
+                        "qemu-io -d scsi0-0-0-0 \"write -P " + pattern + " 0 1M\"");
     }
 
     @AfterEach

@@ -37,12 +37,7 @@ final class VmBackupTest {
     private static void write(String what) {
         SharedLab.lab()
                 .host(host())
-                .run(
-                        "virsh",
-                        "qemu-monitor-command",
-                        VM,
-                        "--hmp",
-                        "qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"write -f " + what + "\"");
+                .run("virsh", "qemu-monitor-command", VM, "--hmp", "qemu-io -d scsi0-0-0-0 \"write -f " + what + "\"");
     }
 
     private static void until(BooleanSupplier holds) {

@@ -144,6 +144,7 @@ final class TwinHost {
                     .setMachine("machine of " + id)
                     .setKnowsHardware(true)
                     .setKnowsDiskWork(true)
+                    .setKnowsGuestDevices(true)
                     .build();
             Welcome answer = to.welcome(id, hello);
             if (answer == null) {

@@ -82,6 +82,7 @@ class VmHardwareTest {
         assertThat(change("{'bootOrder': []}").code()).isEqualTo("reject-boot-order");
         assertThat(change("{'cpuModel': '<x>'}").code()).isEqualTo("reject-cpu-model");
         JsonNode made = create("{'firmware': 'uefi', 'tpm': true, 'bootOrder': ['network', 'disk']}");
+        assertThat(made.at("/hardware/diskBus").asText()).isEqualTo("virtio-scsi");
         assertThat(made.at("/hardware/tpm").asBoolean()).isTrue();
         assertThat(made.at("/hardware/bootOrder")).extracting(JsonNode::asText).containsExactly("network", "disk");
 
@@ -97,6 +98,24 @@ class VmHardwareTest {
                         os.path("id").asText() + " " + (os.path("memoryBytes").asLong() >> 30) + " "
                                 + (os.path("diskBytes").asLong() >> 30) + " "
                                 + os.path("firmware").asText() + " " + os.path("tpm"))
-                .contains("win11 4 64 secure-boot true", "debian11 2 20 bios false");
+                .contains("win11 4 64 secure-boot true", "win2k25 4 64 secure-boot true", "debian11 2 20 bios false");
+    }
+
+    @Test
+    void windowsGetsVirtioOnlyWithItsDriversAndARunningVmKeepsItsBus() {
+        String disc = "{'datastore': 'shared', 'volume': 'virtio-win.iso'}";
+        assertThat(create("{'windows': false, 'drivers': " + disc + "}")
+                        .path("code")
+                        .asText())
+                .isEqualTo("reject-second-drive");
+        assertThat(create("{'windows': true}").path("hardware").toString()).contains("sata", "e1000e");
+        String insert = ("{'drivers': true, 'disc': " + disc + "}").replace('\'', '"');
+        JsonNode hardware = manager.post("/vms/new/actions/disc", insert).body().path("hardware");
+        assertThat(hardware.at("/drivers/volume").asText()).isEqualTo("virtio-win.iso");
+        assertThat(hardware.path("disc").isNull()).isTrue();
+
+        JsonNode running = change("{'diskBus': 'sata'}").body();
+        assertThat(running.at("/hardware/diskBus").asText()).startsWith("virtio");
+        assertThat(running.at("/next/hardware/diskBus").asText()).isEqualTo("sata");
     }
 }

@@ -44,7 +44,8 @@ final class DirtyBitmaps {
     Node node(String alias) throws IOException {
         for (JsonElement each : ask("query-block", Map.of()).getAsJsonArray()) {
             JsonObject device = each.getAsJsonObject();
-            if (device.has("qdev") && device.get("qdev").getAsString().contains("/" + alias + "/")) {
+            // QEMU names a virtio-blk disk by a path, and the others by the alias alone.
+            if (device.has("qdev") && ("/" + device.get("qdev").getAsString() + "/").contains("/" + alias + "/")) {
                 JsonObject inserted = device.getAsJsonObject("inserted");
                 Map<String, Boolean> bitmaps = new HashMap<>();
                 for (JsonElement one :

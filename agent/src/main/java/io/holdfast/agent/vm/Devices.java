@@ -6,6 +6,7 @@ import io.holdfast.protocol.agent.AskGuest;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.ResetVm;
@@ -82,8 +83,11 @@ public final class Devices {
                     .plug(
                             run.uuid(),
                             plug.hasDisk()
-                                    ? DomainXml.disk(plug.getDisk(), freeTarget(live), environment)
-                                    : DomainXml.nic(plug.getNic(), environment));
+                                    ? DomainXml.disk(
+                                            plug.getDisk(),
+                                            freeSlot(live, plug.getDevices().getDiskBus()),
+                                            environment)
+                                    : DomainXml.nic(plug.getNic(), plug.getDevices(), environment));
             LOG.info("VM {} run {} has got a device", run.vmId(), run.run());
             return Results.done(id);
         } catch (Hypervisor.Failure e) {
@@ -241,8 +245,8 @@ public final class Devices {
     /** Where a disk lies, as libvirt describes it. */
     private static Element source(Disk disk, DomainXml.Environment environment) {
         try {
-            Element wanted =
-                    MigrationXml.parse(DomainXml.disk(disk, "vda", environment)).getDocumentElement();
+            Element wanted = MigrationXml.parse(DomainXml.disk(disk, new DiskSlot(DiskBus.VIRTIO_BLK, 0), environment))
+                    .getDocumentElement();
             return MigrationXml.elements(wanted, "source").getFirst();
         } catch (ParserConfigurationException | SAXException | IOException e) {
             throw new IllegalArgumentException("the disk can't be described: " + e.getMessage(), e);
@@ -254,13 +258,13 @@ public final class Devices {
                 .anyMatch(one -> one.getAttribute(key).equals(value));
     }
 
-    private static String freeTarget(Document live) {
+    private static DiskSlot freeSlot(Document live, DiskBus bus) {
         Set<String> taken = MigrationXml.elements(live.getDocumentElement(), "target").stream()
                 .map(target -> target.getAttribute("dev"))
                 .collect(Collectors.toSet());
         return IntStream.range(0, MOST_DISKS)
-                .mapToObj(DomainXml::target)
-                .filter(target -> !taken.contains(target))
+                .mapToObj(index -> DiskSlot.plugged(bus, index))
+                .filter(slot -> !taken.contains(slot.target()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the VM has " + MOST_DISKS + " disks already"));
     }

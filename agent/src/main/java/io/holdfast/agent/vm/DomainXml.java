@@ -5,6 +5,7 @@ import io.holdfast.agent.system.QemuProcess.Placement;
 import io.holdfast.protocol.agent.Boot;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Iscsi;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.StartVm;
@@ -60,7 +61,7 @@ public final class DomainXml {
                   <sysinfo type='fwcfg'><entry name='%s'>%s</entry></sysinfo>
                   <os><type arch='x86_64' machine='%s'>hvm</type>%s%s</os>
                   %s
-                  <clock offset='utc'/>
+                  %s
                   <on_poweroff>destroy</on_poweroff><on_reboot>restart</on_reboot><on_crash>destroy</on_crash>
                   <devices>
                     <emulator>%s</emulator>
@@ -84,11 +85,12 @@ public final class DomainXml {
                         HardwareXml.machine(start.getHardware()),
                         HardwareXml.boot(start, environment.datastores()),
                         boot(start),
-                        processor(environment.kvm(), HardwareXml.features(start.getHardware()))
+                        processor(environment.kvm(), HardwareXml.features(start.getHardware(), environment.kvm()))
                                 + HardwareXml.cpu(start.getHardware(), environment.kvm()),
+                        HardwareXml.clock(start.getHardware(), environment.kvm()),
                         escape(environment.emulator()),
-                        disks(start.getDisksList(), environment),
-                        interfaces(start.getNicsList(), environment),
+                        disks(start.getDisksList(), start.getHardware().getDevices(), environment),
+                        interfaces(start.getNicsList(), start.getHardware().getDevices(), environment),
                         escape(ConsoleLogs.socket(start.getVmId()).toString()),
                         escape(ConsoleLogs.of(start.getVmName()).toString()),
                         HardwareXml.devices(start, environment.datastores()));
@@ -116,23 +118,18 @@ public final class DomainXml {
                         + "</tb-cache></tcg></features>";
     }
 
-    private static String disks(List<Disk> disks, Environment environment) {
-        StringBuilder xml = new StringBuilder();
+    private static String disks(List<Disk> disks, GuestDevices devices, Environment environment) {
+        StringBuilder xml = new StringBuilder(DiskSlot.controller(devices.getDiskBus()));
         for (int i = 0; i < disks.size(); i++) {
             xml.append("    ")
-                    .append(disk(disks.get(i), target(i), environment))
+                    .append(disk(disks.get(i), DiskSlot.atStart(devices.getDiskBus(), disks.get(i), i), environment))
                     .append('\n');
         }
         return xml.toString();
     }
 
-    /** What the guest calls its disk: vda, vdb, … */
-    static String target(int index) {
-        return "vd" + (char) ('a' + index);
-    }
-
     /** One disk. */
-    static String disk(Disk disk, String target, Environment environment) {
+    static String disk(Disk disk, DiskSlot slot, Environment environment) {
         Datastore datastore = environment.datastores().get(disk.getDatastoreId());
         if (datastore == null) {
             throw new IllegalArgumentException("disk " + disk.getDiskId() + " is on datastore " + disk.getDatastoreId()
@@ -145,8 +142,7 @@ public final class DomainXml {
             case CEPH -> "<disk type='network' device='disk'>" + RbdDisks.source(datastore, volume);
             case SHARED_PATH, LOCATION_NOT_SET -> file(datastore.getSharedPath().getPath() + "/" + volume);
         };
-        return source + driver(disk)
-                + "<target dev='" + target + "' bus='virtio'/>"
+        return source + driver(disk, slot.discards(datastore) ? " discard='unmap'" : "") + slot.xml(disk)
                 + (disk.getReadOnly() ? "<readonly/>" : "")
                 + "</disk>";
     }
@@ -170,7 +166,7 @@ public final class DomainXml {
      * The format is the inventory's word, and no image may name another file: what an image says of itself, a guest may
      * have written.
      */
-    private static String driver(Disk disk) {
+    private static String driver(Disk disk, String discard) {
         String format = switch (disk.getFormat()) {
             case DISK_RAW -> "raw";
             case DISK_QCOW2 -> "qcow2";
@@ -180,17 +176,18 @@ public final class DomainXml {
         };
         // With native I/O a killed QEMU ends only after its writes. Else NFS delivers them later (safety argument, 4).
         return "<driver name='qemu' type='" + format + "' cache='none' io='native' error_policy='"
-                + (disk.getReadOnly() ? "report" : "stop") + "'/><backingStore/>";
+                + (disk.getReadOnly() ? "report" : "stop") + "'" + discard + "/><backingStore/>";
     }
 
-    private static String interfaces(List<Nic> nics, Environment environment) {
+    private static String interfaces(List<Nic> nics, GuestDevices devices, Environment environment) {
         StringBuilder xml = new StringBuilder();
-        nics.forEach(nic -> xml.append("    ").append(nic(nic, environment)).append('\n'));
+        nics.forEach(
+                nic -> xml.append("    ").append(nic(nic, devices, environment)).append('\n'));
         return xml.toString();
     }
 
     /** One network interface. */
-    static String nic(Nic nic, Environment environment) {
+    static String nic(Nic nic, GuestDevices devices, Environment environment) {
         String bridge = environment.bridges().get(nic.getNetwork());
         if (bridge == null) {
             throw new IllegalArgumentException("the VM needs network " + nic.getNetwork()
@@ -198,8 +195,8 @@ public final class DomainXml {
         }
         String mac = nic.getMac().isEmpty() ? "" : "<mac address='" + escape(nic.getMac()) + "'/>";
         String port = bridge.startsWith(PORT_GROUP_PREFIX) ? "<virtualport type='openvswitch'/>" : "";
-        return "<interface type='bridge'>" + mac + port + "<source bridge='" + escape(bridge)
-                + "'/><model type='virtio'/></interface>";
+        return "<interface type='bridge'>" + mac + port + "<source bridge='" + escape(bridge) + "'/><model type='"
+                + (devices.getIntelNic() ? "e1000e" : "virtio") + "'/></interface>";
     }
 
     static String escape(String text) {

@@ -84,9 +84,21 @@ final class HardwareXml {
         return secure(hardware) ? SECURE_VARIABLES : UEFI_VARIABLES;
     }
 
-    /** Secure Boot keeps its variables from the guest by this. */
-    static String features(Hardware hardware) {
-        return secure(hardware) ? "<smm state='on'/>" : "";
+    /** Secure Boot keeps its variables from the guest by SMM. Relaxed timing spares Windows a crash after a pause. */
+    static String features(Hardware hardware, boolean kvm) {
+        String hyperV =
+                "<hyperv><relaxed state='on'/><vapic state='on'/><spinlocks state='on' retries='8191'/></hyperv>";
+        return (secure(hardware) ? "<smm state='on'/>" : "")
+                + (kvm && hardware.getDevices().getWindows() ? hyperV : "");
+    }
+
+    /** Windows reads the hardware clock as local time. */
+    static String clock(Hardware hardware, boolean kvm) {
+        if (!hardware.getDevices().getWindows()) {
+            return "<clock offset='utc'/>";
+        }
+        return "<clock offset='localtime'><timer name='rtc' tickpolicy='catchup'/><timer name='hpet' present='no'/>"
+                + (kvm ? "<timer name='hypervclock' present='yes'/>" : "") + "</clock>";
     }
 
     /**
@@ -111,8 +123,14 @@ final class HardwareXml {
     static String devices(StartVm start, Map<String, Datastore> datastores) {
         Hardware hardware = start.getHardware();
         String drive = hardware.getDrive()
-                ? "    " + drive(hardware.getMachine(), disc(start, datastores), datastores) + "\n"
+                ? "    " + drive(hardware.getMachine(), 0, disc(start, hardware.getDisc(), datastores), datastores)
+                        + "\n"
                 : "";
+        if (hardware.getDevices().getWindows()) {
+            drive +=
+                    "    " + drive(hardware.getMachine(), 1, disc(start, hardware.getDrivers(), datastores), datastores)
+                            + "\n";
+        }
         // Persistent, or libvirt would delete the state before its last change is saved.
         String tpm = tpm(hardware)
                 ? "    <tpm model='tpm-crb'><backend type='emulator' version='2.0' persistent_state='yes'/></tpm>\n"
@@ -130,9 +148,10 @@ final class HardwareXml {
     /**
      * The drive with what lies in it. A disc that this host can't reach is left out: it must not keep a VM down.
      *
+     * @param index 0 for the first drive, 1 for the second
      * @throws IllegalArgumentException the disc can't be one
      */
-    static String drive(Machine machine, @Nullable Disc disc, Map<String, Datastore> datastores) {
+    static String drive(Machine machine, int index, @Nullable Disc disc, Map<String, Datastore> datastores) {
         String source = "";
         Datastore datastore = disc == null ? null : datastores.get(disc.getDatastoreId());
         if (disc != null && datastore != null && datastore.hasSharedPath()) {
@@ -150,14 +169,16 @@ final class HardwareXml {
             type = "network";
             source = RbdDisks.source(datastore, disc.getVolume());
         }
-        String target = machine != Machine.PC ? "<target dev='sda' bus='sata'/>" : "<target dev='hda' bus='ide'/>";
+        char letter = (char) ('a' + index);
+        String target = machine != Machine.PC
+                ? "<target dev='sd" + letter + "' bus='sata'/>"
+                : "<target dev='hd" + letter + "' bus='ide'/>";
         return "<disk type='" + type + "' device='cdrom'><driver name='qemu' type='raw'/>" + source + target
                 + "<readonly/></disk>";
     }
 
     /** A disc on Ceph can't be optional. It is left out unless a disk's lease shows that this host reaches the pool. */
-    private static @Nullable Disc disc(StartVm start, Map<String, Datastore> datastores) {
-        Disc disc = start.getHardware().getDisc();
+    private static @Nullable Disc disc(StartVm start, Disc disc, Map<String, Datastore> datastores) {
         Datastore datastore = datastores.get(disc.getDatastoreId());
         boolean besideDisk = start.getDisksList().stream()
                 .anyMatch(disk -> disk.getDatastoreId().equals(disc.getDatastoreId()));

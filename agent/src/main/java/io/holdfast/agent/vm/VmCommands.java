@@ -366,7 +366,10 @@ public final class VmCommands {
         try {
             Disc disc = change.hasDisc() ? change.getDisc() : null;
             String drive = HardwareXml.drive(
-                    change.getMachine(), disc, parts.environment().get().datastores());
+                    change.getMachine(),
+                    change.getSecondDrive() ? 1 : 0,
+                    disc,
+                    parts.environment().get().datastores());
             StorageLogin.tell(
                     parts.hypervisor(),
                     List.of(change.getDisc().getDatastoreId()),

@@ -2,10 +2,12 @@ package io.holdfast.agent.vm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.agent.CephPool;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.StartVm;
@@ -45,9 +47,9 @@ class DomainXmlTest {
                 .setSharedPath(SharedPath.newBuilder().setPath("/srv"))
                 .build();
         Disc disc = Disc.newBuilder().setDatastoreId("d").setVolume("a.iso").build();
-        assertThat(HardwareXml.drive(Machine.Q35, disc, Map.of("d", store)))
+        assertThat(HardwareXml.drive(Machine.Q35, 0, disc, Map.of("d", store)))
                 .contains("<source file='/srv/a.iso' startupPolicy='optional'/>", "<readonly/>", "bus='sata'");
-        assertThat(HardwareXml.drive(Machine.PC, disc, Map.of()))
+        assertThat(HardwareXml.drive(Machine.PC, 0, disc, Map.of()))
                 .doesNotContain("<source")
                 .contains("bus='ide'");
     }
@@ -76,5 +78,21 @@ class DomainXmlTest {
         assertThat(Admission.leasedDatastores(start.build())).containsExactly("own");
         start.addGenerationsBuilder().setDatastoreId("iso");
         assertThat(Admission.leasedDatastores(start.build())).containsExactly("iso", "own");
+    }
+
+    @Test
+    void discardsNeverReachAFileBecauseTheyCouldOutliveQemu() {
+        DiskSlot scsi = new DiskSlot(DiskBus.VIRTIO_SCSI, 24);
+        assertThat(scsi.discards(Datastore.newBuilder()
+                        .setSharedPath(SharedPath.newBuilder())
+                        .build()))
+                .isFalse();
+        assertThat(scsi.discards(
+                        Datastore.newBuilder().setCeph(CephPool.newBuilder()).build()))
+                .isTrue();
+        assertThat(scsi.target()).isEqualTo("sdaa");
+        assertThat(started(DiskFormat.DISK_RAW))
+                .contains("<target dev='vda' bus='virtio'/>")
+                .doesNotContain("scsi");
     }
 }

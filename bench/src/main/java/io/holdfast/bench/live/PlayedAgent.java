@@ -133,7 +133,8 @@ final class PlayedAgent implements AutoCloseable {
                         .setCpuCores(64)
                         .setMemoryBytes(512L << 30)
                         .setAccelerator("KVM")
-                        .setKnowsHardware(true)));
+                        .setKnowsHardware(true)
+                        .setKnowsGuestDevices(true)));
     }
 
     private void send(AgentMessage.Builder message) {

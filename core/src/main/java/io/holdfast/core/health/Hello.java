@@ -12,6 +12,7 @@ package io.holdfast.core.health;
  * @param address from which it dialled; empty: unknown
  * @param knowsHardware it starts a VM as the computer that it is; older agents know one kind only
  * @param knowsDiskWork it can work on the disks of a VM that is off
+ * @param knowsGuestDevices it knows disk buses and models of network cards
  */
 public record Hello(
         String bootId,
@@ -25,7 +26,8 @@ public record Hello(
         String machine,
         String address,
         boolean knowsHardware,
-        boolean knowsDiskWork) {
+        boolean knowsDiskWork,
+        boolean knowsGuestDevices) {
     /** Of an agent that knows hardware. */
     public Hello(
             String bootId,
@@ -49,6 +51,7 @@ public record Hello(
                 machine,
                 address,
                 true,
+                true,
                 true);
     }
 
@@ -66,7 +69,8 @@ public record Hello(
                 machine,
                 address,
                 knowsHardware,
-                knowsDiskWork);
+                knowsDiskWork,
+                knowsGuestDevices);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -78,6 +82,19 @@ public record Hello(
             int cpuCores,
             long memoryBytes,
             String accelerator) {
-        this(bootId, agentStart, version, highestEpoch, 0, cpuCores, memoryBytes, accelerator, "", "", false, false);
+        this(
+                bootId,
+                agentStart,
+                version,
+                highestEpoch,
+                0,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                "",
+                "",
+                false,
+                false,
+                false);
     }
 }

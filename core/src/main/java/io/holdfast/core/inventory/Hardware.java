@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What kind of computer a VM is. It changes only while the VM is down, but for the disc in its drive.
+ * What kind of computer a VM is. It changes only while the VM is down, but for the discs in its drives.
  *
  * @param drive it has a CD-ROM drive
  * @param disc what lies in the drive; null: nothing. It is only read, so it needs neither a lease nor a proof
@@ -19,7 +19,8 @@ public record Hardware(
         @Nullable Disc disc,
         List<BootDevice> bootOrder,
         boolean tpm,
-        String cpuModel) {
+        String cpuModel,
+        GuestDevices devices) {
     public Hardware {
         drive = drive || disc != null;
         bootOrder = bootOrder.stream().distinct().toList();
@@ -34,7 +35,8 @@ public record Hardware(
                 disc,
                 discFirst ? List.of(BootDevice.CDROM, BootDevice.DISK) : List.of(BootDevice.DISK, BootDevice.CDROM),
                 false,
-                CpuBaseline.HOST_MODEL);
+                CpuBaseline.HOST_MODEL,
+                GuestDevices.CLASSIC);
     }
 
     /** What every VM was before this could be chosen. */
@@ -74,7 +76,32 @@ public record Hardware(
 
     /** The same computer with another disc, or none, in its drive. */
     public Hardware with(@Nullable Disc other) {
-        return new Hardware(machine, firmware, drive, other, bootOrder, tpm, cpuModel);
+        return new Hardware(machine, firmware, drive, other, bootOrder, tpm, cpuModel, devices);
+    }
+
+    /** The same computer with other devices. */
+    public Hardware withDevices(GuestDevices other) {
+        return new Hardware(machine, firmware, drive, disc, bootOrder, tpm, cpuModel, other);
+    }
+
+    /** The same computer with another disc, or none, in its second drive. */
+    public Hardware withDrivers(@Nullable Disc other) {
+        return withDevices(devices.with(other));
+    }
+
+    /** This computer with the discs of another one, in those drives that the running computer has. */
+    Hardware withDiscsOf(Hardware other, Hardware running) {
+        Hardware first = running.drive ? with(other.disc) : this;
+        return running.devices.windows() ? first.withDrivers(other.devices.drivers()) : first;
+    }
+
+    /** The discs in both drives. */
+    public List<Disc> discs() {
+        Disc drivers = devices.drivers();
+        if (drivers == null) {
+            return disc == null ? List.of() : List.of(disc);
+        }
+        return disc == null ? List.of(drivers) : List.of(disc, drivers);
     }
 
     /** It boots from the disc even when the first disk can be booted from. */

@@ -157,7 +157,7 @@ public record Vm(
         if (next == null) {
             return this;
         }
-        Hardware computer = hardware.drive() ? next.hardware().with(hardware.disc()) : next.hardware();
+        Hardware computer = next.hardware().withDiscsOf(hardware, hardware);
         return sized(next.cpuCores(), next.memoryBytes(), computer, null);
     }
 
@@ -166,7 +166,7 @@ public record Vm(
      * drive.
      */
     public Vm waitingFor(Vm running) {
-        Hardware computer = running.hardware.drive() ? running.hardware.with(hardware.disc()) : running.hardware;
+        Hardware computer = running.hardware.withDiscsOf(hardware, running.hardware);
         NextStart wanted = new NextStart(cpuCores, memoryBytes, hardware);
         NextStart present = new NextStart(running.cpuCores, running.memoryBytes, computer);
         return sized(running.cpuCores, running.memoryBytes, computer, wanted.equals(present) ? null : wanted);

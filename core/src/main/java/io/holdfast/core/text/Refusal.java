@@ -122,6 +122,9 @@ public enum Refusal implements Text {
     REJECT_TPM(
             "A TPM needs the machine q35 with UEFI. Choose the firmware uefi or secure-boot.",
             "TPM 需要 q35 机型和 UEFI。请将固件设为 uefi 或 secure-boot。"),
+    REJECT_SECOND_DRIVE(
+            "Only a Windows VM has a drive for drivers. Mark the VM as Windows, or leave that drive empty.",
+            "只有 Windows 虚拟机才有驱动光驱。请将虚拟机标记为 Windows，或不放入驱动光盘。"),
     REJECT_BOOT_ORDER("The boot order is empty. Name disk, cdrom or network.", "启动顺序不能为空。请指定 disk、cdrom 或 network。"),
     REJECT_CPU_MODEL(
             "{0} is no CPU model. Choose auto, host-model, or a model of libvirt such as EPYC.",

@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Nic;
@@ -19,6 +20,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.inventory.Volume;
 import io.holdfast.core.inventory.VolumeId;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.GuestDeviceFields;
 import io.holdfast.manager.view.ProblemException;
 import io.holdfast.manager.view.ProblemText;
 import io.holdfast.manager.view.Texts;
@@ -92,6 +94,7 @@ public final class VmDefinition {
                 .put("cpuModel", hardware.cpuModel())
                 .putArray("bootOrder");
         hardware.bootOrder().forEach(device -> order.add(Texts.code(device)));
+        GuestDeviceFields.put(json.withObjectProperty("hardware"), hardware.devices());
         return json.toString();
     }
 
@@ -120,7 +123,8 @@ public final class VmDefinition {
                 null,
                 its.constants("bootOrder", Hardware.BootDevice.values()),
                 its.flag("tpm"),
-                its.text("cpuModel"));
+                its.text("cpuModel"),
+                GuestDeviceFields.apply(its, GuestDevices.CLASSIC));
         List<Volume> volumes = new ArrayList<>();
         List<Disk> disks = new ArrayList<>();
         for (Fields disk : fields.objects("disks")) {

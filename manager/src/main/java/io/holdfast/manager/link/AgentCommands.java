@@ -4,6 +4,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.GuestDevices.NicModel;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Snapshot;
@@ -16,6 +17,7 @@ import io.holdfast.protocol.agent.CephPool;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Iscsi;
 import io.holdfast.protocol.agent.LeaseGeneration;
@@ -138,6 +140,7 @@ public final class AgentCommands {
                 .setMachine(machine(hardware))
                 .setUefi(hardware.firmware().uefi())
                 .setDrive(hardware.drive())
+                .setDevices(devices(hardware))
                 .setDiscFirst(hardware.discFirst());
         hardware.bootOrder()
                 .forEach(device -> result.addBootOrder(
@@ -150,8 +153,22 @@ public final class AgentCommands {
             result.setCpuModel(CpuBaseline.nameOf(hardware.cpuModel()))
                     .addAllCpuFeatures(CpuBaseline.featuresOf(hardware.cpuModel()));
         }
+        var drivers = hardware.devices().drivers();
+        if (drivers != null) {
+            result.setDrivers(disc(drivers));
+        }
         var disc = hardware.disc();
         return (disc == null ? result : result.setDisc(disc(disc))).build();
+    }
+
+    /** The devices as agents know them. */
+    public static GuestDevices devices(io.holdfast.core.inventory.Hardware hardware) {
+        return GuestDevices.newBuilder()
+                .setDiskBus(GuestDevices.DiskBus.valueOf(
+                        hardware.devices().diskBus().name()))
+                .setIntelNic(hardware.devices().nicModel() == NicModel.E1000E)
+                .setWindows(hardware.devices().windows())
+                .build();
     }
 
     /** The machine as agents know it. */

@@ -48,7 +48,8 @@ public final class AgentReports {
                 hello.getMachine(),
                 address,
                 hello.getKnowsHardware(),
-                hello.getKnowsDiskWork());
+                hello.getKnowsDiskWork(),
+                hello.getKnowsGuestDevices());
     }
 
     /** A report. */

@@ -272,7 +272,9 @@ public final class DeviceRoutes {
             return;
         }
         Command.Builder command = Command.newBuilder()
-                .setPlugDevice(device.setVmId(vm.id().value()).setRun(run));
+                .setPlugDevice(device.setVmId(vm.id().value())
+                        .setDevices(AgentCommands.devices(vm.hardware()))
+                        .setRun(run));
         CommandResult result = hosts.answer(state, host, command);
         if (result != null && result.getOutcome() == Outcome.REFUSED) {
             writes.carryOut(context, loop, "Unplug", takeBack.of(run));

@@ -3,8 +3,10 @@ package io.holdfast.manager.rest;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.GuestDeviceFields;
 import io.holdfast.manager.view.ProblemException;
 import io.holdfast.manager.view.ProblemText;
 import java.util.List;
@@ -36,10 +38,19 @@ final class HardwareFields {
                 fields.flag("drive", !ownKernel),
                 disc == null ? null : disc(disc, state),
                 fields.flag("discFirst", false));
-        return changed(fields, result, CpuBaseline.of(cpus), cpus);
+        @Nullable Fields second = fields.object("drivers");
+        Hardware.Disc drivers = second == null ? null : disc(second, state);
+        boolean windows = fields.flag("windows", drivers != null);
+        // A kernel's command line, or the system on an adopted volume, may name its root disk as /dev/vda.
+        boolean adopted = disc == null
+                && !windows
+                && body.objects("disks").stream().limit(1).anyMatch(first -> first.has("volume"));
+        GuestDevices devices =
+                ownKernel || adopted ? GuestDevices.CLASSIC.with(drivers) : GuestDevices.suiting(windows, drivers);
+        return changed(fields, result.withDevices(devices), CpuBaseline.of(cpus), cpus);
     }
 
-    /** This computer with the boot order, the TPM and the CPU model that the fields name. */
+    /** This computer with the boot order, the TPM, the CPU model and the devices that the fields name. */
     static Hardware changed(Fields fields, Hardware present, List<CpuBaseline.HostCpu> cpus) {
         return changed(fields, present, present.cpuModel(), cpus);
     }
@@ -55,7 +66,8 @@ final class HardwareFields {
                         ? fields.constants("bootOrder", Hardware.BootDevice.values())
                         : present.bootOrder(),
                 fields.flag("tpm", present.tpm()),
-                cpuModel(fields, usualModel, cpus));
+                cpuModel(fields, usualModel, cpus),
+                GuestDeviceFields.apply(fields, present.devices()));
         fields.end();
         return result;
     }

@@ -109,7 +109,7 @@ final class NewVm {
                 VmSettings.ha(fields, model == null ? HaSettings.DEFAULT : model.ha()),
                 model == null
                         ? HardwareFields.of(fields, state, !from.kernel().isEmpty(), cpus)
-                        : model.hardware().with(null));
+                        : model.hardware().with(null).withDrivers(null));
     }
 
     private static Boot boot(Fields fields, Boot otherwise) {

@@ -36,7 +36,8 @@ public final class OperatingSystemRoutes {
                 .put("memoryBytes", system.memoryBytes())
                 .put("diskBytes", system.diskBytes())
                 .put("firmware", Texts.code(system.firmware()))
-                .put("tpm", system.tpm()));
+                .put("tpm", system.tpm())
+                .put("windows", system.windows()));
         ClusterRoutes.json(context, ClusterRoutes.items(items));
     }
 }

@@ -28,6 +28,7 @@ final class OsInfo {
     /** osinfo-db knows no TPM. Windows has wanted one, and Secure Boot, since 11 and Server 2022. */
     private static final String WINDOWS_WITH_TPM = "2021";
 
+    private static final String SERVER_2022 = "http://microsoft.com/win/2k22";
     private static final int MOST_ANCESTORS = 100;
 
     /** Never less than a VM gets anyway: 2 cores, 2 GiB of memory and a disk of 20 GiB. */
@@ -38,7 +39,8 @@ final class OsInfo {
             long memoryBytes,
             long diskBytes,
             Hardware.Firmware firmware,
-            boolean tpm) {}
+            boolean tpm,
+            boolean windows) {}
 
     /** @param facts what the entry says itself; the rest it inherits from its parent */
     private record Entry(
@@ -62,6 +64,12 @@ final class OsInfo {
                     }
                 }
             }
+        }
+        if (entries.containsKey(SERVER_2022)) {
+            // Debian 12's osinfo-db is older than Server 2025, which asks for the same hardware.
+            entries.putIfAbsent(
+                    "http://microsoft.com/win/2k25",
+                    new Entry("win2k25", "Microsoft Windows Server 2025", "2024-11-01", true, SERVER_2022, Map.of()));
         }
         return entries.values().stream()
                 .filter(entry -> entry.released.compareTo(OLDEST_RELEASE) >= 0)
@@ -113,10 +121,11 @@ final class OsInfo {
                 entry.shortId,
                 entry.name,
                 amount(facts, "n-cpus", 2, 1),
-                amount(facts, "ram", 2, GIB),
-                amount(facts, "storage", 20, GIB),
+                amount(facts, "ram", tpm ? 4 : 2, GIB),
+                amount(facts, "storage", tpm ? 64 : 20, GIB),
                 tpm ? Hardware.Firmware.SECURE_BOOT : plain,
-                tpm);
+                tpm,
+                entry.windows);
     }
 
     private static long amount(Map<String, String> facts, String name, int leastUnits, long unit) {

@@ -21,6 +21,7 @@ import io.holdfast.manager.view.ProblemText;
 import io.holdfast.manager.view.Texts;
 import io.holdfast.manager.view.VmSettings;
 import io.holdfast.manager.view.VmView;
+import io.holdfast.protocol.agent.ChangeDisc;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,6 +209,7 @@ public final class VmRoutes {
         VmId id = found.thing().id();
         Fields fields = Fields.of(context.body());
         boolean force = fields.flag("force", false);
+        boolean second = fields.flag("drivers", false);
         Fields asked = fields.object("disc");
         Hardware.Disc disc =
                 asked == null ? null : HardwareFields.disc(asked, found.loop().state());
@@ -223,11 +225,16 @@ public final class VmRoutes {
                                 return List.of();
                             }
                             Vm next = present.atNextStart();
-                            return List.of(new Request.ChangeVm(
-                                    next.withHardware(next.hardware().with(disc))));
+                            return List.of(new Request.ChangeVm(next.withHardware(
+                                    second
+                                            ? next.hardware().withDrivers(disc)
+                                            : next.hardware().with(disc))));
                         },
                         state -> answer(state, id, 200)));
-        works.changeDisc(found.loop().state(), id, force);
+        works.changeDisc(
+                found.loop().state(),
+                id,
+                ChangeDisc.newBuilder().setForce(force).setSecondDrive(second));
     }
 
     private void start(Context context) {

@@ -156,7 +156,7 @@ public final class VolumeWorks {
     }
 
     /** Tells the host on which a VM runs what lies in its drive now. Where it does not run there is nobody to tell. */
-    void changeDisc(State state, VmId id, boolean force) {
+    void changeDisc(State state, VmId id, ChangeDisc.Builder change) {
         Vm vm = state.vms().get(id);
         Placement placement = state.placements().get(id);
         Host host =
@@ -164,12 +164,13 @@ public final class VolumeWorks {
         if (vm == null || placement == null || host == null) {
             return;
         }
-        ChangeDisc.Builder change = ChangeDisc.newBuilder()
-                .setVmId(id.value())
-                .setRun(placement.servingRun())
-                .setMachine(AgentCommands.machine(vm.hardware()))
-                .setForce(force);
-        var disc = vm.hardware().disc();
+        if (change.getSecondDrive() && !vm.hardware().devices().windows()) {
+            return; // The drive comes with the next start.
+        }
+        change.setVmId(id.value()).setRun(placement.servingRun()).setMachine(AgentCommands.machine(vm.hardware()));
+        var disc = change.getSecondDrive()
+                ? vm.hardware().devices().drivers()
+                : vm.hardware().disc();
         if (disc != null) {
             change.setDisc(AgentCommands.disc(disc));
         }

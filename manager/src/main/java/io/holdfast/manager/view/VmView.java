@@ -143,11 +143,16 @@ public final class VmView {
                 .put("cpuModel", hardware.cpuModel());
         ArrayNode order = node.putArray("bootOrder");
         hardware.bootOrder().forEach(device -> order.add(Texts.code(device)));
-        Hardware.Disc disc = hardware.disc();
+        GuestDeviceFields.put(node, hardware.devices());
+        disc(node, "disc", state, hardware.disc());
+        disc(node, "drivers", state, hardware.devices().drivers());
+    }
+
+    private static void disc(ObjectNode node, String drive, State state, Hardware.@Nullable Disc disc) {
         if (disc == null) {
-            node.putNull("disc");
+            node.putNull(drive);
         } else {
-            ObjectNode shown = node.putObject("disc");
+            ObjectNode shown = node.putObject(drive);
             shown.set("datastore", InventoryView.datastoreReference(state, disc.datastore()));
             shown.put("volume", disc.volume());
         }

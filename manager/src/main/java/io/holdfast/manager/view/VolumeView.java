@@ -36,12 +36,11 @@ public final class VolumeView {
     }
 
     private static boolean uses(Vm vm, Volume volume) {
-        var disc = vm.hardware().disc();
         return vm.disks().stream()
                         .anyMatch(disk -> disk.datastore().equals(volume.datastore())
                                 && disk.volume().equals(volume.file()))
-                || (disc != null
-                        && disc.datastore().equals(volume.datastore())
-                        && disc.volume().equals(volume.file()));
+                || vm.hardware().discs().stream()
+                        .anyMatch(disc -> disc.datastore().equals(volume.datastore())
+                                && disc.volume().equals(volume.file()));
     }
 }

@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -127,13 +128,14 @@ public final class HostCapacity {
     /**
      * Hosts that may not start this VM: their agents are too old to know disk formats, and would start a QCOW2 disk as
      * a raw one, which shows the guest garbage and lets it destroy the disk. Such agents do not tell their machine
-     * either. Or they know one kind of hardware only, and would start the VM without its disc and its UEFI. Or they
-     * can't work on disks. A live migration to them is safe: it takes the whole definition along.
+     * either. Or they know one kind of hardware only, and would start the VM without its disc, its UEFI or its disk
+     * bus. Or they can't work on disks. A live migration to them is safe: it takes the whole definition along.
      */
     public static List<HostId> tooOld(StepDraft turn, Vm vm) {
         List<HostId> result = new ArrayList<>();
         boolean formats = vm.disks().stream().anyMatch(disk -> disk.format() != DiskFormat.RAW);
         boolean hardware = !vm.hardware().equals(Hardware.CLASSIC);
+        boolean devices = !vm.hardware().devices().equals(GuestDevices.CLASSIC);
         boolean work = !turn.snapshots().isEmpty()
                 && turn.snapshots().values().stream()
                         .anyMatch(snapshot -> snapshot.vm().equals(vm.id()) && snapshot.inRun());
@@ -143,6 +145,7 @@ public final class HostCapacity {
                 if (hello != null
                         && ((formats && hello.machine().isEmpty())
                                 || (hardware && !hello.knowsHardware())
+                                || (devices && !hello.knowsGuestDevices())
                                 || (work && !hello.knowsDiskWork()))) {
                     result.add(health.host());
                 }

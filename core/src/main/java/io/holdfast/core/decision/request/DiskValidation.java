@@ -76,7 +76,15 @@ final class DiskValidation {
                     Refusal.REJECT_CPU_MODEL,
                     vm.hardware().cpuModel());
         }
-        Hardware.Disc disc = vm.hardware().disc();
+        Hardware.Disc drivers = vm.hardware().devices().drivers();
+        if (drivers != null && !vm.hardware().devices().windows()) {
+            return reject(Rejected.Code.INVALID, "hardware.drivers", Refusal.REJECT_SECOND_DRIVE);
+        }
+        return Rejected.first(
+                disc(turn, vm, vm.hardware().disc(), "hardware.disc"), disc(turn, vm, drivers, "hardware.drivers"));
+    }
+
+    private static @Nullable Rejected disc(StepDraft turn, Vm vm, Hardware.@Nullable Disc disc, String field) {
         if (disc == null) {
             return null;
         }
@@ -84,19 +92,15 @@ final class DiskValidation {
         VolumeIdentity identity = identity(turn, disc.datastore(), disc.volume());
         if (datastore == null || identity == null || datastore.location() instanceof Datastore.Location.Iscsi) {
             return reject(
-                    Rejected.Code.INVALID,
-                    "hardware.disc",
-                    Refusal.REJECT_FILE_NAME,
-                    disc.volume(),
-                    turn.name(disc.datastore()));
+                    Rejected.Code.INVALID, field, Refusal.REJECT_FILE_NAME, disc.volume(), turn.name(disc.datastore()));
         }
         if (identity.volume().startsWith(VolumeIdentity.OWN_FILES)) {
-            return reject(Rejected.Code.INVALID, "hardware.disc", Refusal.REJECT_VOLUME_RESERVED, disc.volume());
+            return reject(Rejected.Code.INVALID, field, Refusal.REJECT_VOLUME_RESERVED, disc.volume());
         }
         // QEMU does not start without a disc on Ceph, and only disks make a VM wait for a host that reaches the pool.
         if (datastore.location() instanceof Datastore.Location.Ceph
                 && vm.disks().stream().noneMatch(disk -> disk.datastore().equals(datastore.id()))) {
-            return reject(Rejected.Code.INVALID, "hardware.disc", Refusal.REJECT_CEPH_DISC, datastore.name());
+            return reject(Rejected.Code.INVALID, field, Refusal.REJECT_CEPH_DISC, datastore.name());
         }
         // As a disk that is read only: nobody may write to it, this VM neither.
         Disk read = new Disk("disc", disc.datastore(), disc.volume(), 0, true);
@@ -194,12 +198,8 @@ final class DiskValidation {
 
     /** It has in its drive what somebody would write to. */
     private static boolean reads(StepDraft turn, Vm vm, Disk disk) {
-        Hardware.Disc disc = vm.hardware().disc();
         VolumeIdentity identity = SharedVolumes.identity(turn, disk);
-        return disc != null
-                && !disk.readOnly()
-                && identity != null
-                && identity.equals(identity(turn, disc.datastore(), disc.volume()));
+        return !disk.readOnly() && identity != null && VolumeRequests.lies(turn, vm.hardware(), identity);
     }
 
     static @Nullable Rejected nics(StepDraft turn, Vm vm) {

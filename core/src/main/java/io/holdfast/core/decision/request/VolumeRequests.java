@@ -243,12 +243,14 @@ final class VolumeRequests {
                 return true;
             }
         }
-        return lies(turn, vm.hardware().disc(), volume)
-                || lies(turn, vm.atNextStart().hardware().disc(), volume);
+        return lies(turn, vm.hardware(), volume) || lies(turn, vm.atNextStart().hardware(), volume);
     }
 
-    private static boolean lies(StepDraft turn, Hardware.@Nullable Disc disc, @Nullable VolumeIdentity volume) {
-        return disc != null && Objects.equals(volume, DiskValidation.identity(turn, disc.datastore(), disc.volume()));
+    /** The volume lies in one of the drives. */
+    static boolean lies(StepDraft turn, Hardware hardware, @Nullable VolumeIdentity volume) {
+        return hardware.discs().stream()
+                .anyMatch(
+                        disc -> Objects.equals(volume, DiskValidation.identity(turn, disc.datastore(), disc.volume())));
     }
 
     static String name(StepDraft turn, VolumeId id) {

@@ -1,0 +1,62 @@
+package io.holdfast.agent.vm;
+
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.GuestDevices.DiskBus;
+
+/**
+ * Where a disk is attached in a domain.
+ *
+ * @param index the number of the disk, from 0
+ */
+record DiskSlot(DiskBus bus, int index) {
+    /** The CD-ROM drives are sda and sdb. */
+    private static final int DRIVES = 2;
+
+    private static final int LETTERS = 26;
+
+    /** SATA has no read-only disks. */
+    static DiskSlot atStart(DiskBus bus, Disk disk, int index) {
+        return disk.getReadOnly() ? plugged(bus, index) : new DiskSlot(bus, index);
+    }
+
+    /** SATA has no hot plug. */
+    static DiskSlot plugged(DiskBus bus, int index) {
+        return new DiskSlot(bus == DiskBus.SATA ? DiskBus.VIRTIO_SCSI : bus, index);
+    }
+
+    /** A VM on SATA has the controller too: Windows boots only from a controller that it has seen before. */
+    static String controller(DiskBus bus) {
+        return bus == DiskBus.VIRTIO_BLK ? "" : "    <controller type='scsi' index='0' model='virtio-scsi'/>\n";
+    }
+
+    /** Libvirt's name of the disk. The guest chooses its own. */
+    String target() {
+        return bus == DiskBus.VIRTIO_BLK ? "vd" + letters(index) : "sd" + letters(DRIVES + index);
+    }
+
+    private static String letters(int number) {
+        return (number < LETTERS ? "" : letters(number / LETTERS - 1)) + (char) ('a' + number % LETTERS);
+    }
+
+    /**
+     * Whether the guest's discards reach the storage. In a file a discard is no native I/O, so a killed QEMU does not
+     * wait for it. NFS could deliver it after the VM has restarted elsewhere, and erase new data (safety argument, 4).
+     */
+    boolean discards(Datastore datastore) {
+        return bus != DiskBus.VIRTIO_BLK && !datastore.hasSharedPath();
+    }
+
+    /** The serial number gives the disk a lasting name in the guest, which finds such disks in any order. */
+    String xml(Disk disk) {
+        String serial = "<serial>" + DomainXml.escape(disk.getDiskId()) + "</serial>";
+        String rest = switch (bus) {
+            case VIRTIO_BLK -> "bus='virtio'/>";
+            case SATA -> "bus='sata'/>" + serial;
+            case VIRTIO_SCSI -> "bus='scsi'/><address type='drive' controller='0' unit='" + index + "'/>" + serial;
+            case UNRECOGNIZED ->
+                throw new IllegalArgumentException("the VM has a disk bus that this agent doesn't know; upgrade it");
+        };
+        return "<target dev='" + target() + "' " + rest;
+    }
+}

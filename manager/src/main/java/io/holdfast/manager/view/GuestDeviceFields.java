@@ -1,0 +1,27 @@
+package io.holdfast.manager.view;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.core.inventory.GuestDevices;
+
+/** Disk bus, network card and kind of guest, as fields of a VM's hardware in the REST interface and in backups. */
+public final class GuestDeviceFields {
+    private GuestDeviceFields() {}
+
+    /** These devices with what the fields name. A missing field changes nothing. */
+    public static GuestDevices apply(Fields fields, GuestDevices present) {
+        return new GuestDevices(
+                fields.has("diskBus") ? fields.constant("diskBus", GuestDevices.DiskBus.values()) : present.diskBus(),
+                fields.has("nicModel")
+                        ? fields.constant("nicModel", GuestDevices.NicModel.values())
+                        : present.nicModel(),
+                fields.flag("windows", present.windows()),
+                present.drivers());
+    }
+
+    /** Writes the fields that {@link #apply} reads. */
+    public static void put(ObjectNode hardware, GuestDevices devices) {
+        hardware.put("diskBus", Texts.code(devices.diskBus()))
+                .put("nicModel", Texts.code(devices.nicModel()))
+                .put("windows", devices.windows());
+    }
+}
