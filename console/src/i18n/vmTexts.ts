@@ -1,5 +1,6 @@
 /** Texts about the settings of a VM; en.ts and zh.ts take them in. */
 export const vmEn = {
+  download: "Download {{name}}",
   schedule: {
     start: "Start at",
     stop: "Shut down at",
@@ -36,6 +37,7 @@ export const vmEn = {
 };
 
 export const vmZh: typeof vmEn = {
+  download: "下载 {{name}}",
   schedule: {
     start: "定时开机",
     stop: "定时关机",

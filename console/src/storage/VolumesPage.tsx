@@ -1,8 +1,9 @@
-import { DeleteOutlined } from "@ant-design/icons";
+import { DeleteOutlined, DownloadOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Popconfirm, Progress, Space, Table, type TableColumnsType } from "antd";
 import { Allowed } from "../access/Allowed";
-import { ApiError, client } from "../api/client";
+import { ApiError, apiBase, client } from "../api/client";
+import { useLive } from "../api/store";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
@@ -105,6 +106,11 @@ function Spaces() {
 function useColumns(onDelete: (volume: Volume) => void): TableColumnsType<Volume> {
   const words = useWords();
   const formats = useFormats();
+  const placed = new Set(
+    useLive()
+      .vms.filter((vm) => vm.hostName)
+      .map((vm) => vm.id),
+  );
   const directories = useDirectories();
   return [
     {
@@ -140,6 +146,14 @@ function useColumns(onDelete: (volume: Volume) => void): TableColumnsType<Volume
           to="operator"
           on={{ cluster: directories.data?.find((store) => store.id === volume.datastore.id)?.cluster.name }}
         >
+          <Button
+            type="text"
+            icon={<DownloadOutlined />}
+            href={`${apiBase}/volumes/${volume.id}/content`}
+            download
+            disabled={volume.stage !== "ready" || (!volume.image && volume.vms.some((vm) => placed.has(vm.id)))}
+            aria-label={words.t("download", { name: volume.name })}
+          />
           <Popconfirm
             title={words.t("volume.deleteAsk", { name: volume.name })}
             okText={words.t("volume.delete")}

@@ -1149,6 +1149,15 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /volumes/{volume}/content:
     parameters: [{$ref: '#/components/parameters/Volume'}]
+    get:
+      operationId: downloadVolume
+      x-role: operator
+      x-scope: cluster
+      summary: Fetch a volume as it is stored, with the snapshots in its file
+      description: Refused while a VM that writes to it runs. If that VM starts meanwhile, the answer ends before its Content-Length. The audit records each download.
+      responses:
+        '200': {description: The content, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
     put:
       operationId: uploadVolume
       x-role: operator

@@ -232,7 +232,12 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         volumes = new VolumeFiles(disks, () -> welcomes.last().getDatastoresList());
         slots = new SlotReports(welcomes::last);
         space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), Workers.bounded("space", 4));
-        uploads = new Uploads(volumes, epochs, Workers.bounded("upload", 4), Workers.bounded("copy", 2));
+        uploads = new Uploads(
+                volumes,
+                epochs,
+                Workers.bounded("upload", 4),
+                Workers.bounded("copy", 2),
+                Workers.bounded("download", 4));
         screens = new Screens(localRuns, hypervisor, epochs, Workers.bounded("screen", 4));
         arbiter = new ArbiterKeeper(
                 configuration.arbiterProgram(),
@@ -403,7 +408,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         switch (command.getKindCase()) {
             case BACKUP_WORK -> from.result(backups.answer(command));
             case OPEN_SCREEN -> screens.open(command, from);
-            case RECEIVE_VOLUME, COPY_VOLUME -> uploads.begin(command, from);
+            case RECEIVE_VOLUME, SEND_VOLUME, COPY_VOLUME -> uploads.begin(command, from);
             default -> desk.handle(command, from);
         }
     }

@@ -33,6 +33,7 @@ import io.holdfast.protocol.agent.MakeSeed;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.ProbeDatastore;
+import io.holdfast.protocol.agent.SendVolume;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.SnapshotAction;
 import io.holdfast.protocol.agent.SnapshotRun;
@@ -42,12 +43,14 @@ import io.holdfast.protocol.agent.StopVm;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.agent.WorkOnDisks;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -270,6 +273,20 @@ class CephTest {
                         .setDatastore(STORE)
                         .setFile("seed")
                         .putContents("meta-data", "hello")));
+        one.manager().carried().clear();
+        one.manager()
+                .send(Command.newBuilder()
+                        .setOperationId("download")
+                        .setEpoch(1)
+                        .setSendVolume(
+                                SendVolume.newBuilder().setDatastore(STORE).setFile("seed"))
+                        .build());
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(one.manager().carried().stream()
+                                .map(piece -> piece.getData().toString(StandardCharsets.ISO_8859_1))
+                                .collect(Collectors.joining()))
+                        .hasSize(Long.BYTES + 2880 * 1024)
+                        .contains("hello"));
         one.done(delete("model"));
         assertThat(ceph("rbd ls vms").lines()).containsExactly("empty", "seed", "web");
         assertThat(one.done(Command.newBuilder()

@@ -167,6 +167,25 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
+    /** Opens the file at the path. Reading throws when less comes than was announced. */
+    HttpResponse<InputStream> download(String path) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(address(path)).timeout(UPLOAD_TIMEOUT);
+        headers("GET", path, RootSignature.hash("")).forEach(request::header);
+        try {
+            HttpResponse<InputStream> answer = http().send(request.build(), BodyHandlers.ofInputStream());
+            if (answer.statusCode() >= FIRST_REDIRECT_STATUS) {
+                throw ApiException.refused(Problem.of(
+                        answer.statusCode(), new String(answer.body().readAllBytes(), StandardCharsets.UTF_8)));
+            }
+            return answer;
+        } catch (IOException lost) {
+            throw ApiException.unreachable(server, lost);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw ApiException.unreachable(server, interrupted);
+        }
+    }
+
     /** Removes what is at the path. */
     public void delete(String path) {
         send("DELETE", path, null);

@@ -2,6 +2,10 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,7 +24,8 @@ final class VolumeCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with volumes: list, create, copy, move, resize or delete");
+        throw root.wrong(
+                "say what to do with volumes: list, show, create, copy, move, resize, upload, download or delete");
     }
 
     @Command(name = "list", description = "All disks and discs that Holdfast has made, and which VMs have them")
@@ -56,6 +61,7 @@ final class VolumeCommands implements Runnable {
 
     @Command(
             name = "copy",
+            aliases = "clone",
             description = "Makes a disk of another one; VMs that write to that one must be off, and wait",
             footer = {"", "Example: volume copy web1-data web2-data"})
     int copy(
@@ -122,6 +128,40 @@ final class VolumeCommands implements Runnable {
                         ApiClient.path("volumes", name) + "/actions/resize",
                         Json.object().put("sizeBytes", bytes));
         return session.done(answer, "volume.resized", name);
+    }
+
+    @Command(name = "show", description = "One disk or disc")
+    int show(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
+        return work.show(name);
+    }
+
+    @Command(name = "upload", description = "Makes a disk of a file: QCOW2, raw, VMDK, VHDX, VHD or VDI")
+    int upload(
+            @Parameters(paramLabel = "NAME", description = "Of the new volume") String name,
+            @Parameters(paramLabel = "FILE") Path file,
+            @Option(names = "--datastore", paramLabel = "NAME", defaultValue = "") String datastore)
+            throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw root.wrong("there is no file " + file);
+        }
+        Session session = root.session();
+        try (InputStream content = Files.newInputStream(file)) {
+            return session.done(
+                    work.send(session, content, Files.size(file), datastore, name, false), "volume.sent", name);
+        }
+    }
+
+    @Command(
+            name = "download",
+            description = "Saves a volume as a file; its VM must be off",
+            footer = {"", "Example: volume download web1-disk0 web1.qcow2"})
+    int download(
+            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Parameters(paramLabel = "FILE") Path file)
+            throws IOException {
+        Session session = root.session();
+        JsonNode volume = work.download(session, name, file);
+        return session.done(volume.toString(), "volume.downloaded", file, Json.string(volume, "format"));
     }
 
     @Command(name = "delete", description = "Deletes it with all that it holds; refused while a VM has it")

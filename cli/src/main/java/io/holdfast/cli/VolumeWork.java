@@ -2,6 +2,7 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.FileOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,6 +44,56 @@ record VolumeWork(Holdfast root) {
         volume.path("vms")
                 .forEach(vm -> names.append(names.isEmpty() ? "" : ", ").append(Json.string(vm, "name")));
         return names.isEmpty() ? View.NOTHING : names.toString();
+    }
+
+    int show(String name) {
+        Session session = root.session();
+        return session.show(
+                session.api().get(ApiClient.path("volumes", name)),
+                volume -> session.details()
+                        .add("name", Json.string(volume, "name"))
+                        .add("id", Json.string(volume, "id"))
+                        .add("datastore", Json.string(volume, "datastore", "name"))
+                        .add("volumeFile", Json.string(volume, "file"))
+                        .add("size", Bytes.text(volume.path("sizeBytes").asLong()))
+                        .add("format", Json.string(volume, "format"))
+                        .add(
+                                "stage",
+                                (session.words().code(Json.string(volume, "stage")) + " "
+                                                + session.words().text(volume.at("/progress/failure")))
+                                        .strip())
+                        .add("uploadSum", Json.string(volume, "sha256"))
+                        .add("vms", users(volume))
+                        .print());
+    }
+
+    /** Fetches a volume into a new file, which gets its name when it is whole. Returns the volume's description. */
+    JsonNode download(Session session, String name, Path file) throws IOException {
+        if (Files.exists(file)) {
+            throw root.wrong("there is a file " + file + " already; choose another name");
+        }
+        JsonNode volume = session.api().read(ApiClient.path("volumes", name));
+        Path part = Files.createTempFile(file.toAbsolutePath().resolveSibling("."), "holdfast-", ".part");
+        part.toFile().deleteOnExit();
+        try (Progress progress = new Progress(session.json() ? VolumeProgress.nowhere() : session.terminal())) {
+            Progress.Step step = progress.begin(session.words().of("volume.downloading", Json.string(volume, "name")));
+            var answer = session.api().download(ApiClient.path("volumes", Json.string(volume, "id"), "content"));
+            String size = Bytes.text(
+                    answer.headers().firstValueAsLong("Content-Length").orElse(0));
+            try (InputStream content = new Counted(answer.body(), got -> step.detail(Bytes.text(got) + " / " + size));
+                    FileOutputStream out = new FileOutputStream(part.toFile())) {
+                content.transferTo(out);
+                out.getFD().sync();
+            } catch (IOException brokenOff) {
+                throw new IOException(
+                        session.words().of("volume.brokeOff", name, String.valueOf(brokenOff.getMessage())), brokenOff);
+            }
+            Files.move(part, file);
+            step.done();
+            return volume;
+        } finally {
+            Files.deleteIfExists(part);
+        }
     }
 
     int delete(String name) {
@@ -118,7 +169,7 @@ record VolumeWork(Holdfast root) {
     }
 
     /** Of the shared directories and Ceph pools, when there is one. */
-    private String onlyDirectory(Session session) {
+    String onlyDirectory(Session session) {
         String found = "";
         for (JsonNode datastore : session.api().read("/datastores").path("items")) {
             if (datastore.path("sharedPath").isObject() || datastore.has("ceph")) {

@@ -130,6 +130,9 @@ final class InstallVmTest {
                 200,
                 60_000,
                 () -> "cloud does not stop");
+        Path saved = root.resolve("cloud.qcow2");
+        done("volume", "download", "cloud-disk0", saved.toString());
+        assertThat(saved).hasSameBinaryContentAs(store.resolve(file(store, "cloud-disk0")));
         done("vm", "clone", "cloud", "twin", "--start");
         bootedFromItsDisk(store, "twin", 16 << 20);
         done("import", ova(root).toString(), "--start");

@@ -30,6 +30,7 @@ final class TwinAgents implements AutoCloseable {
     /** Volumes that hosts have made. */
     final Set<String> files = ConcurrentHashMap.newKeySet();
 
+    final TwinTransfers transfers = new TwinTransfers(files);
     final TwinRepository repository = new TwinRepository(files);
 
     /** What hosts have done with snapshots, and of how many disks. */

@@ -238,6 +238,9 @@ final class TwinHost {
             return;
         }
         highestEpoch = command.getEpoch();
+        if (world.transfers.takes(id, command, from)) {
+            return;
+        }
         if (command.hasCopyVolume()) {
             from.dialled(id, new TwinCall())
                     .onNext(Carried.newBuilder()
@@ -320,7 +323,7 @@ final class TwinHost {
     }
 
     /** The manager's way to this host in a session. */
-    private static final class TwinCall extends ServerCallStreamObserver<Carried> {
+    static class TwinCall extends ServerCallStreamObserver<Carried> {
         @Override
         public boolean isCancelled() {
             return false;

@@ -1,12 +1,19 @@
 package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import io.holdfast.manager.RestClient.Answer;
+import io.holdfast.protocol.agent.Carried;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -262,5 +269,39 @@ class VolumeRoutesTest {
         String mac = nic.body().path("nics").path(1).path("mac").asText();
         assertThat(manager.send("DELETE", "/vms/web1/nics/" + mac, null).body().path("nics"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aDownloadIsWholeOnlyIfItsVmStayedOff() throws Exception {
+        manager.post("/vms", WEB.formatted("web-download", "business"));
+        String path = "/volumes/web-download-disk0/content";
+        assertThat(download(path, () -> {}).get().body().path("text").asText()).isEqualTo("disk");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> manager.get("/audit").body().toString().contains(path));
+
+        Future<Answer> torn = download(
+                path,
+                () -> await().atMost(Duration.ofSeconds(60)).until(() -> {
+                    manager.post("/vms/web-download/actions/start", "");
+                    return manager.get("/vms/web-download")
+                            .body()
+                            .path("state")
+                            .asText()
+                            .equals("running");
+                }));
+        assertThatThrownBy(torn::get).hasCauseInstanceOf(UncheckedIOException.class);
+        assertThat(manager.get(path).code()).isEqualTo("volume-in-use");
+    }
+
+    private Future<Answer> download(String path, Runnable meanwhile) {
+        Future<Answer> answer = CompletableFuture.supplyAsync(() -> manager.get(path), Thread::startVirtualThread);
+        var host = await().atMost(Duration.ofSeconds(60)).until(agents.transfers.downloads::poll, Objects::nonNull);
+        host.onNext(Carried.newBuilder()
+                .setData(ByteString.fromHex("0000000000000004"))
+                .build());
+        meanwhile.run();
+        host.onNext(
+                Carried.newBuilder().setData(ByteString.copyFromUtf8("disk")).build());
+        return answer;
     }
 }

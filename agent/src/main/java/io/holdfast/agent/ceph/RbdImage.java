@@ -115,6 +115,16 @@ public final class RbdImage implements AutoCloseable {
         }
     }
 
+    /** Gives fewer bytes at the end of the image. */
+    public byte[] read(long offset, long length) throws IOException {
+        try (Arena reading = Arena.ofConfined()) {
+            MemorySegment data = reading.allocate(length);
+            int count = LibCeph.call("rbd_read", image, offset, length, data);
+            rados.check("read image " + name, count);
+            return data.asSlice(0, count).toArray(ValueLayout.JAVA_BYTE);
+        }
+    }
+
     public long sizeBytes() throws IOException {
         return number("rbd_get_size");
     }

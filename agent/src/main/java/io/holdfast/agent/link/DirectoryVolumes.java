@@ -4,11 +4,13 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.SharedPath;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -87,6 +89,18 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
         inspection.content(asDatastore(), name, false);
         Files.delete(directory.resolve(name));
         sync();
+    }
+
+    @Override
+    public void read(String name, Reading reading) throws IOException, InterruptedException {
+        try (FileChannel file =
+                FileChannel.open(directory.resolve(name), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+            ByteBuffer piece = ByteBuffer.allocate(PIECE);
+            reading.read(file.size(), offset -> {
+                file.read(piece.clear(), offset);
+                return piece.flip();
+            });
+        }
     }
 
     Datastore asDatastore() {

@@ -8,6 +8,7 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.DiskFormat;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -105,6 +106,14 @@ record RbdVolumes(Datastore datastore) implements VolumeStore {
     @Override
     public void delete(String name, DiskInspection inspection) throws IOException {
         remove(name::equals);
+    }
+
+    @Override
+    public void read(String name, Reading reading) throws IOException, InterruptedException {
+        try (Rados rados = connect();
+                RbdImage image = new RbdImage(rados, name)) {
+            reading.read(image.sizeBytes(), offset -> ByteBuffer.wrap(image.read(offset, PIECE)));
+        }
     }
 
     private void remove(Predicate<String> meant) throws IOException {

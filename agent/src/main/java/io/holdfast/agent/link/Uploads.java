@@ -19,22 +19,32 @@ import java.util.HexFormat;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** Volumes that take a while: received from a manager, or copied. One that isn't made whole leaves nothing. */
+/**
+ * Volumes that take a while: received from a manager, sent to one, or copied. One that isn't made whole leaves nothing.
+ */
 public final class Uploads {
     private final VolumeFiles volumes;
     private final EpochMemory epochs;
     private final ExecutorService workers;
     private final ExecutorService copiers;
+    private final ExecutorService senders;
 
     /**
      * @param workers write to the storage, which may hang
      * @param copiers wait for qemu-img; so many copies are made at a time
+     * @param senders wait for people who download
      */
-    public Uploads(VolumeFiles volumes, EpochMemory epochs, ExecutorService workers, ExecutorService copiers) {
+    public Uploads(
+            VolumeFiles volumes,
+            EpochMemory epochs,
+            ExecutorService workers,
+            ExecutorService copiers,
+            ExecutorService senders) {
         this.volumes = volumes;
         this.epochs = epochs;
         this.workers = workers;
         this.copiers = copiers;
+        this.senders = senders;
     }
 
     /** The result goes to the manager when the volume is whole, or when it's clear that it won't be. */
@@ -47,6 +57,10 @@ public final class Uploads {
         String id = command.getOperationId();
         if (command.getEpoch() < epochs.highest()) {
             from.result(Results.refused(id, "epoch-old", "a manager of a higher epoch leads now"));
+            return;
+        }
+        if (command.hasSendVolume()) {
+            senders.execute(() -> new VolumeDownload(command, from, workers).send(volumes));
             return;
         }
         if (command.hasCopyVolume()) {

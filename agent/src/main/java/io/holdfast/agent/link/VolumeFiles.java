@@ -151,6 +151,10 @@ public final class VolumeFiles {
         return new Draft(datastore, name, VolumeStore.DRAFT + name + "-" + operationId);
     }
 
+    void read(Datastore datastore, String file, VolumeStore.Reading reading) throws IOException, InterruptedException {
+        VolumeStore.of(datastore).read(checked(datastore, file), reading);
+    }
+
     private String checked(Datastore datastore, String file) {
 
         if (file.startsWith(".")) {

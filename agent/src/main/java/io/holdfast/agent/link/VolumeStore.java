@@ -3,6 +3,7 @@ package io.holdfast.agent.link;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskFormat;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,6 +15,19 @@ import java.util.List;
 interface VolumeStore {
     /** A draft's name is this, the volume's name, a dash and the operation's id. */
     String DRAFT = ".holdfast-new-";
+
+    /** Bytes that are read at a time. */
+    int PIECE = 256 << 10;
+
+    /** Gives the piece at an offset; it is valid until the next call. */
+    interface Pieces {
+        ByteBuffer at(long offset) throws IOException;
+    }
+
+    /** Reads a volume while it is open. */
+    interface Reading {
+        void read(long sizeBytes, Pieces pieces) throws IOException, InterruptedException;
+    }
 
     /** In bytes; a capacity of 0 means unknown. */
     record Usage(long capacity, long free) {}
@@ -60,6 +74,9 @@ interface VolumeStore {
 
     /** Removes a volume. Fails while a QEMU has it open, on any host: the last line behind the manager's own rule. */
     void delete(String name, DiskInspection inspection) throws IOException, InterruptedException;
+
+    /** Opens a volume as it is stored, without a lock. */
+    void read(String name, Reading reading) throws IOException, InterruptedException;
 
     Usage usage() throws IOException;
 }

@@ -130,6 +130,7 @@ public final class Permissions {
             viewer            GET    /volumes                                        cluster
             operator          POST   /volumes                                        cluster
             viewer            GET    /volumes/{volume}                               cluster
+            operator          GET    /volumes/{volume}/content                       cluster
             operator          PUT    /volumes/{volume}/content                       cluster
             operator          DELETE /volumes/{volume}                               cluster
             operator          POST   /volumes/{volume}/actions/resize                cluster

@@ -67,7 +67,8 @@ public final class Doorkeeper {
     Handler before(String operation, Handler handler) {
         Role needed = Permissions.of(operation).orElse(null);
         // The way to the OpenID provider stores nothing. Strangers ask for it, and could fill the audit with it.
-        boolean changes = !operation.startsWith("GET ")
+        // A download changes nothing, but takes a whole disk out of the house.
+        boolean changes = (!operation.startsWith("GET ") || operation.equals("GET /volumes/{volume}/content"))
                 && !operation.endsWith("/preview")
                 && !operation.equals("POST /session/openid");
         return context -> {

@@ -24,6 +24,7 @@ import io.holdfast.manager.view.VolumeView;
 import io.holdfast.manager.volumes.VolumeMaker;
 import io.holdfast.manager.volumes.WebFile;
 import io.javalin.http.Context;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +51,7 @@ public final class VolumeRoutes {
                 Route.get("/volumes", this::list),
                 Route.post("/volumes", this::create),
                 Route.get("/volumes/{volume}", this::show),
+                Route.get("/volumes/{volume}/content", this::download),
                 Route.put("/volumes/{volume}/content", this::upload),
                 Route.post("/volumes/{volume}/actions/resize", this::resize),
                 Route.delete("/volumes/{volume}", this::remove));
@@ -154,6 +156,11 @@ public final class VolumeRoutes {
             return VolumeWorks.volume(id, datastore, fields.text("name"), image, DiskFormat.RAW, file.size())
                     .madeOf(new Volume.Source.Download(url, sha256));
         }
+    }
+
+    private void download(Context context) throws IOException, InterruptedException {
+        var found = directory.volume(context.pathParam("volume"));
+        works.download(context, found.loop(), found.thing());
     }
 
     private void upload(Context context) {

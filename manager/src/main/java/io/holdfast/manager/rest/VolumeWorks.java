@@ -18,6 +18,7 @@ import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.view.ProblemException;
 import io.holdfast.manager.view.ProblemText;
 import io.holdfast.manager.volumes.Reception;
+import io.holdfast.manager.volumes.VolumeDownload;
 import io.holdfast.protocol.agent.ChangeDisc;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
@@ -230,6 +231,25 @@ public final class VolumeWorks {
             return reception.send(state, volume, size, "", context.bodyInputStream(), sent -> {});
         } catch (IOException brokenOff) {
             throw ProblemException.of(ProblemText.BODY_UNREADABLE);
+        }
+    }
+
+    /** Answers with a volume's content. */
+    void download(Context context, ClusterLoop loop, Volume volume) throws IOException, InterruptedException {
+        try {
+            new VolumeDownload(loop::state, volume).send(reception.sessions(), length -> {
+                context.contentType("application/octet-stream")
+                        .header("Content-Disposition", "attachment; filename=\"" + volume.file() + "\"");
+                context.res().setContentLengthLong(length);
+                context.res().flushBuffer();
+                return context.res().getOutputStream();
+            });
+        } catch (RuntimeException | InterruptedException failure) {
+            if (context.res().isCommitted()) {
+                // Jetty cuts the connection. The text of an error could pass for the last bytes of the disk.
+                context.res().sendError(-1);
+            }
+            throw failure;
         }
     }
 }

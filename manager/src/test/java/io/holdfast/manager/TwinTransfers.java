@@ -1,0 +1,88 @@
+package io.holdfast.manager;
+
+import com.google.protobuf.ByteString;
+import io.grpc.stub.StreamObserver;
+import io.holdfast.manager.link.AgentListener;
+import io.holdfast.protocol.agent.Carried;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Outcome;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Raw disks that twin hosts receive, and volumes that they send. */
+final class TwinTransfers {
+    /** Downloads of volumes named web-download…, for the test to feed. */
+    final BlockingQueue<StreamObserver<Carried>> downloads = new LinkedBlockingQueue<>();
+
+    /** Disks that have arrived. The host answers when the test says so. */
+    final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+
+    record Arrival(ByteString content, Runnable answer) {}
+
+    private final Set<String> files;
+
+    TwinTransfers(Set<String> files) {
+        this.files = files;
+    }
+
+    boolean takes(String host, Command command, AgentListener manager) {
+        Carried greeting =
+                Carried.newBuilder().setSessionId(command.getOperationId()).build();
+        CommandResult.Builder result = CommandResult.newBuilder().setOperationId(command.getOperationId());
+        if (command.getSendVolume().getFile().startsWith("web-download")) {
+            new Sending(host, manager).call.onNext(greeting);
+        } else if (command.hasSendVolume()) {
+            manager.resulted(host, result.setOutcome(Outcome.FAILED).build());
+        } else if (command.getReceiveVolume().getRawDisk()) {
+            files.add(command.getReceiveVolume().getFile());
+            result.setOutcome(Outcome.DONE)
+                    .getDiskContentBuilder()
+                    .setFormat("qcow2")
+                    .setSizeBytes(command.getReceiveVolume().getSizeBytes());
+            manager.dialled(host, new Receiving(() -> manager.resulted(host, result.build())))
+                    .onNext(greeting);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private final class Sending extends TwinHost.TwinCall {
+        private final StreamObserver<Carried> call;
+        private final AtomicInteger requests = new AtomicInteger();
+
+        Sending(String host, AgentListener manager) {
+            call = manager.dialled(host, this);
+        }
+
+        /** The first request is for the greeting. */
+        @Override
+        public void request(int count) {
+            if (requests.incrementAndGet() == 2) {
+                downloads.add(call);
+            }
+        }
+    }
+
+    private final class Receiving extends TwinHost.TwinCall {
+        private final Runnable answer;
+        private ByteString content = ByteString.EMPTY;
+
+        Receiving(Runnable answer) {
+            this.answer = answer;
+        }
+
+        @Override
+        public void onNext(Carried piece) {
+            content = content.concat(piece.getData());
+        }
+
+        @Override
+        public void onCompleted() {
+            arrivals.add(new Arrival(content, answer));
+        }
+    }
+}
