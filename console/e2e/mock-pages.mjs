@@ -173,6 +173,7 @@ const answers = {
       },
     ],
   },
+  "/imports": { items: [{ name: "shop", state: "running", percent: 40, definition: { name: "shop" } }] },
   "/volumes": {
     items: vms.map((vm) => ({
       id: vm.id,

@@ -6,14 +6,14 @@ export type Schemas = components["schemas"];
 
 /** An answer later than this counts as none: the person must hear of it, and the next poll may fare better. */
 const answerMillis = 4000;
-/** A mail server may take its time to refuse a test message. */
+/** A mail server may take its time to refuse a test message, and a vCenter to answer. */
 const testMillis = 60_000;
 /** What changes something may have to wait for a host. */
 const writeMillis = 20_000;
 
 async function fetchWithLimit(request: Request): Promise<Response> {
   const usual = request.method === "GET" ? answerMillis : writeMillis;
-  const limit = request.url.endsWith("/actions/test") ? testMillis : usual;
+  const limit = /\/(actions\/test|vsphere\/\w+\/preview|imports)$/.test(request.url) ? testMillis : usual;
   const signal = AbortSignal.any([request.signal, AbortSignal.timeout(limit)]);
   const response = await fetch(new Request(request, { signal }));
   // An error of the manager is contact too; a gateway's is not.

@@ -55,6 +55,11 @@ const volumesRoute = createRoute({
   path: "/volumes",
   component: lazyRouteComponent(() => import("../storage/VolumesPage"), "VolumesPage"),
 });
+const importRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/vms/import",
+  component: lazyRouteComponent(() => import("../imports/ImportPage"), "ImportPage"),
+});
 const screenRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/vms/$vmName/screen",
@@ -162,6 +167,7 @@ export const router = createRouter({
     consoleRoute,
     datastoresRoute,
     volumesRoute,
+    importRoute,
     failoversRoute,
     failoverRoute,
     eventsRoute,

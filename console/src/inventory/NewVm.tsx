@@ -1,5 +1,6 @@
 import { PlusOutlined } from "@ant-design/icons";
 import { useMutation, useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
 import { Alert, Button, Checkbox, Form, Input, InputNumber, Modal, Select } from "antd";
 import { useState } from "react";
 import { client, unwrap } from "../api/client";
@@ -33,6 +34,7 @@ export function NewVm() {
       <Button type="primary" icon={<PlusOutlined />} onClick={() => setOpen(true)} data-testid="new-vm">
         {words.t("newVm.button")}
       </Button>
+      <Link to="/vms/import">{words.t("imports.title")}</Link>
       {isOpen ? <NewVmForm onClose={() => setOpen(false)} /> : null}
     </>
   );

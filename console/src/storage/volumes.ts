@@ -50,7 +50,12 @@ export async function uploadImage(file: File, datastore: string, onProgress: (sh
 }
 
 /** fetch() does not tell how much it has sent. */
-function send(path: string, file: File, onProgress: (share: number) => void): Promise<void> {
+export function send(
+  path: string,
+  file: Blob,
+  onProgress: (share: number) => void,
+  signal?: AbortSignal,
+): Promise<Volume> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
     request.open("PUT", path);
@@ -58,8 +63,13 @@ function send(path: string, file: File, onProgress: (share: number) => void): Pr
     request.responseType = "json";
     request.upload.onprogress = (sent) => onProgress(sent.loaded / Math.max(1, file.size));
     request.onload = () =>
-      request.status < 300 ? resolve() : reject(new ApiError(request.status, request.response, "upload"));
+      request.status < 300
+        ? resolve(request.response)
+        : reject(new ApiError(request.status, request.response, "upload"));
     request.onerror = () => reject(new ApiError(0, null, "upload"));
+    request.onabort = () => reject(signal?.reason);
+    signal?.throwIfAborted();
+    signal?.addEventListener("abort", () => request.abort());
     request.send(file);
   });
 }

@@ -1170,6 +1170,101 @@ paths:
       responses:
         '200': {description: 'Received and ready; compare `sha256`', content: {application/json: {schema: {$ref: '#/components/schemas/Volume'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /vsphere/vms/preview:
+    post:
+      operationId: listVsphereVms
+      x-role: administrator
+      summary: VMs of a vCenter or an ESXi host
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url, user, password]
+              properties:
+                url: {type: string, description: 'HTTPS address of the vCenter or ESXi host'}
+                user: {type: string}
+                password: {type: string, description: Never stored}
+                thumbprint: {type: string, description: SHA-256 of a certificate that the management node does not trust}
+                vm: {type: string, description: 'Only this one, with its networks. Refused if it cannot be imported'}
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/VsphereVm'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vsphere/rules/preview:
+    post:
+      operationId: previewVsphereRules
+      x-role: administrator
+      summary: What the HA settings and DRS rules of a vSphere cluster become here
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url, user, password]
+              properties:
+                url: {type: string, description: 'HTTPS address of the vCenter or ESXi host'}
+                user: {type: string}
+                password: {type: string, description: Never stored}
+                thumbprint: {type: string, description: SHA-256 of a certificate that the management node does not trust}
+                cluster: {type: string}
+                from: {type: string, description: 'The cluster in vSphere, if it has several'}
+                names: {type: array, description: VMs and hosts with another name here, items: {type: object, required: [there, here], properties: {there: {type: string}, here: {type: string}}}}
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/VsphereSetting'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /imports:
+    get:
+      operationId: listImports
+      x-role: administrator
+      summary: Imports since this manager started
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Import'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: importVm
+      x-role: administrator
+      summary: Copy a powered-off VM from a vCenter or an ESXi host
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url, user, password, vm, datastore]
+              properties:
+                url: {type: string, description: 'HTTPS address of the vCenter or ESXi host'}
+                user: {type: string}
+                password: {type: string, description: Never stored}
+                thumbprint: {type: string, description: SHA-256 of a certificate that the management node does not trust}
+                vm: {type: string, description: Name or id in vSphere}
+                name: {type: string, description: 'Default: as in vSphere'}
+                cluster: {type: string}
+                datastore: {type: string}
+                networks: {type: array, items: {type: string}, description: 'One for each card. Default: networks of the same names'}
+                disksOnly: {type: boolean, description: The caller adds the VM later}
+      responses:
+        '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /imports/{import}:
+    parameters: [{name: import, in: path, required: true, schema: {type: string}, description: Name of the new VM}]
+    get:
+      operationId: showImport
+      x-role: administrator
+      summary: Progress of an import
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /imports/{import}/actions/cancel:
+    parameters: [{name: import, in: path, required: true, schema: {type: string}, description: Name of the new VM}]
+    post:
+      operationId: cancelImport
+      x-role: administrator
+      summary: Give a running import up, and delete its volumes
+      responses:
+        '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /operating-systems:
     get:
       operationId: listOperatingSystems
@@ -2328,6 +2423,31 @@ components:
         stop: {type: string, description: 'The same. One that is earlier than the start belongs to the next morning'}
         days: {type: array, items: {type: string, enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday]}, description: 'Default: all'}
         timeZone: {type: string, description: 'Of the IANA database. Default: UTC', examples: [Asia/Shanghai]}
+    VsphereVm:
+      type: object
+      required: [id, name, 'off']
+      properties:
+        id: {type: string}
+        name: {type: string}
+        'off': {type: boolean, description: vSphere knows that it is powered off}
+        networks: {type: array, items: {type: string}}
+    VsphereSetting:
+      type: object
+      required: [name, vsphere, holdfast]
+      properties:
+        name: {type: string}
+        vsphere: {type: string}
+        holdfast: {type: string, description: 'What it becomes, or why it is left out'}
+        request: {type: object, description: Send this to apply the setting, required: [method, path, body], properties: {method: {type: string, enum: [PUT, PATCH]}, path: {type: string}, body: {type: object, additionalProperties: true}}}
+    Import:
+      type: object
+      required: [name, state, percent, definition]
+      properties:
+        name: {type: string}
+        state: {type: string, enum: [running, done, failed, cancelled]}
+        percent: {type: integer}
+        definition: {$ref: '#/components/schemas/NewVm'}
+        failure: {$ref: '#/components/schemas/Text'}
     OperatingSystem:
       type: object
       required: [id, name, cpuCores, memoryBytes, diskBytes, firmware, tpm, windows]

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast import FILE}. */
 @Command(
         name = "import",
-        subcommands = VsphereImport.class,
+        subcommands = {VsphereVmImport.class, VsphereImport.class},
         description =
                 "Takes over a virtual machine of another platform: an OVA file, or a disk (VMDK, VHDX, VHD, VDI, QCOW2, raw)",
         footer = {"", "Example: import web1.ova --nic business --start"})
@@ -52,6 +53,19 @@ final class ImportCommand implements Callable<Integer> {
     @Nullable
     String memory;
 
+    @Option(
+            names = "--firmware",
+            paramLabel = "KIND",
+            description = "bios, uefi or secure-boot; default: as in the file, or bios")
+    @Nullable
+    String firmware;
+
+    @Mixin
+    VmHardware devices = new VmHardware();
+
+    @Mixin
+    VirtV2v drivers = new VirtV2v();
+
     @Mixin
     VmStart then = new VmStart();
 
@@ -61,6 +75,27 @@ final class ImportCommand implements Callable<Integer> {
 
     Holdfast root() {
         return root;
+    }
+
+    @Command(name = "list", description = "Imports from vSphere, with their progress")
+    int list() {
+        Session session = root.session();
+        return session.show(session.api().get("/imports"), answer -> {
+            Table table = session.table("name", "state");
+            answer.path("items")
+                    .forEach(job -> table.row(View.value(job, "name"), Cell.of(VsphereVmImport.state(session, job))));
+            table.print(session.terminal(), session.words().of("import.none"));
+        });
+    }
+
+    @Command(name = "cancel", description = "Gives an import from vSphere up, and deletes what it has copied")
+    int cancel(@Parameters(paramLabel = "NAME", description = "Of the new VM") String vm) {
+        Session session = root.session();
+        String answer = session.api().post(ApiClient.path("imports", vm, "actions", "cancel"), null);
+        return session.done(
+                answer,
+                Json.string(Json.parse(answer), "state").equals("running") ? "import.cancelling" : "import.over",
+                vm);
     }
 
     /** A file that holds a disk. */
@@ -73,16 +108,17 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (file.toString().isEmpty()) {
-            throw root.wrong("say what to import: a file, or vsphere");
+            throw root.wrong("say what to import: a file, vm, or vsphere");
         }
         if (!Files.isRegularFile(file)) {
             throw root.wrong("there is no file " + file);
         }
+        drivers.check(root);
         String called = String.valueOf(file.getFileName());
         if (!called.endsWith(".ova")) {
             int dot = called.lastIndexOf('.');
             Ovf plain = new Ovf(
-                    dot > 0 ? called.substring(0, dot) : called, 2, 2L << 30, false, List.of(called), List.of());
+                    dot > 0 ? called.substring(0, dot) : called, 2, 2L << 30, false, false, List.of(called), List.of());
             return take(plain, Map.of(), new Source() {
                 @Override
                 public long size(String disk) throws IOException {
@@ -140,13 +176,15 @@ final class ImportCommand implements Callable<Integer> {
                             .put("volume", Json.string(sent, "id"));
                 }
             }
+            drivers.convert(root, session, body);
+            made = body.path("disks").findValuesAsText("volume");
             created = session.api().post("/vms", body);
         } finally {
             if (created.isEmpty()) {
                 made.forEach(volume -> session.api().delete(ApiClient.path("volumes", volume)));
             }
         }
-        return then.follow(session, created);
+        return drivers.exitCode(then.follow(session, created));
     }
 
     private ObjectNode body(Session session, Ovf described) {
@@ -166,9 +204,14 @@ final class ImportCommand implements Callable<Integer> {
             }
             body.withArray("nics").addObject().put("network", network);
         }
-        if (described.uefi()) {
-            body.putObject("hardware").put("firmware", "uefi");
+        ObjectNode hardware = body.putObject("hardware")
+                .put("firmware", Objects.requireNonNullElse(firmware, described.uefi() ? "uefi" : "bios"))
+                .put("windows", described.windows());
+        // Only a guest that comes from KVM surely has virtio drivers.
+        if (!file.toString().matches("(?i).*\\.(qcow2|raw|img)")) {
+            hardware.put("diskBus", "sata").put("nicModel", "e1000e");
         }
+        devices.put(body);
         return body;
     }
 }

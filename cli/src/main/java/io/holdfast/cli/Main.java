@@ -140,7 +140,8 @@ public final class Main {
                 members.put(described.name(), method);
             }
         }
-        if (members.isEmpty()) {
+        // A command that takes arguments of its own is needed whole.
+        if (members.isEmpty() || command instanceof ImportCommand) {
             return command;
         }
         CommandSpec group = CommandSpec.wrapWithoutInspection(command);

@@ -22,7 +22,14 @@ import org.xml.sax.SAXException;
  * @param disks names of the files that hold its disks, the first boots
  * @param networks names of the networks of its cards, as they were called there
  */
-record Ovf(String name, int cpuCores, long memoryBytes, boolean uefi, List<String> disks, List<String> networks) {
+record Ovf(
+        String name,
+        int cpuCores,
+        long memoryBytes,
+        boolean uefi,
+        boolean windows,
+        List<String> disks,
+        List<String> networks) {
     private static final Pattern POWER = Pattern.compile("byte\\s*\\*\\s*2\\^(\\d{1,2})", Pattern.CASE_INSENSITIVE);
     private static final String CPU = "3";
     private static final String MEMORY = "4";
@@ -67,10 +74,13 @@ record Ovf(String name, int cpuCores, long memoryBytes, boolean uefi, List<Strin
         boolean uefi = each(system, "Config").stream()
                 .anyMatch(config -> attribute(config, "key").equals("firmware")
                         && attribute(config, "value").equals("efi"));
+        boolean windows = each(system, "OperatingSystemSection").stream()
+                .anyMatch(os -> attribute(os, "osType").startsWith("win")
+                        || os.getTextContent().contains("Windows"));
         List<Element> names = each(system, "Name");
         String name =
                 names.isEmpty() ? attribute(system, "id") : names.getFirst().getTextContent();
-        return new Ovf(name.strip(), cores, memory, uefi, disks, networks);
+        return new Ovf(name.strip(), cores, memory, uefi, windows, disks, networks);
     }
 
     /** Somebody else has written it: it declares no entities, and nothing outside it is read. */
@@ -89,7 +99,7 @@ record Ovf(String name, int cpuCores, long memoryBytes, boolean uefi, List<Strin
         }
     }
 
-    private static List<Element> each(Element in, String name) {
+    static List<Element> each(Element in, String name) {
         NodeList found = in.getElementsByTagNameNS("*", name);
         List<Element> elements = new ArrayList<>();
         for (int index = 0; index < found.getLength(); index++) {

@@ -61,7 +61,6 @@ final class VolumeCommands implements Runnable {
 
     @Command(
             name = "copy",
-            aliases = "clone",
             description = "Makes a disk of another one; VMs that write to that one must be off, and wait",
             footer = {"", "Example: volume copy web1-data web2-data"})
     int copy(
@@ -128,6 +127,14 @@ final class VolumeCommands implements Runnable {
                         ApiClient.path("volumes", name) + "/actions/resize",
                         Json.object().put("sizeBytes", bytes));
         return session.done(answer, "volume.resized", name);
+    }
+
+    @Command(name = "clone", description = "The same as copy")
+    int clone(
+            @Parameters(paramLabel = "VOLUME") String volume,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--datastore", paramLabel = "NAME") @Nullable String datastore) {
+        return copy(volume, name, datastore);
     }
 
     @Command(name = "show", description = "One disk or disc")

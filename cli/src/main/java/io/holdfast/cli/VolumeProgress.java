@@ -49,4 +49,9 @@ final class VolumeProgress {
     static Terminal nowhere() {
         return Terminal.plain(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
     }
+
+    /** Silent with --json. */
+    static Progress of(Session session) {
+        return new Progress(session.json() ? nowhere() : session.terminal());
+    }
 }

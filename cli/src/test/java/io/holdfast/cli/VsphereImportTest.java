@@ -2,86 +2,46 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** {@code holdfast import vsphere} against VMware's simulator, which Debian's Go builds from {@code vcsim.go}. */
+/** {@code holdfast import} with recorded answers. The manager's VsphereRoutesTest talks to VMware's simulator. */
 class VsphereImportTest {
-    private static final String PASSWORD = "s<&>t";
     private static final String RULES = "PUT /clusters/default/rules/vsphere-";
-    private static final String NAMES =
-            " --map DC0_C0_RP0_VM0=db --map DC0_C0_RP0_VM1=web --map DC0_C0_RP0_VM2=cache --map DC0_C0_H0=host1";
-    private static final List<String> WRITES = """
-            PATCH /clusters/default/policy {"actions":{"fault-ok-ok":"stop-and-restart"}}
-            PATCH /vms/1 {"priority":"highest"}
-            PATCH /vms/1 {"nextWhen":"guest-heartbeat","heartbeatWaitMillis":300000}
-            PATCH /vms/1 {"hungAction":"alarm"}
-            PATCH /vms/1/policy {"actions":{"fault-ok-ok":"keep"}}
-            PATCH /vms/2 {"priority":"low"}
-            PATCH /vms/2 {"nextWhen":"delay","delayMillis":20000}
-            PATCH /vms/2 {"hungAction":"reset","hungAfterMillis":120000}
-            PATCH /vms/3 {"priority":"never"}
-            PATCH /vms/3 {"nextWhen":"started"}
-            PATCH /vms/3 {"hungAction":"reset","hungAfterMillis":120000}
-            @spread {"kind":"apart","strict":true,"vms":["db","web"]}
-            @--a7242 {"kind":"together","strict":false,"vms":["web","cache"]}
-            @licence {"kind":"vm-host","strict":true,"vms":["db"],"hosts":[{"host":"host1"}]}
-            @away {"kind":"vm-host","strict":false,"vms":["web"],"hosts":[{"host":"DC0_C0_H1"}]}
-            @order.web {"kind":"depends-on","vm":"web","dependsOn":["db"]}
-            """.replace("@", RULES).lines().toList();
+    private static final List<String> WRITES = List.of(RULES + "spread {\"kind\":\"apart\"}", "PATCH /vms/1 {}");
 
-    private static @Nullable Process simulator;
-    private static String address = "";
-    private static String trusted = "";
+    @TempDir
+    Path folder;
 
     private final RecordedServer manager = new RecordedServer();
 
-    @BeforeAll
-    static void startSimulator() throws Exception {
-        // Without the optimiser the first build takes half as long; later ones come from the cache.
-        ProcessBuilder go = new ProcessBuilder(
-                "go", "run", "-gcflags=github.com/...=-N -l -dwarf=false", "src/test/resources/vcsim.go");
-        go.environment()
-                .putAll(Map.of(
-                        "GO111MODULE",
-                        "off",
-                        "GOPATH",
-                        "/usr/share/gocode",
-                        "GOCACHE",
-                        Path.of("../.tools/go-cache")
-                                .toAbsolutePath()
-                                .normalize()
-                                .toString()));
-        Path log = Path.of("target/vcsim.log");
-        simulator = go.redirectError(log.toFile()).start();
-        String said = simulator.inputReader().readLine();
-        assertThat(said).as(Files.readString(log)).isNotNull();
-        address = said.substring(0, said.indexOf(' '));
-        trusted = " --thumbprint" + said.substring(address.length());
-    }
-
-    @AfterAll
-    static void stopSimulator() throws Exception {
-        if (simulator != null) {
-            simulator.getOutputStream().close();
-            simulator.waitFor();
-        }
-    }
-
     @BeforeEach
     void answer() {
-        manager.text("GET /vms", 200, """
-                {"items": [{"id": "1", "name": "db"}, {"id": "2", "name": "web"}, {"id": "3", "name": "cache"}]}""");
-        manager.text("GET /hosts", 200, "{\"items\": [{\"name\": \"host1\"}, {\"name\": \"DC0_C0_H1\"}]}");
+        manager.text("POST /vsphere/rules/preview", 200, """
+                {"items": [{"name": "old", "vsphere": "enabled=false", "holdfast": "left out"},
+                 {"name": "spread", "request":
+                  {"method": "PUT", "path": "/clusters/default/rules/vsphere-spread", "body": {"kind": "apart"}}},
+                 {"name": "db", "request": {"method": "PATCH", "path": "/vms/1", "body": {}}}]}""");
         WRITES.forEach(write -> manager.text(write.substring(0, write.indexOf(" {")), 200, "{}"));
+        String job = """
+                {"name": "db", "state": "done", "definition":
+                 {"name": "db", "disks": [{"datastore": "store", "volume": "old"}], "hardware": {"diskBus": "sata"}}}""";
+        manager.text("POST /imports", 202, job)
+                .text("GET /imports/db", 200, job)
+                .on("GET /datastores/store", 200, "datastore")
+                .text("GET /volumes/old", 200, "{\"id\": \"old\", \"format\": \"qcow2\", \"vms\": [{\"id\": \"1\"}]}")
+                .text("GET /volumes/old/content", 200, "abc")
+                .text("DELETE /volumes/old", 204, "")
+                .on("POST /vms", 201, "vm")
+                .on("GET /vms/1", 200, "vm");
     }
 
     @AfterEach
@@ -89,36 +49,36 @@ class VsphereImportTest {
         manager.close();
     }
 
-    private Run run(String password, String options) {
+    private Run run(String options) {
         return Run.with(
-                Map.of("HOLDFAST_SERVER", manager.url(), "HOLDFAST_VSPHERE_PASSWORD", password),
-                ("import vsphere --user reader --vcenter " + address + options).split(" "));
+                Map.of(
+                        "HOLDFAST_SERVER",
+                        manager.url(),
+                        "HOLDFAST_VSPHERE_PASSWORD",
+                        "secret",
+                        "PATH",
+                        folder.toString(),
+                        "TMPDIR",
+                        folder.toString()),
+                ("import " + options + " --user reader --vcenter vc").split(" "));
     }
 
     private List<String> writes() {
         return manager.requests().stream()
-                .filter(request -> !request.what().startsWith("GET"))
+                .filter(request -> !request.what().matches("GET .*|.*/preview"))
                 .map(request -> request.what() + " " + request.body())
                 .toList();
     }
 
     @Test
     void showsEverySettingSideBySideAndChangesNothingWithoutAYes() {
-        Run run = run(PASSWORD, trusted + NAMES);
-        assertThat(run.words())
-                .as(run.err())
-                .contains(
-                        "DC0_C0_RP0_VM0 restartPriority=highest priority=highest",
-                        "DC0_C0_RP0_VM0 DRS manual no counterpart",
-                        "spread separate 3 VMs left out: no single match for DC0_C0_RP0_VM3 (see --map)",
-                        "rack front must run on rack2 left out: no single match for DC0_C0_H2 (see --map)",
-                        "old enabled=false left out: the rule is switched off");
-        assertThat(writes()).isEmpty();
+        assertThat(run("vsphere --map a=b").words()).contains("old enabled=false left out");
+        assertThat(manager.onlyRequest().body()).contains("https://vc", "secret", "{\"there\":\"a\",\"here\":\"b\"}");
     }
 
     @Test
     void appliesAllOfItAfterAYes() {
-        Run run = run(PASSWORD, trusted + NAMES + " --yes");
+        Run run = run("vsphere --yes");
         assertThat(writes()).as(run.err()).isEqualTo(WRITES);
         assertThat(run.exitCode()).isZero();
     }
@@ -126,25 +86,47 @@ class VsphereImportTest {
     @Test
     void aRefusedRuleIsToldAndKeepsNoOtherOut() {
         manager.text(RULES + "spread", 409, "{\"detail\": \"too few hosts\"}");
-        Run run = run(PASSWORD, trusted + NAMES + " --yes --json");
+        Run run = run("vsphere --yes --json");
         assertThat(Json.parse(run.out()).findValuesAsText("refused")).containsOnlyOnce("too few hosts");
         assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_WELL);
         assertThat(writes()).isEqualTo(WRITES);
     }
 
     @Test
-    void twoVmsOfOneNameGiveTheirSettingsToNone() {
-        run(PASSWORD, trusted + " --map DC0_C0_RP0_VM0=db --map DC0_C0_RP0_VM2=db --yes");
-        assertThat(writes()).containsExactly(WRITES.getFirst());
+    void aVmIsFollowedToItsEnd() {
+        assertThat(run("vm db --datastore store").exitCode()).isZero();
+        manager.text("GET /imports/db", 200, "{\"state\": \"failed\", \"failure\": {\"text\": {\"en\": \"it ran\"}}}");
+        Run failed = run("vm db --datastore store");
+        assertThat(failed.out()).contains("it ran");
+        assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
+    }
+
+    /** A script stands in for virt-v2v, whose appliance needs minutes under emulation. */
+    private Run convertedBy(String script) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.writeString(folder.resolve("virt-v2v"), "#!/bin/sh\n" + script),
+                PosixFilePermissions.fromString("rwx------"));
+        return run("vm db --datastore store --install-drivers");
     }
 
     @Test
-    void aStrangeCertificateAWrongPasswordOrAMistypedNameChangesNothing() {
-        assertThat(run(PASSWORD, " --yes").err()).contains("isn't trusted");
-        assertThat(run(PASSWORD, " --yes --thumbprint 00").err()).contains("its fingerprint is");
-        assertThat(run("wrong", trusted + " --yes").err()).contains("refuses Login");
-        assertThat(run(PASSWORD, trusted + " --yes --from other").err()).contains("DC0_C0");
-        assertThat(run(PASSWORD, trusted + " --yes --map typo=db").err()).contains("typo=db");
-        assertThat(writes()).isEmpty();
+    void convertedDisksReplaceTheImportedOnes() throws IOException {
+        String volume =
+                "{\"id\": \"new\", \"sha256\": \"ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad\"}";
+        manager.text("POST /volumes", 201, volume).text("PUT /volumes/new/content", 200, volume);
+        Run run =
+                convertedBy("echo \"<domain><source file='$PWD/source0'/><target bus='virtio'/></domain>\" >guest.xml");
+        assertThat(run.exitCode()).as("%s", run).isZero();
+        assertThat(writes()).contains("DELETE /volumes/old ").last().asString().contains("virtio-blk", "new");
+        assertThat(folder).isDirectoryNotContaining("glob:**holdfast-v2v-*");
+    }
+
+    @Test
+    void aFailedConversionKeepsTheImportedDisks() throws IOException {
+        assertThat(run("vm db --install-drivers").err()).contains("apt-get install virt-v2v");
+        Run run = convertedBy("echo unknown system >&2; exit 1");
+        assertThat(run.out()).contains("unknown system");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_WELL);
+        assertThat(writes()).hasSize(2).last().asString().contains("sata", "old");
     }
 }

@@ -57,6 +57,7 @@ import io.holdfast.manager.rest.EnrolmentRoutes;
 import io.holdfast.manager.rest.Gate;
 import io.holdfast.manager.rest.GrantWords;
 import io.holdfast.manager.rest.HostRoutes;
+import io.holdfast.manager.rest.ImportRoutes;
 import io.holdfast.manager.rest.ManagementRoutes;
 import io.holdfast.manager.rest.ManagementView;
 import io.holdfast.manager.rest.ManagerIdentity;
@@ -271,6 +272,8 @@ final class ManagerRoutes {
         routes.addAll(new PerformanceRoutes(
                         directory, parts.performance(), parts.identity().wallMillis())
                 .routes());
+        routes.addAll(
+                new ImportRoutes(directory, works, new Reception(parts.sessions()), parts.readiness()::cpus).routes());
         routes.addAll(new OperatingSystemRoutes().routes());
         ScreenRoutes screens = new ScreenRoutes(directory, parts.sessions(), doorkeeper);
         routes.addAll(screens.routes());

@@ -31,17 +31,32 @@ final class ForeignDisk {
     /** Makes this file a QCOW2 when it is a disk of another platform; else leaves it as it is. */
     static void adopt(Path file) throws IOException, InterruptedException {
         String format = format(file);
-        if (format == null) {
-            return;
+        if (format != null) {
+            convert(file, format);
         }
+    }
+
+    /** Makes this file a QCOW2. The format is QEMU's name, and is never guessed. */
+    static void convert(Path file, String format) throws IOException, InterruptedException {
         Path made = file.resolveSibling(file.getFileName() + "-qcow2");
         try {
             // Without "backing": null a disk could bring along any file of this host as its parent.
             String source = "json:{\"driver\":\"" + format
-                    + "\",\"backing\":null,\"file\":{\"driver\":\"file\",\"filename\":"
+                    + (format.equals("raw") ? "\"" : "\",\"backing\":null")
+                    + ",\"file\":{\"driver\":\"file\",\"filename\":"
                     + DiskInspection.quoted(file.toString()) + "}}";
             DiskInspection.run(
-                    List.of("qemu-img", "convert", "-t", "none", "-O", "qcow2", source, made.toString()),
+                    List.of(
+                            "qemu-img",
+                            "convert",
+                            "-t",
+                            "none",
+                            "-O",
+                            "qcow2",
+                            "-o",
+                            "cluster_size=" + VolumeFiles.clusterBytes(Files.size(file)),
+                            source,
+                            made.toString()),
                     LIMIT_SECONDS);
             Files.move(made, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {

@@ -85,6 +85,7 @@ public final class Uploads {
     private static final class Upload implements ClientResponseObserver<Carried, Carried> {
         private final String id;
         private final long size;
+        private final boolean rawDisk;
         private final ByteString expected;
         private final VolumeFiles.Draft draft;
         private final ManagerLink from;
@@ -97,6 +98,7 @@ public final class Uploads {
         Upload(String id, ReceiveVolume asked, VolumeFiles.Draft draft, ManagerLink from) throws IOException {
             this.id = id;
             size = asked.getSizeBytes();
+            rawDisk = asked.getRawDisk();
             expected = asked.getSha256();
             this.draft = draft;
             this.from = from;
@@ -145,10 +147,24 @@ public final class Uploads {
             }
             for (ByteBuffer part : data.asReadOnlyByteBufferList()) {
                 digest.update(part.duplicate());
+                // A thin disk is mostly zeros, which become holes. The last piece gives the file its length.
+                if (received < size && zeros(part)) {
+                    file.position(file.position() + part.remaining());
+                    continue;
+                }
                 while (part.hasRemaining()) {
                     file.write(part);
                 }
             }
+        }
+
+        private static boolean zeros(ByteBuffer part) {
+            for (int at = part.position(); at < part.limit(); at++) {
+                if (part.get(at) != 0) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         @Override
@@ -163,7 +179,11 @@ public final class Uploads {
                 return;
             }
             try {
-                ForeignDisk.adopt(draft.path());
+                if (rawDisk) {
+                    ForeignDisk.convert(draft.path(), "raw");
+                } else {
+                    ForeignDisk.adopt(draft.path());
+                }
                 answer(draft.finish(id).setToken(sha256).build());
             } catch (IOException e) {
                 answer(Results.failed(id, String.valueOf(e.getMessage())));

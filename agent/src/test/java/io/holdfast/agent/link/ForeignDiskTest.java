@@ -82,4 +82,12 @@ class ForeignDiskTest {
         ForeignDisk.adopt(raw);
         assertThat(raw).hasContent("short");
     }
+
+    @Test
+    void rawDiskStaysWhatItsGuestWroteEvenWithTheHeaderOfAnotherFormat() throws Exception {
+        Path disk = disk("vmdk", "subformat=monolithicSparse");
+        String written = Files.readString(disk, StandardCharsets.ISO_8859_1);
+        ForeignDisk.convert(disk, "raw");
+        assertThat(content(disk)).isEqualTo(written);
+    }
 }

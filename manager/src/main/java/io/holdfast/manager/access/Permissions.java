@@ -135,6 +135,12 @@ public final class Permissions {
             operator          DELETE /volumes/{volume}                               cluster
             operator          POST   /volumes/{volume}/actions/resize                cluster
 
+            administrator     POST   /vsphere/vms/preview
+            administrator     POST   /vsphere/rules/preview
+            administrator     GET    /imports
+            administrator     POST   /imports
+            administrator     GET    /imports/{import}
+            administrator     POST   /imports/{import}/actions/cancel
             viewer            GET    /operating-systems                              group
             viewer            GET    /vms                                            group
             operator          POST   /vms                                            cluster

@@ -144,7 +144,7 @@ public final class VmRoutes {
     }
 
     /** Before anything is made: bad input changes nothing. */
-    private static void refuse(State state, NewVm asked) {
+    static void refuse(State state, NewVm asked) {
         List<Request> requests = new ArrayList<>();
         asked.made().keySet().stream()
                 .filter(volume -> !state.volumes().containsKey(volume.id()))

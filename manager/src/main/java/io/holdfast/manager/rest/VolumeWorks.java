@@ -128,7 +128,7 @@ public final class VolumeWorks {
         }
     }
 
-    private void removeFile(State state, Volume volume) {
+    void removeFile(State state, Volume volume) {
         CommandResult unused = work(
                 state,
                 volume,

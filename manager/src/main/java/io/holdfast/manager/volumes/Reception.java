@@ -39,17 +39,27 @@ public record Reception(HostSessions sessions) {
     public Request.FinishVolume send(
             State state, Volume volume, long size, String sha256, InputStream content, LongConsumer sent)
             throws IOException {
+        return send(
+                state,
+                volume,
+                ReceiveVolume.newBuilder()
+                        .setSizeBytes(size)
+                        .setSha256(ByteString.copyFrom(HexFormat.of().parseHex(sha256))),
+                content,
+                sent);
+    }
+
+    private Request.FinishVolume send(
+            State state, Volume volume, ReceiveVolume.Builder asked, InputStream content, LongConsumer sent)
+            throws IOException {
         Datastore datastore = Objects.requireNonNull(state.datastores().get(volume.datastore()));
         Host host = DatastoreProbe.reaching(state, datastore);
         if (host == null) {
             throw ProblemException.of(ProblemText.VOLUME_NO_HOST, volume.name(), datastore.name());
         }
         Command.Builder command = Command.newBuilder()
-                .setReceiveVolume(ReceiveVolume.newBuilder()
-                        .setDatastore(AgentCommands.datastore(datastore))
-                        .setFile(volume.file())
-                        .setSizeBytes(size)
-                        .setSha256(ByteString.copyFrom(HexFormat.of().parseHex(sha256))));
+                .setReceiveVolume(
+                        asked.setDatastore(AgentCommands.datastore(datastore)).setFile(volume.file()));
         try {
             HostSessions.Session session = sessions.open(host.id().value(), state.epoch(), command);
             try {
@@ -65,6 +75,17 @@ public record Reception(HostSessions sessions) {
             Thread.currentThread().interrupt();
             throw ProblemException.of(ProblemText.BUSY);
         }
+    }
+
+    /** The same for a guest's raw disk of the volume's size. The host guesses no format, and makes the disk thin. */
+    public Request.FinishVolume sendRawDisk(State state, Volume volume, InputStream content, LongConsumer sent)
+            throws IOException {
+        return send(
+                state,
+                volume,
+                ReceiveVolume.newBuilder().setSizeBytes(volume.sizeBytes()).setRawDisk(true),
+                content,
+                sent);
     }
 
     /** What a guest may write into it later is not asked again: format and size are those of now. */

@@ -1,14 +1,17 @@
 // VMware's simulator of vCenter, with one cluster that has a setting of each kind.
 // Prints its address and its certificate's fingerprint, and ends with its standard input.
+// Each line of input is a new state of the VM "old shop": poweredOn, poweredOff, or snapshot.
 package main
 
 import (
+	"bufio"
 	"crypto/sha256"
 	"crypto/tls"
 	"fmt"
-	"io"
 	"net/url"
 	"os"
+	"path/filepath"
+	"time"
 
 	"github.com/vmware/govmomi/simulator"
 	"github.com/vmware/govmomi/vim25/types"
@@ -76,6 +79,27 @@ func configure(c *types.ClusterConfigInfoEx) {
 			DependsOnVmGroup: "databases"}}
 }
 
+// The simulator has no disk contents, so one VM gets a flat file as ESXi keeps it.
+func shop() (*simulator.VirtualMachine, *types.VirtualDiskFlatVer2BackingInfo) {
+	vm := simulator.Map.Get(find("VirtualMachine", "DC0_H0_VM", []int{0})[0]).(*simulator.VirtualMachine)
+	vm.Name, vm.Config.Firmware, vm.Config.GuestId = "old shop", "efi", "windows9Server64Guest"
+	vm.Config.Hardware.MemoryMB = 128
+	store := simulator.Map.Any("Datastore").(*simulator.Datastore)
+	content := make([]byte, 1<<20)
+	copy(content, "the shop's system")
+	if err := os.WriteFile(filepath.Join(store.Info.GetDatastoreInfo().Url, "old shop-flat.vmdk"), content, 0600); err != nil {
+		panic(err)
+	}
+	backing := new(types.VirtualDiskFlatVer2BackingInfo)
+	backing.FileName = "[" + store.Name + "] old shop.vmdk"
+	for _, device := range vm.Config.Hardware.Device {
+		if disk, is := device.(*types.VirtualDisk); is {
+			disk.Backing, disk.CapacityInKB, disk.CapacityInBytes = backing, 1024, 1<<20
+		}
+	}
+	return vm, backing
+}
+
 func main() {
 	model := simulator.VPX()
 	model.Machine = 4
@@ -85,9 +109,16 @@ func main() {
 	}
 	cluster := simulator.Map.Any("ClusterComputeResource").(*simulator.ClusterComputeResource)
 	configure(cluster.ConfigurationEx.(*types.ClusterConfigInfoEx))
+	vm, disk := shop()
 	model.Service.TLS = new(tls.Config)
 	model.Service.Listen = &url.URL{Host: "127.0.0.1:0", User: url.UserPassword("reader", "s<&>t")}
 	server := model.Service.NewServer()
 	fmt.Printf("%s %x\n", server.URL.Host, sha256.Sum256(server.Certificate().Raw))
-	io.Copy(io.Discard, os.Stdin)
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); fmt.Println("done") {
+		vm.Config.ChangeVersion = time.Now().String()
+		vm.Runtime.PowerState, disk.Parent = types.VirtualMachinePowerState(lines.Text()), nil
+		if lines.Text() == "snapshot" {
+			vm.Runtime.PowerState, disk.Parent = "poweredOff", new(types.VirtualDiskFlatVer2BackingInfo)
+		}
+	}
 }

@@ -1,4 +1,4 @@
-package io.holdfast.cli;
+package io.holdfast.manager.vsphere;
 
 import java.util.Comparator;
 import java.util.HashMap;

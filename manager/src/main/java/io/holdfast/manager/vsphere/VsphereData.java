@@ -1,15 +1,44 @@
-package io.holdfast.cli;
+package io.holdfast.manager.vsphere;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
 
 /** A data object of vSphere's API. A member that is missing reads as empty. */
 record VsphereData(@Nullable Element element) {
     static final VsphereData MISSING = new VsphereData(null);
+
+    /** A stranger has written the document: it may declare no entities. */
+    static VsphereData parse(byte[] document) throws IOException {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            return new VsphereData(factory.newDocumentBuilder()
+                    .parse(new ByteArrayInputStream(document))
+                    .getDocumentElement());
+        } catch (ParserConfigurationException | SAXException unreadable) {
+            throw new IOException("the answer is no XML", unreadable);
+        }
+    }
+
+    /** A property of an ObjectContent. */
+    VsphereData property(String path) {
+        return find("propSet", "name", path).at("val");
+    }
+
+    /** 0 for anything but a number. */
+    long number(String... path) {
+        return text(path).matches("[0-9]{1,15}") ? Long.parseLong(text(path)) : 0;
+    }
 
     /** Every member of this name: vSphere writes a list as repeated members. */
     List<VsphereData> all(String name) {

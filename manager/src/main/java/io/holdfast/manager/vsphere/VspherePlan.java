@@ -1,5 +1,6 @@
-package io.holdfast.cli;
+package io.holdfast.manager.vsphere;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +37,7 @@ final class VspherePlan {
     private final VsphereNames vms;
     private final VsphereNames hosts;
     private final String cluster;
-    private final Words words;
+    private final Locale language;
     private final List<Line> lines = new ArrayList<>();
     private final Set<String> ruleNames = new HashSet<>();
 
@@ -47,19 +48,19 @@ final class VspherePlan {
             VsphereNames hosts,
             String cluster,
             Map<String, String> vmIds,
-            Words words) {
+            Locale language) {
         this.configuration = configuration;
         this.vms = vms;
         this.hosts = hosts;
         this.cluster = cluster;
-        this.words = words;
+        this.language = language;
         ha = configuration.at("dasConfig");
         defaults = ha.at("defaultVmSettings");
         if (ha.flag("enabled")) {
-            isolation("HA", defaults, ApiClient.path("clusters", cluster));
+            isolation("HA", defaults, "/clusters/" + cluster);
             vms.ids().forEach(id -> vm(id, vmIds));
         } else {
-            leftOut("HA", "enabled=false", "haOff");
+            leftOut("HA", "enabled=false", VsphereText.HA_OFF);
         }
         configuration.all("rule").forEach(this::rule);
         withoutCounterpart();
@@ -69,15 +70,15 @@ final class VspherePlan {
         return List.copyOf(lines);
     }
 
-    private void leftOut(String subject, String vsphere, String why, Object... arguments) {
-        lines.add(new Line(subject, vsphere, words.of("vsphere." + why, arguments), null));
+    private void leftOut(String subject, String vsphere, VsphereText why, Object... arguments) {
+        lines.add(new Line(subject, vsphere, why.in(language, arguments), null));
     }
 
     private void isolation(String subject, VsphereData settings, String path) {
         String response = settings.text("isolationResponse");
         if (Set.of("none", "powerOff", "shutdown").contains(response)) {
             String action = response.equals("none") ? "keep" : "stop-and-restart";
-            ObjectNode body = Json.object();
+            ObjectNode body = JsonNodeFactory.instance.objectNode();
             body.putObject("actions").put("fault-ok-ok", action);
             lines.add(new Line(
                     subject,
@@ -86,10 +87,10 @@ final class VspherePlan {
                     new Write("PATCH", path + "/policy", body)));
         }
         if (response.equals("shutdown")) {
-            leftOut(subject, "isolationResponse=shutdown", "powerOff");
+            leftOut(subject, "isolationResponse=shutdown", VsphereText.POWER_OFF);
         }
         if (settings.at("vmComponentProtectionSettings").present()) {
-            leftOut(subject, "vmComponentProtectionSettings", "storage");
+            leftOut(subject, "vmComponentProtectionSettings", VsphereText.STORAGE);
         }
     }
 
@@ -97,10 +98,10 @@ final class VspherePlan {
         String name = vms.there(id);
         List<String> here = vms.here(List.of(id));
         if (here.isEmpty()) {
-            leftOut(name, "VM", "missing", name);
+            leftOut(name, "VM", VsphereText.MISSING, name);
             return;
         }
-        String path = ApiClient.path("vms", Objects.requireNonNull(vmIds.get(here.getFirst())));
+        String path = "/vms/" + Objects.requireNonNull(vmIds.get(here.getFirst()));
         VsphereData override = configuration.find("dasVmConfig", "key", id);
         VsphereData own = override.at("dasSettings");
         String priority = Stream.of(own.present() ? own : override, defaults)
@@ -112,7 +113,9 @@ final class VspherePlan {
                 name,
                 "restartPriority=" + priority,
                 path,
-                Json.object().put("priority", priority.equals("disabled") ? "never" : priority));
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("priority", priority.equals("disabled") ? "never" : priority));
         readiness(id, own, path);
         monitoring(name, own.at("vmToolsMonitoringSettings"), path);
         isolation(name, own, path);
@@ -134,7 +137,7 @@ final class VspherePlan {
                 .findFirst()
                 .orElse("none");
         int delay = own.seconds("postReadyDelay", usual.seconds("postReadyDelay", 0));
-        ObjectNode body = Json.object().put("nextWhen", "started");
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("nextWhen", "started");
         boolean heartbeat = condition.endsWith("HbStatusGreen");
         if (heartbeat) {
             int timeout = settings.seconds("restartPriorityTimeout", defaults.seconds("restartPriorityTimeout", 600));
@@ -144,7 +147,7 @@ final class VspherePlan {
         }
         set(vms.there(id), "readyCondition=" + condition + (delay > 0 ? " +" + delay + " s" : ""), path, body);
         if (heartbeat && delay > 0) {
-            leftOut(vms.there(id), "postReadyDelay=" + delay, "none");
+            leftOut(vms.there(id), "postReadyDelay=" + delay, VsphereText.NONE);
         }
     }
 
@@ -159,7 +162,11 @@ final class VspherePlan {
                 .orElse("");
         Set<String> on = Set.of("vmMonitoringOnly", "vmAndAppMonitoring");
         if (!on.contains(ha.text("vmMonitoring")) || !on.contains(level)) {
-            set(name, "vmMonitoringDisabled", path, Json.object().put("hungAction", "alarm"));
+            set(
+                    name,
+                    "vmMonitoringDisabled",
+                    path,
+                    JsonNodeFactory.instance.objectNode().put("hungAction", "alarm"));
             return;
         }
         int seconds = own.seconds("failureInterval", usual.seconds("failureInterval", 30));
@@ -167,7 +174,8 @@ final class VspherePlan {
                 name,
                 level + " " + seconds + " s",
                 path,
-                Json.object()
+                JsonNodeFactory.instance
+                        .objectNode()
                         .put("hungAction", "reset")
                         .put("hungAfterMillis", millis(Math.max(SHORTEST_HANG_SECONDS, seconds))));
     }
@@ -178,7 +186,7 @@ final class VspherePlan {
 
     private void rule(VsphereData rule) {
         if (!rule.flag("enabled")) {
-            leftOut(rule.text("name"), "enabled=false", "off");
+            leftOut(rule.text("name"), "enabled=false", VsphereText.OFF);
             return;
         }
         // HA obeys "separate" unless this option says otherwise; "keep together" it leaves to DRS.
@@ -190,7 +198,7 @@ final class VspherePlan {
             case "ClusterAntiAffinityRuleSpec" -> vmToVm(rule, "apart", rule.flag("mandatory") || respected);
             case "ClusterVmHostRuleInfo" -> vmToHost(rule);
             case "ClusterDependencyRuleInfo" -> dependency(rule);
-            default -> leftOut(rule.text("name"), rule.type(), "none");
+            default -> leftOut(rule.text("name"), rule.type(), VsphereText.NONE);
         }
     }
 
@@ -201,18 +209,20 @@ final class VspherePlan {
     /** VMs come over in waves, so a rule holds for those that are here. A line names the others. */
     private List<String> members(VsphereData rule, String vsphere, List<String> ids, int least) {
         if (!vms.missing(ids).isEmpty()) {
-            leftOut(rule.text("name"), vsphere, "missing", vms.listed(vms.missing(ids)));
+            leftOut(rule.text("name"), vsphere, VsphereText.MISSING, vms.listed(vms.missing(ids)));
         } else if (ids.size() < least) {
-            leftOut(rule.text("name"), vsphere, "empty");
+            leftOut(rule.text("name"), vsphere, VsphereText.EMPTY);
         }
         return vms.here(ids).size() < least ? List.of() : vms.here(ids);
     }
 
     private void vmToVm(VsphereData rule, String kind, boolean strict) {
-        String vsphere = words.of("vsphere." + kind, rule.texts("vm").size());
+        String vsphere = (kind.equals("apart") ? VsphereText.APART : VsphereText.TOGETHER)
+                .in(language, rule.texts("vm").size());
         List<String> members = members(rule, vsphere, rule.texts("vm"), 2);
         if (!members.isEmpty()) {
-            ObjectNode body = Json.object().put("kind", kind).put("strict", strict);
+            ObjectNode body =
+                    JsonNodeFactory.instance.objectNode().put("kind", kind).put("strict", strict);
             members.forEach(body.putArray("vms")::add);
             put(rule, "", vsphere, kind + " " + String.join(" ", members), body);
         }
@@ -221,24 +231,24 @@ final class VspherePlan {
     private void vmToHost(VsphereData rule) {
         boolean on = !rule.text("affineHostGroupName").isEmpty();
         String group = rule.text(on ? "affineHostGroupName" : "antiAffineHostGroupName");
-        String vsphere = words.of(
-                "vsphere." + (rule.flag("mandatory") ? "must" : "should") + (on ? "" : "Not"),
-                rule.text("vmGroupName"),
-                group);
+        VsphereText must = on ? VsphereText.MUST : VsphereText.MUST_NOT;
+        VsphereText should = on ? VsphereText.SHOULD : VsphereText.SHOULD_NOT;
+        String vsphere = (rule.flag("mandatory") ? must : should).in(language, rule.text("vmGroupName"), group);
         List<String> ids = group(group, "host");
         List<String> allowed = on ? hosts.here(ids) : hosts.allBut(ids);
         // With a part of its hosts the rule would pin VMs to too few, or allow a forbidden one under another name.
         if (!hosts.missing(ids).isEmpty()) {
-            leftOut(rule.text("name"), vsphere, "missing", hosts.listed(hosts.missing(ids)));
+            leftOut(rule.text("name"), vsphere, VsphereText.MISSING, hosts.listed(hosts.missing(ids)));
             return;
         }
         if (ids.isEmpty() || allowed.isEmpty()) {
-            leftOut(rule.text("name"), vsphere, "empty");
+            leftOut(rule.text("name"), vsphere, VsphereText.EMPTY);
             return;
         }
         List<String> members = members(rule, vsphere, group(rule.text("vmGroupName"), "vm"), 1);
         if (!members.isEmpty()) {
-            ObjectNode body = Json.object().put("kind", "vm-host").put("strict", rule.flag("mandatory"));
+            ObjectNode body =
+                    JsonNodeFactory.instance.objectNode().put("kind", "vm-host").put("strict", rule.flag("mandatory"));
             members.forEach(body.putArray("vms")::add);
             allowed.forEach(host -> body.withArray("hosts").addObject().put("host", host));
             put(rule, "", vsphere, "hosts " + String.join(" ", members) + " --on " + String.join(",", allowed), body);
@@ -246,13 +256,16 @@ final class VspherePlan {
     }
 
     private void dependency(VsphereData rule) {
-        String vsphere = words.of("vsphere.depends", rule.text("vmGroup"), rule.text("dependsOnVmGroup"));
+        String vsphere = VsphereText.DEPENDS.in(language, rule.text("vmGroup"), rule.text("dependsOnVmGroup"));
         List<String> first = members(rule, vsphere, group(rule.text("dependsOnVmGroup"), "vm"), 1);
         if (first.isEmpty()) {
             return;
         }
         for (String vm : members(rule, vsphere, group(rule.text("vmGroup"), "vm"), 1)) {
-            ObjectNode body = Json.object().put("kind", "depends-on").put("vm", vm);
+            ObjectNode body = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("kind", "depends-on")
+                    .put("vm", vm);
             first.forEach(body.putArray("dependsOn")::add);
             put(rule, "." + vm, vsphere, "depends " + vm + " --on " + String.join(",", first), body);
         }
@@ -271,33 +284,35 @@ final class VspherePlan {
                 rule.text("name"),
                 vsphere,
                 "rule " + holdfast + soft,
-                new Write("PUT", ApiClient.path("clusters", cluster, "rules", "vsphere-" + name), body)));
+                new Write("PUT", "/clusters/" + cluster + "/rules/vsphere-" + name, body)));
     }
 
     private void withoutCounterpart() {
         if (ha.flag("admissionControlEnabled")) {
-            leftOut("HA", "admissionControlEnabled", "admission");
+            leftOut("HA", "admissionControlEnabled", VsphereText.ADMISSION);
         }
         if (ha.text("hostMonitoring").equals("disabled")) {
-            leftOut("HA", "hostMonitoring=disabled", "haOff");
+            leftOut("HA", "hostMonitoring=disabled", VsphereText.HA_OFF);
         }
         if (ha.text("vmMonitoring").equals("vmAndAppMonitoring")) {
-            leftOut("HA", "vmAndAppMonitoring", "application");
+            leftOut("HA", "vmAndAppMonitoring", VsphereText.APPLICATION);
         }
         if (ha.at("heartbeatDatastore").present()) {
-            leftOut("HA", "heartbeatDatastore", "leases");
+            leftOut("HA", "heartbeatDatastore", VsphereText.LEASES);
         }
-        ha.all("option").forEach(option -> leftOut("HA", option.text("key") + "=" + option.text("value"), "none"));
+        ha.all("option")
+                .forEach(option -> leftOut("HA", option.text("key") + "=" + option.text("value"), VsphereText.NONE));
         VsphereData drs = configuration.at("drsConfig");
         if (drs.flag("enabled")) {
-            leftOut("DRS", "defaultVmBehavior=" + drs.text("defaultVmBehavior"), "none");
+            leftOut("DRS", "defaultVmBehavior=" + drs.text("defaultVmBehavior"), VsphereText.NONE);
         }
-        drs.all("option").forEach(option -> leftOut("DRS", option.text("key") + "=" + option.text("value"), "none"));
+        drs.all("option")
+                .forEach(option -> leftOut("DRS", option.text("key") + "=" + option.text("value"), VsphereText.NONE));
         for (VsphereData own : configuration.all("drsVmConfig")) {
             leftOut(
                     vms.there(own.text("key")),
                     "DRS " + (own.flag("enabled") ? own.text("behavior") : "disabled"),
-                    "none");
+                    VsphereText.NONE);
         }
         new TreeMap<>(Map.of(
                         "dpmConfigInfo",
@@ -308,7 +323,7 @@ final class VspherePlan {
                         "Predictive DRS"))
                 .forEach((member, service) -> {
                     if (configuration.flag(member, "enabled")) {
-                        leftOut(service, "enabled=true", "none");
+                        leftOut(service, "enabled=true", VsphereText.NONE);
                     }
                 });
     }

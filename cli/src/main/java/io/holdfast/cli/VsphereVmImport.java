@@ -1,0 +1,133 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code holdfast import vm}. */
+@Command(
+        name = "vm",
+        description = "Copies a powered-off VM from a vCenter or an ESXi host",
+        footer = {
+            "",
+            VsphereOptions.PASSWORD_HINT,
+            "Example: import vm web1 --vcenter vc.example.com --user mover@vsphere.local --nic business"
+        })
+final class VsphereVmImport implements Callable<Integer> {
+    @ParentCommand
+    @Nullable
+    ImportCommand parent;
+
+    @Parameters(paramLabel = "VM", arity = "0..1", description = "Name or id in vSphere; without one, lists them")
+    String vm = "";
+
+    @Mixin
+    VsphereOptions login = new VsphereOptions();
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Default: as in vSphere")
+    String name = "";
+
+    @Option(names = "--datastore", paramLabel = "NAME")
+    String datastore = "";
+
+    @Option(
+            names = "--nic",
+            paramLabel = "NETWORK",
+            description = "One for each card; default: networks of the same names")
+    List<String> nics = new ArrayList<>();
+
+    @Mixin
+    VirtV2v drivers = new VirtV2v();
+
+    @Mixin
+    VmStart then = new VmStart();
+
+    @Override
+    public Integer call() throws IOException {
+        Holdfast root = Objects.requireNonNull(parent).root();
+        Session session = root.session();
+        if (vm.isEmpty()) {
+            return list(root, session);
+        }
+        drivers.check(root);
+        JsonNode store = session.api()
+                .read(ApiClient.path(
+                        "datastores", datastore.isEmpty() ? new VolumeWork(root).onlyDirectory(session) : datastore));
+        ObjectNode body = Json.object()
+                .put("vm", vm)
+                .put("name", name)
+                .put("cluster", Json.string(store, "cluster", "name"))
+                .put("datastore", Json.string(store, "id"))
+                .put("disksOnly", drivers.wanted);
+        nics.forEach(body.putArray("networks")::add);
+        String called = Json.string(Json.parse(login.post(root, session, "/imports", body)), "name");
+        JsonNode job = follow(session, called);
+        if (!Json.string(job, "state").equals("done")) {
+            session.done(job.toString(), "import.notDone", called);
+            return ExitCode.FAILED;
+        }
+        if (drivers.wanted && job.path("definition") instanceof ObjectNode definition) {
+            drivers.convert(root, session, definition);
+            return drivers.exitCode(then.follow(session, session.api().post("/vms", definition)));
+        }
+        // Another cluster may have a VM of the same name.
+        JsonNode disk = session.api()
+                .read(ApiClient.path(
+                        "volumes", job.at("/definition/disks/0/volume").asText("")));
+        return then.follow(
+                session,
+                session.api().get(ApiClient.path("vms", disk.at("/vms/0/id").asText(""))));
+    }
+
+    private int list(Holdfast root, Session session) throws IOException {
+        return session.show(login.post(root, session, "/vsphere/vms/preview", Json.object()), answer -> {
+            Table table = session.table("name", "id", "poweredOff");
+            answer.path("items")
+                    .forEach(each -> table.row(
+                            View.value(each, "name"),
+                            View.value(each, "id"),
+                            View.yesNo(session, each.path("off").asBoolean())));
+            table.print(session.terminal(), session.words().of("import.none"));
+        });
+    }
+
+    private static JsonNode follow(Session session, String name) {
+        try (Progress progress = VolumeProgress.of(session)) {
+            Progress.Step step = progress.begin(session.words().of("import.copying", name));
+            while (true) {
+                JsonNode job = session.api().read(ApiClient.path("imports", name));
+                switch (Json.string(job, "state")) {
+                    case "running" -> step.detail(state(session, job));
+                    case "done" -> {
+                        step.done();
+                        return job;
+                    }
+                    default -> {
+                        step.failed(state(session, job));
+                        return job;
+                    }
+                }
+                ServerSetup.pause();
+            }
+        }
+    }
+
+    static String state(Session session, JsonNode job) {
+        return switch (Json.string(job, "state")) {
+            case "running" -> Json.string(job, "percent") + " %";
+            case "done" -> session.words().of("import.done");
+            case "cancelled" -> session.words().of("import.cancelled");
+            default -> session.words().text(job.path("failure"));
+        };
+    }
+}

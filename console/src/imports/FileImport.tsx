@@ -1,0 +1,105 @@
+import { useMutation } from "@tanstack/react-query";
+import { Alert, Button, Flex, Form, Progress, Select, Upload } from "antd";
+import { useRef, useState } from "react";
+import { apiBase, client, type Schemas, unwrap } from "../api/client";
+import { useWords } from "../common/Words";
+import { send } from "../storage/volumes";
+import { type Appliance, readAppliance } from "./appliance";
+import { type Target, TargetForm } from "./TargetForm";
+
+type Firmware = Pick<Appliance, "firmware">;
+
+class DamagedError extends Error {}
+
+/** Sends the disks, and makes the VM of them. A failure leaves nothing. */
+async function take(vm: Appliance & Target, onProgress: (share: number) => void, signal: AbortSignal) {
+  const { name, cluster, datastore, cpuCores, memoryBytes, firmware, windows } = vm;
+  const made: string[] = [];
+  try {
+    for (const [index, { content, sha256 }] of vm.disks.entries()) {
+      const body = { cluster, datastore, name: `${name}-disk${index}`, sizeBytes: content.size, upload: true };
+      const { id } = unwrap("volume", await client.POST("/volumes", { body: body as Schemas["NewVolume"] }));
+      made.push(id);
+      const sent = await send(
+        `${apiBase}/volumes/${id}/content`,
+        content,
+        (share) => onProgress((index + share) / vm.disks.length),
+        signal,
+      );
+      if (sha256 && sha256 !== sent.sha256) throw new DamagedError();
+    }
+    const body = {
+      name,
+      cluster,
+      cpuCores,
+      memoryBytes,
+      disks: made.map((volume) => ({ datastore, volume })),
+      nics: vm.networks.map((network) => ({ network })),
+      hardware: { firmware, windows, ...(vm.hasVirtio ? {} : { diskBus: "sata", nicModel: "e1000e" }) },
+    };
+    return unwrap("vm", await client.POST("/vms", { body: body as Schemas["NewVm"] }));
+  } catch (problem) {
+    for (const volume of made) await client.DELETE("/volumes/{volume}", { params: { path: { volume } } });
+    throw problem;
+  }
+}
+
+/** Imports an OVA, or a disk, from this computer. */
+export function FileImport() {
+  const words = useWords();
+  const [share, setShare] = useState(0);
+  const cancel = useRef(new AbortController());
+  const file = useMutation({ mutationFn: readAppliance });
+  const work = useMutation({
+    mutationFn: (vm: Appliance & Target) => {
+      cancel.current = new AbortController();
+      setShare(0);
+      return take(vm, setShare, cancel.current.signal);
+    },
+    onSuccess: () => file.reset(),
+  });
+  const source = file.data;
+  return (
+    <Flex vertical gap="middle">
+      {words.t("imports.fileHint")}
+      <Upload
+        showUploadList={false}
+        disabled={work.isPending}
+        beforeUpload={(chosen) => {
+          work.reset();
+          file.mutate(chosen);
+          return false;
+        }}
+      >
+        <Button disabled={work.isPending}>{file.variables?.name ?? words.t("imports.choose")}</Button>
+      </Upload>
+      {file.error ? <Alert type="error" showIcon message={words.t("imports.unreadable")} /> : null}
+      {work.error && work.error.name !== "AbortError" ? (
+        <Alert
+          type="error"
+          showIcon
+          message={work.error instanceof DamagedError ? words.t("imports.damaged") : work.error.message}
+        />
+      ) : null}
+      {work.data ? <Alert type="success" showIcon message={`${words.t("imports.done")} ${work.data.name}`} /> : null}
+      {source ? (
+        <TargetForm<Firmware>
+          key={file.submittedAt}
+          source={source}
+          isBusy={work.isPending}
+          onImport={(target) => work.mutate({ ...source, ...target })}
+        >
+          <Form.Item name="firmware" label={words.t("newVm.firmware")} initialValue={source.firmware}>
+            <Select options={["bios", "uefi"].map((value) => ({ value, label: value.toUpperCase() }))} />
+          </Form.Item>
+        </TargetForm>
+      ) : null}
+      {work.isPending ? (
+        <Flex gap="middle">
+          <Progress aria-label={words.t("imports.title")} percent={Math.floor(share * 100)} status="active" />
+          <Button onClick={() => cancel.current.abort()}>{words.t("imports.cancel")}</Button>
+        </Flex>
+      ) : null}
+    </Flex>
+  );
+}

@@ -1,0 +1,82 @@
+import { useQuery } from "@tanstack/react-query";
+import { Button, Form, Input, Select } from "antd";
+import type { ReactNode } from "react";
+import { client, unwrap } from "../api/client";
+import { useWords } from "../common/Words";
+import { useDirectories } from "../storage/volumes";
+
+export interface Target {
+  name: string;
+  cluster: string;
+  datastore: string;
+  networks: string[];
+}
+
+interface Props<More> {
+  source: { name: string; networks?: string[] };
+  isBusy: boolean;
+  onImport: (target: Target & More) => void;
+  /** The fields of `More`. */
+  children?: ReactNode;
+}
+
+/** Asks for the name, the datastore and the networks of an imported VM. */
+export function TargetForm<More = unknown>({ source, isBusy, onImport, children }: Props<More>) {
+  const words = useWords();
+  const stores = useDirectories().data;
+  const hosts = useQuery({
+    queryKey: ["hosts"],
+    queryFn: async () => unwrap("hosts", await client.GET("/hosts")).items,
+  }).data;
+  if (!stores || !hosts) return null;
+  const known = [...new Set(hosts.flatMap((host) => host.networks.map((network) => network.name)))];
+  const cards = (source.networks ?? []).map((name, slot) => ({ name, slot }));
+  return (
+    <Form<Target & More>
+      layout="vertical"
+      disabled={isBusy}
+      style={{ maxWidth: 480 }}
+      initialValues={{
+        name: source.name.replace(/[^\w.-]+/g, "-"),
+        datastore: stores[0]?.id,
+        networks: cards.map((card) => known.find((name) => name === card.name)),
+      }}
+      onFinish={(values) =>
+        onImport({
+          ...values,
+          networks: values.networks ?? [],
+          cluster: stores.find((store) => store.id === values.datastore)?.cluster.name ?? "",
+        })
+      }
+    >
+      <Form.Item
+        name="name"
+        label={words.t("table.name")}
+        rules={[{ required: true, pattern: /^[A-Za-z0-9][\w.-]*$/, message: words.t("imports.nameRule") }]}
+      >
+        <Input />
+      </Form.Item>
+      <Form.Item
+        name="datastore"
+        label={words.t("volume.datastore")}
+        rules={[{ required: true, message: words.t("volume.noDirectory") }]}
+      >
+        <Select options={stores.map((store) => ({ value: store.id, label: store.name }))} />
+      </Form.Item>
+      {cards.map(({ name, slot }) => (
+        <Form.Item
+          key={slot}
+          name={["networks", slot]}
+          label={words.t("imports.card", { name })}
+          rules={[{ required: true }]}
+        >
+          <Select options={known.map((value) => ({ value }))} />
+        </Form.Item>
+      ))}
+      {children}
+      <Button type="primary" htmlType="submit" loading={isBusy}>
+        {words.t("imports.title")}
+      </Button>
+    </Form>
+  );
+}

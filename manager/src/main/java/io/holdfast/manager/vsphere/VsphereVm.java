@@ -1,0 +1,203 @@
+package io.holdfast.manager.vsphere;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A VM of vSphere that is powered off, and whose disks can be copied. Every refusal is a {@link ProblemException}. */
+public final class VsphereVm {
+    private static final String TYPE = "VirtualMachine";
+    private static final String POWER = "runtime.powerState";
+    private static final String CONNECTION = "runtime.connectionState";
+    private static final Pattern DESCRIPTOR = Pattern.compile("\\[(.+?)] (.+)\\.vmdk");
+
+    /** The file that holds a disk's bytes as the guest sees them. */
+    record FlatDisk(String datastore, String file, long sizeBytes) {}
+
+    private record Listed(String id, String name, String datacenter, boolean off) {}
+
+    private final VsphereLogin login;
+    private final Listed listed;
+    private final String datacenterPath;
+    private final VsphereData config;
+    private final List<FlatDisk> disks;
+    private final List<String> networks;
+
+    /** Reads the VM of this name or managed object id. */
+    public VsphereVm(VsphereLogin login, String asked) {
+        this.login = login;
+        try (VsphereClient client = new VsphereClient(login)) {
+            List<Listed> found = all(client).stream()
+                    .filter(vm -> vm.id().equals(asked) || vm.name().equals(asked))
+                    .toList();
+            if (found.size() != 1) {
+                throw VsphereText.WHICH_VM.refusal(asked, found.size());
+            }
+            listed = found.getFirst();
+            datacenterPath = client.path(listed.datacenter());
+            config = configWhileOff(client, listed, VsphereText.RUNS);
+            disks = disksOf(config);
+            Map<String, String> portGroups = client.names("Network");
+            networks = cards(config).stream()
+                    .map(card -> portGroups.getOrDefault(
+                            card.text("backing", "port", "portgroupKey"), card.text("backing", "deviceName")))
+                    .toList();
+        }
+    }
+
+    /** Every VM that the user sees, as the REST interface lists them. */
+    public static ArrayNode list(VsphereLogin login) {
+        ArrayNode items = JsonNodeFactory.instance.arrayNode();
+        try (VsphereClient client = new VsphereClient(login)) {
+            all(client).forEach(vm -> items.add(json(vm)));
+        }
+        return items;
+    }
+
+    /** This VM as the list shows it, with the networks of its cards. */
+    public ObjectNode json() {
+        ObjectNode result = json(listed);
+        networks.forEach(result.putArray("networks")::add);
+        return result;
+    }
+
+    private static ObjectNode json(Listed vm) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("id", vm.id())
+                .put("name", vm.name())
+                .put("off", vm.off());
+    }
+
+    private static List<Listed> all(VsphereClient client) {
+        List<Listed> all = new ArrayList<>();
+        for (String datacenter : client.names("Datacenter").keySet()) {
+            client.within(TYPE, "Datacenter", datacenter, "name", POWER, CONNECTION)
+                    .forEach((id, vm) ->
+                            all.add(new Listed(id, vm.property("name").text(), datacenter, off(vm))));
+        }
+        all.sort(Comparator.comparing(Listed::name));
+        return all;
+    }
+
+    /** A vCenter that has lost a host shows old power states. */
+    private static boolean off(VsphereData vm) {
+        return vm.property(POWER).text().equals("poweredOff")
+                && vm.property(CONNECTION).text().equals("connected");
+    }
+
+    private static VsphereData configWhileOff(VsphereClient client, Listed vm, VsphereText otherwise) {
+        VsphereData now = client.object(TYPE, vm.id(), POWER, CONNECTION, "config");
+        if (!off(now)) {
+            throw otherwise.refusal(vm.name());
+        }
+        return now.property("config");
+    }
+
+    private static Stream<VsphereData> devices(VsphereData config) {
+        return config.at("hardware").all("device").stream()
+                .sorted(Comparator.comparingLong(device -> device.number("key")));
+    }
+
+    private static List<VsphereData> cards(VsphereData config) {
+        return devices(config)
+                .filter(device -> device.at("macAddress").present())
+                .toList();
+    }
+
+    private static List<FlatDisk> disksOf(VsphereData config) {
+        return devices(config)
+                .filter(device -> device.type().equals("VirtualDisk"))
+                .map(VsphereVm::flat)
+                .toList();
+    }
+
+    private static FlatDisk flat(VsphereData disk) {
+        VsphereData backing = disk.at("backing");
+        String name = backing.text("fileName");
+        // The flat file would lack everything that was written since the snapshot.
+        if (backing.at("parent").present()) {
+            throw VsphereText.SNAPSHOT.refusal(name);
+        }
+        Matcher file = DESCRIPTOR.matcher(name);
+        if (!file.matches()
+                || !backing.type().equals("VirtualDiskFlatVer2BackingInfo")
+                || backing.at("keyId").present()
+                || backing.text("sharing").equals("sharingMultiWriter")) {
+            throw VsphereText.DISK_KIND.refusal(name);
+        }
+        return new FlatDisk(
+                file.group(1),
+                file.group(2) + "-flat.vmdk",
+                Math.max(disk.number("capacityInBytes"), disk.number("capacityInKB") << 10));
+    }
+
+    /**
+     * The body of a request for the same VM here, with new disks, and with devices that need no extra drivers.
+     *
+     * @param name empty: as in vSphere
+     * @param chosen the network of each card; empty: networks of the same names
+     */
+    public ObjectNode definition(String name, String datastore, List<String> chosen) {
+        List<String> here = chosen.isEmpty() ? networks : chosen;
+        if (here.size() != networks.size()) {
+            throw VsphereText.NETWORKS.refusal(listed.name(), networks);
+        }
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", name.isEmpty() ? listed.name() : name)
+                .put("cpuCores", config.number("hardware", "numCPU"))
+                .put("memoryBytes", config.number("hardware", "memoryMB") << 20);
+        disks.forEach(disk ->
+                body.withArray("disks").addObject().put("datastore", datastore).put("sizeBytes", disk.sizeBytes()));
+        Iterator<String> network = here.iterator();
+        cards(config)
+                .forEach(card -> body.withArray("nics")
+                        .addObject()
+                        .put("network", network.next())
+                        .put("mac", card.text("macAddress")));
+        String uefi = config.flag("bootOptions", "efiSecureBootEnabled") ? "secure-boot" : "uefi";
+        body.putObject("hardware")
+                .put("firmware", config.text("firmware").equals("efi") ? uefi : "bios")
+                .put("windows", config.text("guestId").startsWith("win"))
+                .put("diskBus", "sata")
+                .put("nicModel", "e1000e");
+        return body;
+    }
+
+    /** Takes the content of a disk. */
+    interface Copier {
+        void copy(InputStream content) throws IOException;
+    }
+
+    /** Signs in anew for each disk, because a session expires after half an hour. */
+    void read(int disk, Copier copier) {
+        try (VsphereClient client = new VsphereClient(login);
+                InputStream content = client.open(datacenterPath, disks.get(disk))) {
+            copier.copy(content);
+        } catch (IOException brokenOff) {
+            throw VsphereText.UNREACHABLE.refusal(login.url(), brokenOff);
+        }
+    }
+
+    /** Throws if the VM runs now, or if its configuration has another version than before the copy. */
+    void checkUnchanged() {
+        try (VsphereClient client = new VsphereClient(login)) {
+            VsphereData now = configWhileOff(client, listed, VsphereText.CHANGED);
+            if (!now.text("changeVersion").equals(config.text("changeVersion"))
+                    || !disksOf(now).equals(disks)) {
+                throw VsphereText.CHANGED.refusal(listed.name());
+            }
+        }
+    }
+}

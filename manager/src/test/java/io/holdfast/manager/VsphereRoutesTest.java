@@ -1,0 +1,241 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports from VMware's simulator, which Debian's Go builds from {@code vcsim.go}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class VsphereRoutesTest {
+    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final String PASSWORD = "s<&>t";
+    private static final String RULES = "PUT /clusters/default/rules/vsphere-";
+    private static final List<String> WRITES = """
+            PATCH /clusters/default/policy {"actions":{"fault-ok-ok":"stop-and-restart"}}
+            PATCH /vms/1 {"priority":"highest"}
+            PATCH /vms/1 {"nextWhen":"guest-heartbeat","heartbeatWaitMillis":300000}
+            PATCH /vms/1 {"hungAction":"alarm"}
+            PATCH /vms/1/policy {"actions":{"fault-ok-ok":"keep"}}
+            PATCH /vms/2 {"priority":"low"}
+            PATCH /vms/2 {"nextWhen":"delay","delayMillis":20000}
+            PATCH /vms/2 {"hungAction":"reset","hungAfterMillis":120000}
+            PATCH /vms/3 {"priority":"never"}
+            PATCH /vms/3 {"nextWhen":"started"}
+            PATCH /vms/3 {"hungAction":"reset","hungAfterMillis":120000}
+            @spread {"kind":"apart","strict":true,"vms":["vm1","vm2"]}
+            @--a7242 {"kind":"together","strict":false,"vms":["vm2","vm3"]}
+            @licence {"kind":"vm-host","strict":true,"vms":["vm1"],"hosts":[{"host":"host1"}]}
+            @away {"kind":"vm-host","strict":false,"vms":["vm2"],"hosts":[{"host":"host2"}]}
+            @order.vm2 {"kind":"depends-on","vm":"vm2","dependsOn":["vm1"]}
+            """.replace("@", RULES).lines().toList();
+
+    @TempDir
+    static Path directory;
+
+    private final TwinAgents agents = new TwinAgents();
+    private TestManager manager;
+    private SmallCluster cluster;
+    private Process simulator;
+    private List<String> server = List.of();
+
+    @BeforeAll
+    void start() throws Exception {
+        // Without the optimiser the first build takes half as long; later ones come from the cache.
+        ProcessBuilder go = new ProcessBuilder(
+                "go",
+                "run",
+                "-gcflags=github.com/...=-N -l -dwarf=false",
+                "-ldflags=-s -w",
+                "src/test/resources/vcsim.go");
+        go.environment()
+                .putAll(Map.of(
+                        "GO111MODULE",
+                        "off",
+                        "GOPATH",
+                        "/usr/share/gocode",
+                        "GOCACHE",
+                        Path.of("../.tools/go-cache")
+                                .toAbsolutePath()
+                                .normalize()
+                                .toString()));
+        Path log = Path.of("target/vcsim.log");
+        simulator = go.redirectError(log.toFile()).start();
+        String said = simulator.inputReader().readLine();
+        assertThat(said).as(Files.readString(log)).isNotNull();
+        server = List.of(said.split(" "));
+        TestManager.Panel panel = new TestManager.Panel();
+        manager = TestManager.start(directory, agents, panel);
+        cluster = SmallCluster.build(manager, agents, panel, 2, 3);
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        simulator.getOutputStream().close();
+        simulator.waitFor();
+        manager.close();
+        agents.close();
+    }
+
+    private ObjectNode login() {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("url", "https://" + server.get(0))
+                .put("thumbprint", server.get(1))
+                .put("user", "reader")
+                .put("password", PASSWORD);
+    }
+
+    private JsonNode rules(ObjectNode body, String... names) {
+        for (String pair : names) {
+            body.withArray("names")
+                    .addObject()
+                    .put("there", "DC0_C0_" + pair.split("=", 2)[0])
+                    .put("here", pair.split("=", 2)[1]);
+        }
+        return manager.post("/vsphere/rules/preview", body.toString()).body();
+    }
+
+    private List<String> writes(JsonNode plan) {
+        return plan.findValues("request").stream()
+                .map(write ->
+                        write.path("method").asText() + " " + write.path("path").asText() + " " + write.path("body"))
+                .map(line -> line.replace(cluster.vmId("vm1"), "1")
+                        .replace(cluster.vmId("vm2"), "2")
+                        .replace(cluster.vmId("vm3"), "3"))
+                .toList();
+    }
+
+    @Test
+    void showsEverySettingSideBySideAndChangesNothing() {
+        JsonNode plan = rules(login(), "RP0_VM0=vm1", "RP0_VM1=vm2", "RP0_VM2=vm3", "H0=host1", "H1=host2");
+        assertThat(plan.path("items"))
+                .as("%s", plan)
+                .extracting(line ->
+                        line.path("name").asText() + " " + line.path("vsphere").asText() + " "
+                                + line.path("holdfast").asText())
+                .contains(
+                        "DC0_C0_RP0_VM0 restartPriority=highest priority=highest",
+                        "DC0_C0_RP0_VM0 DRS manual no counterpart",
+                        "spread separate 3 VMs left out: no single match for DC0_C0_RP0_VM3; map its name",
+                        "rack front must run on rack2 left out: no single match for DC0_C0_H2; map its name",
+                        "old enabled=false left out: the rule is switched off");
+        assertThat(writes(plan)).isEqualTo(WRITES);
+        assertThat(manager.get("/clusters/default/rules").items()).isEmpty();
+    }
+
+    @Test
+    void twoVmsOfOneNameGiveTheirSettingsToNone() {
+        assertThat(writes(rules(login(), "RP0_VM0=vm1", "RP0_VM2=vm1"))).containsExactly(WRITES.getFirst());
+    }
+
+    @Test
+    void aStrangeCertificateAWrongPasswordOrAMistypedNameIsRefused() {
+        assertThat(rules(login().put("thumbprint", "")).toString()).contains("vsphere-untrusted");
+        assertThat(rules(login().put("thumbprint", "00")).toString()).contains("its fingerprint is");
+        assertThat(rules(login().put("url", "http://" + server.get(0))).toString())
+                .contains("field-value");
+        assertThat(rules(login().put("password", "wrong")).toString()).contains("refuses Login");
+        assertThat(rules(login().put("from", "other")).toString()).contains("vsphere-which-cluster", "DC0_C0");
+        assertThat(rules(login(), "typo=vm1").toString()).contains("typo=vm1");
+    }
+
+    private void source(String state) throws IOException {
+        simulator.outputWriter().append(state + "\n").flush();
+        assertThat(simulator.inputReader().readLine()).isEqualTo("done");
+    }
+
+    private RestClient.Answer begin(String network) {
+        ObjectNode body = login().put("vm", "old shop").put("name", "shop").put("datastore", "shared");
+        body.putArray("networks").add(network);
+        return manager.post("/imports", body.toString());
+    }
+
+    private TwinTransfers.Arrival copied() throws IOException {
+        source("poweredOff");
+        RestClient.Answer begun = begin("business");
+        assertThat(begun.status()).as("%s", begun.body()).isEqualTo(202);
+        return await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
+    }
+
+    private String outcome() {
+        return await().atMost(SOON)
+                .until(
+                        () -> manager.get("/imports/shop").body(),
+                        job -> !job.path("state").asText().equals("running"))
+                .toString();
+    }
+
+    private void nothingIsLeft() {
+        assertThat(manager.get("/vms/shop").status()).isEqualTo(404);
+        assertThat(manager.get("/volumes").items()).isEmpty();
+        assertThat(agents.files).isEmpty();
+    }
+
+    @Test
+    void onlyAVmThatIsOffAndHasItsNetworksHereIsCopied() throws Exception {
+        source("poweredOn");
+        assertThat(manager.post("/vsphere/vms/preview", login().toString()).items())
+                .hasSize(8);
+        assertThat(begin("business").code()).isEqualTo("vsphere-runs");
+        source("snapshot");
+        assertThat(begin("business").code()).isEqualTo("vsphere-snapshot");
+        source("poweredOff");
+        assertThat(manager.post(
+                                "/vsphere/vms/preview",
+                                login().put("vm", "old shop").toString())
+                        .body()
+                        .toString())
+                .contains("DC0_DVPG0");
+        assertThat(begin("typo").code()).isEqualTo("reject-unknown-network");
+        nothingIsLeft();
+    }
+
+    @Test
+    void aCancelledImportLeavesNothing() throws Exception {
+        var _ = copied();
+        manager.post("/imports/shop/actions/cancel", "");
+        assertThat(outcome()).contains("cancelled");
+        nothingIsLeft();
+    }
+
+    @Test
+    void aSourceThatRanDuringTheCopyLeavesNothing() throws Exception {
+        TwinTransfers.Arrival disk = copied();
+        source("poweredOn");
+        source("poweredOff");
+        disk.answer().run();
+        assertThat(outcome()).contains("vsphere-changed");
+        nothingIsLeft();
+    }
+
+    @Test
+    void aVmComesWithItsDiskFirmwareAndMacAddressAndThePasswordIsNotKept() throws Exception {
+        TwinTransfers.Arrival disk = copied();
+        assertThat(disk.content().toStringUtf8())
+                .startsWith("the shop's system")
+                .hasSize(1 << 20);
+        assertThat(manager.get("/vms/shop").status()).isEqualTo(404);
+        disk.answer().run();
+        assertThat(outcome()).contains("done", "\"percent\":100").doesNotContain(PASSWORD);
+        assertThat(cluster.vm("shop").toString())
+                .contains("uefi", "sata", "e1000e", "\"windows\":true", "00:0c:29:", "134217728");
+        assertThat(manager.get("/audit").body().toString()).contains("/imports").doesNotContain(PASSWORD);
+        manager.send("DELETE", "/vms/shop", null);
+        manager.send("DELETE", "/volumes/shop-disk0", null);
+    }
+}
