@@ -25,6 +25,7 @@ again:  incl 0x8000
         hlt
         jmp again
 disk:   movb drive, %dl
+        movw $1, packet+2       # The BIOS zeroes the count after an error, such as the notice that a SCSI disk has grown.
         movw $packet, %si
         int $0x13
         ret
