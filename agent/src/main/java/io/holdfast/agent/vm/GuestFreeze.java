@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GuestFreeze implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(GuestFreeze.class);
+    private static final String PING = "{\"execute\":\"guest-ping\"}";
     private static final String FREEZE = "{\"execute\":\"guest-fsfreeze-freeze\"}";
     private static final String THAW = "{\"execute\":\"guest-fsfreeze-thaw\"}";
     /** Windows gives up after 10 s, too. */
@@ -36,19 +37,23 @@ public final class GuestFreeze implements Runnable {
 
     /** It is frozen, or may be. */
     boolean concerns(String uuid) {
-        return Files.exists(directory.resolve(uuid));
+        return wanted.contains(uuid) || Files.exists(directory.resolve(uuid));
     }
 
     /** Says that it is about to be frozen: from now on it isn't moved. */
-    void announce(String uuid) throws IOException {
+    void announce(String uuid) {
         wanted.add(uuid);
-        Files.writeString(directory.resolve(uuid), "");
     }
 
     /** True: every file system of the guest is frozen. False: it has no agent, or that failed. In any case thaw it. */
     boolean freeze(String uuid) {
         try {
             announce(uuid);
+            // A guest agent that hangs gets no order. It might obey much later, and until then the VM could not move.
+            if (hypervisor.askGuest(uuid, PING, SECONDS).isEmpty()) {
+                return false;
+            }
+            Files.writeString(directory.resolve(uuid), "");
             return hypervisor.askGuest(uuid, FREEZE, SECONDS).contains("\"return\"");
         } catch (IOException | Hypervisor.Failure e) {
             LOG.info("guest {} isn't frozen: {}", uuid, e.getMessage());
@@ -58,7 +63,9 @@ public final class GuestFreeze implements Runnable {
 
     void thaw(String uuid) {
         wanted.remove(uuid);
-        thawLeft(uuid);
+        if (concerns(uuid)) {
+            thawLeft(uuid);
+        }
     }
 
     private void thawLeft(String uuid) {

@@ -27,6 +27,7 @@ class GuestFreezeTest {
     private @Nullable Thread thread;
     private volatile boolean frozen;
     private volatile boolean answers = true;
+    private volatile boolean hung;
 
     private GuestFreeze freeze() throws IOException {
         return new GuestFreeze(directory, (Hypervisor) Proxy.newProxyInstance(
@@ -41,6 +42,9 @@ class GuestFreezeTest {
     }
 
     private String carryOut(String command) {
+        if (command.contains("guest-ping")) {
+            return hung ? "" : "{\"return\":{}}";
+        }
         frozen = command.contains("fsfreeze-freeze") || (frozen && !answers);
         return answers ? "{\"return\":1}" : "";
     }
@@ -91,5 +95,16 @@ class GuestFreezeTest {
         assertThat(left()).hasSize(1);
         answers = true;
         await().until(() -> !frozen && left().isEmpty());
+    }
+
+    @Test
+    void hungGuestAgentGetsNoOrderAndHoldsUpNoMove() throws IOException {
+        GuestFreeze freeze = freeze();
+        hung = true;
+        answers = false;
+        assertThat(freeze.freeze(GUEST)).isFalse();
+        freeze.thaw(GUEST);
+        assertThat(frozen).isFalse();
+        assertThat(freeze.concerns(GUEST)).isFalse();
     }
 }
