@@ -1954,6 +1954,14 @@ paths:
       responses:
         '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
+  /backup-signing-key:
+    post:
+      operationId: showBackupSigningKey
+      x-role: administrator
+      summary: Show the key with which this site signs backups. A second site needs it.
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [signingSecret], properties: {signingSecret: {type: string}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /backup-status:
     get:
       operationId: getBackupStatus
@@ -2265,6 +2273,7 @@ components:
         password: {type: string, description: 'Encrypts the repository; 8 to 500 characters'}
         login: {type: string, description: 'Access key of S3, or user of a REST server'}
         loginSecret: {type: string}
+        signingSecret: {type: string, description: 'The signing key of another site whose backups are in the repository'}
         appendOnly: {type: boolean, description: 'Holdfast deletes nothing there'}
     BackupPolicyChange:
       type: object
@@ -2326,7 +2335,7 @@ components:
         testFailure: {type: string}
     VmBackup:
       type: object
-      required: [id, vm, takenAt, policy, frozen, incremental, damaged, readBytes, disks]
+      required: [id, vm, takenAt, policy, frozen, incremental, damaged, verified, readBytes, disks]
       properties:
         id: {type: string}
         vm: {$ref: '#/components/schemas/Reference'}
@@ -2335,6 +2344,7 @@ components:
         frozen: {type: boolean, description: 'The guest agent froze the file systems'}
         incremental: {type: boolean}
         damaged: {type: boolean, description: 'The repository lacks a layer'}
+        verified: {type: boolean, description: 'This site or a trusted one has signed it'}
         readBytes: {type: integer, format: int64}
         disks: {type: array, items: {type: object, required: [id, sizeBytes], properties: {id: {type: string}, sizeBytes: {type: integer, format: int64}}}}
     RestoreRequest:
@@ -2345,6 +2355,7 @@ components:
         disk: {type: string, description: 'Only this disk, as a volume'}
         datastore: {type: string, description: 'Default: the datastore of the former name'}
         network: {type: string, description: 'For all interfaces. Default: the former networks'}
+        unverified: {type: boolean, description: 'Accept a backup without a valid signature'}
     SnapshotPlan:
       type: object
       required: [everyMinutes, keep]

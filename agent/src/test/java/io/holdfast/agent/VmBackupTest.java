@@ -3,6 +3,8 @@ package io.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Parser;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
@@ -34,12 +36,17 @@ import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.TakeBackup;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Welcome;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,6 +112,7 @@ class VmBackupTest {
         #!/bin/bash
         cd %s
         echo "$@" >>arguments
+        [ "$2" = snapshots ] && [ -e repository/listing ] && exec cat repository/listing
         if [ "$2" = backup ]; then
           [ -e held ] && touch waiting
           while [ -e held ]; do read -t 0.05 <> <(:); done
@@ -287,6 +295,67 @@ class VmBackupTest {
         assertThat(list()).hasSize(1);
     }
 
+    @Test
+    void listOfMoreThanTwentyThousandSnapshotsArrivesWhole() throws Exception {
+        String pair = """
+        {id: 'aID', tree: 'ID', time: '2020-01-01T00:00:00Z', tags: ['holdfast-layer', 'vm=VM']},
+        {id: 'bID', tags: ['holdfast-vm', 'vm=VM', 'backup=ID', 'taken=1', 'read=1', 'disk.disk0=1:ID']}""";
+        Files.writeString(
+                directory.resolve("repository/listing"),
+                IntStream.range(0, 10_500)
+                        .mapToObj(number -> pair.replace(
+                                        "ID", HexFormat.of().toHexDigits(number).repeat(3))
+                                .replace("VM", "vm" + number % 500))
+                        .collect(Collectors.joining(",", "[", "]"))
+                        .replaceAll("(\\w+): ", "'$1': ")
+                        .replace('\'', '"'));
+        assertThat(messages(
+                        StoredBackup.parser(),
+                        BackupWork.newBuilder().setList(ListBackups.newBuilder().setStreamed(true))))
+                .hasSize(10_500)
+                .noneMatch(StoredBackup::getDamaged);
+    }
+
+    @Test
+    void copyOfTheTrueTagsDoesNotMakeAForgedManifestTrue() throws Exception {
+        backUp("a");
+        String reference = "a@" + list().getFirst().getDigest();
+        String restic = "RESTIC_PASSWORD='" + PASSWORD + "' restic -q --no-cache -r ../repository ";
+        String forge = "echo '{definition: 666}' | " + restic
+                + "backup --stdin --stdin-filename vm.json --time '2020-01-01 00:00:00' $(grep -o -- '--tag=holdfast-vm.*' ../arguments | tail -1)";
+        shell(forge + "; " + forge + ",content=");
+        assertThat(list())
+                .extracting(backup -> "a@" + backup.getDigest())
+                .filteredOn(reference::equals)
+                .hasSize(2);
+        assertThat(done(begin(BackupWork.newBuilder()
+                                .setList(ListBackups.newBuilder().setBackupId(reference))))
+                        .getDefinition())
+                .isEqualTo("{\"cpuCores\":1}");
+    }
+
+    private <T> List<T> messages(Parser<T> parser, BackupWork.Builder work) throws Exception {
+        InputStream in = output(work).newInput();
+        List<T> all = new ArrayList<>();
+        for (T one = parser.parseDelimitedFrom(in); one != null; one = parser.parseDelimitedFrom(in)) {
+            all.add(one);
+        }
+        return all;
+    }
+
+    private ByteString output(BackupWork.Builder work) {
+        BackupWork.Builder poll = BackupWork.newBuilder().setJobId(begin(work)).setSignal(BackupSignal.BACKUP_POLL);
+        ByteString.Output all = ByteString.newOutput();
+        await().atMost(SOON).pollInterval(Duration.ofMillis(30)).until(() -> {
+            CommandResult result =
+                    manager.ask(Command.newBuilder().setBackupWork(poll.setOutputBytes(all.size())), SOON);
+            assertThat(result.getMessage()).isEmpty();
+            result.getBackupProgress().getOutput().writeTo(all);
+            return result.getBackupProgress().getFinished();
+        });
+        return all.toByteString();
+    }
+
     private Datastore datastore() {
         return Datastore.newBuilder()
                 .setDatastoreId("nfs-1")
@@ -419,7 +488,10 @@ class VmBackupTest {
     private CommandResult signal(String job, BackupSignal signal) {
         return manager.ask(
                 Command.newBuilder()
-                        .setBackupWork(BackupWork.newBuilder().setJobId(job).setSignal(signal)),
+                        .setBackupWork(BackupWork.newBuilder()
+                                .setJobId(job)
+                                .setSignal(signal)
+                                .setSignature("signed")),
                 SOON);
     }
 

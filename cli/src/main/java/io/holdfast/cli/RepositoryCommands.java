@@ -17,7 +17,7 @@ final class RepositoryCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: list, add or remove");
+        throw root.wrong("say what to do: list, add, signing-key or remove");
     }
 
     @Command(name = "list", description = "All repositories")
@@ -49,12 +49,17 @@ final class RepositoryCommands implements Runnable {
                             defaultValue = "",
                             description = "Access key or user; its secret is read from HOLDFAST_REPOSITORY_SECRET")
                     String login,
-            @Option(names = "--append-only", description = "Holdfast deletes nothing there") boolean appendOnly) {
+            @Option(names = "--append-only", description = "Holdfast deletes nothing there") boolean appendOnly,
+            @Option(names = "--other-site", description = "Trust the site whose signing key is in HOLDFAST_SIGNING_KEY")
+                    boolean otherSite) {
         Session session = root.session();
         ObjectNode body = Json.object()
                 .put("location", location)
                 .put("password", secret("HOLDFAST_REPOSITORY_PASSWORD"))
                 .put("appendOnly", appendOnly);
+        if (otherSite) {
+            body.put("signingSecret", secret("HOLDFAST_SIGNING_KEY"));
+        }
         if (!login.isEmpty()) {
             body.put("login", login).put("loginSecret", secret("HOLDFAST_REPOSITORY_SECRET"));
         }
@@ -63,6 +68,13 @@ final class RepositoryCommands implements Runnable {
                         session, () -> session.api().put(ApiClient.path("backup-repositories", name), body)),
                 "repository.added",
                 name);
+    }
+
+    @Command(name = "signing-key", description = "Shows the key with which this site signs backups")
+    int signingKey() {
+        Session session = root.session();
+        String answer = session.api().post("/backup-signing-key", null);
+        return session.done(answer, "repository.signingKey", Json.string(Json.parse(answer), "signingSecret"));
     }
 
     private String secret(String variable) {

@@ -2,10 +2,10 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,12 +44,7 @@ final class VmBackupCommands implements Runnable {
     @Command(name = "create", description = "Backs a VM up now, also while it runs")
     int create(
             @Parameters(paramLabel = "VM", description = "Name or id") String vm,
-            @Option(
-                            names = "--repository",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Default: the only one")
-                    String repository,
+            @Mixin RepositoryOption repository,
             @Option(names = "--full", description = "Read all data, not only the changes") boolean full) {
         Session session = root.session();
         return follow(
@@ -58,7 +53,7 @@ final class VmBackupCommands implements Runnable {
                         .post(
                                 ApiClient.path("vms", vm, "backups"),
                                 Json.object()
-                                        .put("repository", chosen(session, repository))
+                                        .put("repository", repository.chosen(root, session))
                                         .put("full", full)));
     }
 
@@ -66,15 +61,10 @@ final class VmBackupCommands implements Runnable {
     int list(
             @Parameters(paramLabel = "VM", arity = "0..1", defaultValue = "", description = "Only those of this VM")
                     String vm,
-            @Option(
-                            names = "--repository",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Default: the only one")
-                    String repository) {
+            @Mixin RepositoryOption repository) {
         Session session = root.session();
-        return session.show(backups(session, chosen(session, repository), vm), answer -> {
-            Table table = session.table("id", "vm", "time", "kind", "frozen", ">read", "backupPolicy");
+        return session.show(backups(session, repository.chosen(root, session), vm), answer -> {
+            Table table = session.table("id", "vm", "time", "kind", "frozen", "verified", ">read", "backupPolicy");
             for (JsonNode item : answer.path("items")) {
                 String kind = item.path("damaged").asBoolean()
                         ? "damaged"
@@ -85,6 +75,7 @@ final class VmBackupCommands implements Runnable {
                         time(item, "takenAt"),
                         Cell.of(session.words().of("vmBackup." + kind)),
                         View.yesNo(session, item.path("frozen").asBoolean()),
+                        View.yesNo(session, item.path("verified").asBoolean()),
                         View.size(item, "readBytes"),
                         View.value(item, "policy"));
             }
@@ -97,14 +88,7 @@ final class VmBackupCommands implements Runnable {
             description = "Restores a VM or one disk into new volumes; overwrites nothing",
             footer = {"", "Example: vm-backup restore web1 --name web1-restored"})
     int restore(
-            @Parameters(paramLabel = "BACKUP", description = "Id, or the name of a VM for its latest backup")
-                    String backup,
-            @Option(
-                            names = "--repository",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Default: the only one")
-                    String repository,
+            @Mixin BackupChoice backup,
             @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "", description = "Default: the usual one")
                     String cluster,
             @Option(names = "--name", paramLabel = "NAME", defaultValue = "", description = "Default: the former name")
@@ -126,11 +110,14 @@ final class VmBackupCommands implements Runnable {
                             paramLabel = "NAME",
                             defaultValue = "",
                             description = "For all interfaces. Default: the former ones")
-                    String network) {
+                    String network,
+            @Option(names = "--unverified", description = "Accept a backup without a valid signature")
+                    boolean unverified) {
         Session session = root.session();
-        String path = path(session, repository, backup, "restore");
-        ObjectNode body = given(
-                Map.of("cluster", cluster, "name", name, "disk", disk, "datastore", datastore, "network", network));
+        String path = backup.path(root, session) + "/actions/restore";
+        ObjectNode body = given(Map.of(
+                        "cluster", cluster, "name", name, "disk", disk, "datastore", datastore, "network", network))
+                .put("unverified", unverified);
         String answer = reading(session, () -> session.api().post(path, body));
         JsonNode restored = Json.parse(answer);
         for (JsonNode volume : restored.path("volumes")) {
@@ -151,51 +138,32 @@ final class VmBackupCommands implements Runnable {
             name = "test",
             description = "Starts a restored copy without a network, waits for its guest agent, and removes it")
     int test(
-            @Parameters(paramLabel = "BACKUP", description = "Id, or the name of a VM for its latest backup")
-                    String backup,
-            @Option(
-                            names = "--repository",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Default: the only one")
-                    String repository,
+            @Mixin BackupChoice backup,
             @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "", description = "Default: the usual one")
                     String cluster) {
         Session session = root.session();
         return follow(
                 session,
-                session.api().post(path(session, repository, backup, "test"), given(Map.of("cluster", cluster))));
+                session.api().post(backup.path(root, session) + "/actions/test", given(Map.of("cluster", cluster))));
     }
 
     @Command(name = "delete", description = "Deletes one backup; all others can still be restored")
-    int delete(
-            @Parameters(paramLabel = "ID") String id,
-            @Option(
-                            names = "--repository",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Default: the only one")
-                    String repository) {
+    int delete(@Parameters(paramLabel = "ID") String id, @Mixin RepositoryOption repository) {
         Session session = root.session();
-        String path =
-                ApiClient.path("backup-repositories", chosen(session, repository), "backups", id, "actions", "delete");
+        String path = ApiClient.path(
+                "backup-repositories", repository.chosen(root, session), "backups", id, "actions", "delete");
         return follow(session, reading(session, () -> session.api().post(path, null)));
     }
 
     @Command(name = "prune", description = "Deletes the backups that the policies no longer keep")
-    int prune(
-            @Option(
-                            names = "--repository",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Default: the only one")
-                    String repository) {
+    int prune(@Mixin RepositoryOption repository) {
         Session session = root.session();
         return follow(
                 session,
                 session.api()
                         .post(
-                                ApiClient.path("backup-repositories", chosen(session, repository), "actions", "prune"),
+                                ApiClient.path(
+                                        "backup-repositories", repository.chosen(root, session), "actions", "prune"),
                                 null));
     }
 
@@ -249,35 +217,7 @@ final class VmBackupCommands implements Runnable {
                 : session.words().code(stage);
     }
 
-    private String chosen(Session session, String repository) {
-        if (!repository.isEmpty()) {
-            return repository;
-        }
-        List<String> names = session.api().read("/backup-repositories").findValuesAsText("name");
-        if (names.size() != 1) {
-            throw root.wrong(
-                    names.isEmpty()
-                            ? "there is no repository; add one: holdfast repository add NAME LOCATION"
-                            : "choose with --repository: " + String.join(", ", names));
-        }
-        return names.getFirst();
-    }
-
-    private String path(Session session, String repository, String backup, String action) {
-        String name = chosen(session, repository);
-        String id = backup;
-        if (!backup.matches("[0-9a-f-]{36}")) {
-            JsonNode all = Json.parse(backups(session, name, backup)).path("items");
-            if (all.findValues("vm").stream().distinct().count() != 1) {
-                throw root.wrong("repository " + name + " has backups of " + (all.isEmpty() ? "no VM" : "several VMs")
-                        + " named " + backup + "; take an id from: holdfast vm-backup list");
-            }
-            id = Json.string(all.path(0), "id");
-        }
-        return ApiClient.path("backup-repositories", name, "backups", id, "actions", action);
-    }
-
-    private static String backups(Session session, String repository, String vm) {
+    static String backups(Session session, String repository, String vm) {
         return reading(
                 session,
                 () -> session.api()

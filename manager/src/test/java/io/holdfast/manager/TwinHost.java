@@ -44,6 +44,9 @@ final class TwinHost {
     private final Set<AgentListener> connected = new HashSet<>();
     private volatile boolean slowStorage;
     private volatile boolean guestsAnswer;
+    /** The size of its datastores, all of it free; 0: unknown. */
+    volatile long datastoreBytes;
+
     private long reports;
     private long sequence;
     private long highestEpoch;
@@ -194,6 +197,8 @@ final class TwinHost {
                         .setAgeMillis(20)
                         .setLastWriteMillis(2)
                         .setSlow(slowStorage)
+                        .setCapacityBytes(datastoreBytes)
+                        .setFreeBytes(datastoreBytes)
                         .setHeld(true));
                 all.stream()
                         .filter(other -> other != this)

@@ -1,5 +1,6 @@
 package io.holdfast.manager;
 
+import io.holdfast.manager.backups.BackupSignatures;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupSignal;
 import io.holdfast.protocol.agent.BackupWork;
@@ -8,6 +9,7 @@ import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
 import io.holdfast.protocol.agent.TakeBackup;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +24,9 @@ final class TwinRepository {
     volatile boolean slow;
 
     volatile boolean full;
+    /** What new backups claim to build on. */
+    volatile List<StoredBackup> parents = List.of();
+
     private final Map<String, BackupWork> jobs = new ConcurrentHashMap<>();
     private final Set<String> files;
 
@@ -38,18 +43,25 @@ final class TwinRepository {
         BackupProgress.Builder progress = result.getBackupProgressBuilder().setFinished(true);
         switch (work.getKindCase()) {
             case TAKE -> {
-                StoredBackup backup = work.getTake().getBackup();
+                StoredBackup backup = work.getTake().getBackup().toBuilder()
+                        .setDigest("d")
+                        .setSignature(asked.getSignature())
+                        .build();
                 underWay.put(backup.getBackupId(), work.getTake());
                 progress.setAwaitsCommit(!slow)
                         .setFinished(asked.getSignal() == BackupSignal.BACKUP_COMMIT)
+                        .addAllParents(parents)
                         .addBackups(backup);
                 if (progress.getFinished()) {
-                    backups.put(backup.getBackupId(), work.getTake());
+                    backups.put(
+                            backup.getBackupId(),
+                            work.getTake().toBuilder().setBackup(backup).build());
                 }
             }
             case LIST ->
                 backups.forEach((id, take) -> {
-                    if (id.startsWith(work.getList().getBackupId())) {
+                    if (BackupSignatures.reference(take.getBackup())
+                            .startsWith(work.getList().getBackupId())) {
                         progress.setDefinition(take.getDefinition())
                                 .addBackups(take.getBackup().toBuilder()
                                         .addDisks(StoredDisk.newBuilder()
@@ -61,7 +73,12 @@ final class TwinRepository {
                 files.add(work.getRestore().getFile());
                 progress.setFinished(!slow);
             }
-            case PRUNE -> work.getPrune().getBackupIdsList().forEach(backups::remove);
+            case PRUNE ->
+                work.getPrune()
+                        .getBackupIdsList()
+                        .forEach(reference -> backups.values()
+                                .removeIf(take -> BackupSignatures.reference(take.getBackup())
+                                        .startsWith(reference)));
             default -> {}
         }
     }

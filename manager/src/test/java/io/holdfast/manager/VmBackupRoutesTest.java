@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.TakeBackup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,11 +30,12 @@ class VmBackupRoutesTest {
     private final TwinAgents agents = new TwinAgents();
     private final TestManager.Panel panel = new TestManager.Panel();
     private TestManager manager;
+    private SmallCluster cluster;
 
     @BeforeEach
     void begin() {
         manager = TestManager.start(directory, agents, panel);
-        SmallCluster.build(manager, agents, panel, 2, 0);
+        cluster = SmallCluster.build(manager, agents, panel, 2, 0);
         send(
                 201,
                 "POST",
@@ -149,6 +151,7 @@ class VmBackupRoutesTest {
                         .asText())
                 .isEmpty();
         assertThat(agents.starts()).hasSize(1);
+        until(() -> !agents.repository.backups.containsKey("expired"));
         assertThat(agents.repository.backups)
                 .containsKeys("foreign", manual.getBackup().getBackupId())
                 .doesNotContainKey("expired");
@@ -177,6 +180,55 @@ class VmBackupRoutesTest {
                 && manager.get("/volumes").items().size() == 1);
         assertThat(manager.get("/vms").items()).hasSize(1);
         assertThat(agents.files).hasSize(1);
+    }
+
+    @Test
+    void forgedBackupIsNotRestoredNotBuiltOnAndHidesNoTrueOne() {
+        String id = ended(backUp(), "done");
+        TakeBackup real = Objects.requireNonNull(agents.repository.backups.get(id));
+        StoredBackup forged = real.getBackup().toBuilder().setDigest("forged").build();
+        agents.repository.backups.put(
+                "forged",
+                real.toBuilder()
+                        .setBackup(forged)
+                        .setDefinition(real.getDefinition().replace("high", "low"))
+                        .build());
+        String restore = NAS + "/backups/" + id + "/actions/restore";
+        send(202, "POST", restore, "{'name': 'copy'}");
+        assertThat(manager.get("/vms/copy").body().path("priority").asText()).isEqualTo("high");
+
+        agents.repository.backups.remove(id);
+        assertThat(send(409, "POST", restore, "{'name': 'other'}").toString()).contains("backup-unverified");
+        send(202, "POST", restore, "{'name': 'other', 'unverified': true}");
+        agents.repository.parents = List.of(forged);
+        ended(backUp(), "failed");
+    }
+
+    @Test
+    void restoreTestThatWouldFillTheDatastoreMakesNothing() {
+        String id = ended(backUp(), "done");
+        List.of("host1", "host2").forEach(host -> cluster.host(host).datastoreBytes = 1_130_000);
+        until(() -> text("/datastores").contains("1130000"));
+        String job = send(202, "POST", NAS + "/backups/" + id + "/actions/test", "{}")
+                .path("id")
+                .asText();
+        assertThat(text("/backup-jobs/" + ended(job, "failed"))).contains("no room for a copy");
+        assertThat(agents.files).hasSize(1);
+    }
+
+    @Test
+    void waitingPruneLetsOtherJobsPass() {
+        String id = ended(backUp(), "done");
+        agents.repository.slow = true;
+        ended(backUp(), "running");
+        String prune = send(202, "POST", NAS + "/actions/prune", "").path("id").asText();
+        ended(
+                send(202, "POST", NAS + "/backups/" + id + "/actions/test", "{}")
+                        .path("id")
+                        .asText(),
+                "running");
+        agents.repository.slow = false;
+        ended(prune, "done");
     }
 
     private JsonNode send(int status, String method, String path, String body) {

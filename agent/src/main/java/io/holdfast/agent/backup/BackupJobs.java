@@ -13,7 +13,9 @@ import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.ListBackups;
 import io.holdfast.protocol.agent.RestoreDisk;
+import io.holdfast.protocol.agent.StoredBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +41,7 @@ public final class BackupJobs implements Runnable {
     private static final long WATCH_MILLIS = 250;
     private static final long SWEEP_MILLIS = 5000;
     private static final int MOST_JOBS = 32;
-    /** A whole catalogue can take a fifth of the agent's heap, and any viewer can ask for one. */
+    /** A list takes megabytes of the agent's small heap, and any viewer can ask for one. */
     private static final Semaphore WHOLE_LISTS = new Semaphore(2);
 
     /** The parts of the agent that jobs use. */
@@ -86,11 +88,11 @@ public final class BackupJobs implements Runnable {
             return Results.failed(id, "the agent has restarted, or has given the job up");
         }
         switch (work.getSignal()) {
-            case BACKUP_COMMIT -> job.commit();
+            case BACKUP_COMMIT -> job.commit(work.getSignature());
             case BACKUP_CANCEL -> job.fail("the job was cancelled");
             case BACKUP_POLL, UNRECOGNIZED -> {}
         }
-        CommandResult result = job.asked(id);
+        CommandResult result = job.asked(id, work);
         if (work.hasSignal() && result.getBackupProgress().getFinished()) {
             jobs.remove(work.getJobId());
         }
@@ -133,32 +135,57 @@ public final class BackupJobs implements Runnable {
         BackupProgress.Builder result = BackupProgress.newBuilder();
         switch (work.getKindCase()) {
             case OPEN -> restic.open(work.getOpen().getCreate());
-            case LIST -> list(restic, work.getList().getBackupId(), result);
+            case LIST -> list(job, restic, work.getList(), result);
             case TAKE -> result.addBackups(new BackupWriter(host, job, restic, work).write());
             case RESTORE -> restore(job, restic, work.getRestore(), work.getJobId());
             case PRUNE ->
-                Catalogue.read(restic, "").prune(Set.copyOf(work.getPrune().getBackupIdsList()));
+                Catalogue.prune(restic, job, Set.copyOf(work.getPrune().getBackupIdsList()));
             case SIGNAL, KIND_NOT_SET -> throw new IOException("this agent doesn't know the job; upgrade it");
         }
         return result;
     }
 
-    private static void list(Restic restic, String backupId, BackupProgress.Builder result)
+    private static void listAll(Job job, Restic restic, boolean streamed, BackupProgress.Builder result)
             throws IOException, InterruptedException {
-        if (backupId.isEmpty()) {
-            if (!WHOLE_LISTS.tryAcquire(20, TimeUnit.SECONDS)) {
-                throw new IOException("this host is reading other lists of backups; try again in a moment");
-            }
-            try {
-                Catalogue all = Catalogue.read(restic, "");
-                all.entries().forEach(entry -> result.addBackups(all.judged(entry)));
-            } finally {
-                WHOLE_LISTS.release();
-            }
+        if (!WHOLE_LISTS.tryAcquire(20, TimeUnit.SECONDS)) {
+            throw new IOException("this host is reading other lists of backups; try again in a moment");
+        }
+        try {
+            job.streams()
+                    .send(out -> Catalogue.inParts(restic, job, part -> {
+                        for (Catalogue.Entry entry : part.entries()) {
+                            if (streamed) {
+                                part.judged(entry).writeDelimitedTo(out);
+                            } else {
+                                result.addBackups(part.judged(entry));
+                            }
+                        }
+                    }));
+        } finally {
+            WHOLE_LISTS.release();
+        }
+    }
+
+    private static void list(Job job, Restic restic, ListBackups asked, BackupProgress.Builder result)
+            throws IOException, InterruptedException {
+        String reference = asked.getBackupId();
+        if (reference.isEmpty()) {
+            listAll(job, restic, asked.getStreamed(), result);
             return;
         }
-        Catalogue catalogue = Catalogue.around(restic, backupId);
-        Catalogue.Entry entry = catalogue.find(backupId);
+        Catalogue claims = Catalogue.withId(restic, reference);
+        List<StoredBackup> found = claims.entries().stream()
+                .filter(entry -> entry.references().contains(reference))
+                .map(Catalogue.Entry::backup)
+                .toList();
+        if (found.size() > 1 && !reference.contains("@")) {
+            // Only the manager can tell the true one. It asks again, with that digest.
+            result.addAllBackups(found);
+            return;
+        }
+        Catalogue catalogue =
+                Catalogue.read(restic, Catalogue.vmTag(claims.find(reference).backup()));
+        Catalogue.Entry entry = catalogue.find(reference);
         result.addBackups(catalogue.judged(entry))
                 .setDefinition(String.valueOf(catalogue.manifest(entry).get("definition")));
     }
@@ -166,12 +193,7 @@ public final class BackupJobs implements Runnable {
     private void restore(Job job, Restic restic, RestoreDisk asked, String jobId)
             throws IOException, InterruptedException {
         Catalogue catalogue = Catalogue.around(restic, asked.getBackupId());
-        Catalogue.Entry entry = catalogue.find(asked.getBackupId());
-        List<String> layers = entry.layersOf(asked.getDiskId());
-        if (!catalogue.holds(layers)) {
-            throw new IOException(
-                    "the repository lacks a layer of disk " + asked.getDiskId() + "; restore another backup");
-        }
+        Catalogue.Entry entry = catalogue.findWhole(asked.getBackupId(), asked.getDiskId());
         // The host's own description has the key of a Ceph pool.
         Datastore datastore = host.vms()
                 .environment()
@@ -180,17 +202,7 @@ public final class BackupJobs implements Runnable {
                 .getOrDefault(asked.getDatastore().getDatastoreId(), asked.getDatastore());
         volumes.fill(datastore, asked.getFile(), entry.sizeOf(asked.getDiskId()), jobId, draft -> {
             try (DiskServer server = DiskServer.writing(job, draft, datastore)) {
-                for (String layer : layers) {
-                    restic.run(
-                            List.of("dump", "--no-lock", catalogue.snapshotOf(layer), Catalogue.LAYER_FILE),
-                            process -> {
-                                Layer.apply(
-                                        process.getInputStream(),
-                                        server.disk(),
-                                        share -> job.at((layers.indexOf(layer) + share) / layers.size()));
-                                return true;
-                            });
-                }
+                catalogue.restore(entry, asked.getDiskId(), server.disk()::write, job);
                 server.disk().flush();
             }
             if (!asked.getFirmwareFor().isEmpty()) {

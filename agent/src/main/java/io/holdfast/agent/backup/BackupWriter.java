@@ -13,19 +13,25 @@ import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
 import io.holdfast.protocol.agent.TakeBackup;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one backup: a layer for each disk, and the manifest when the manager agrees. */
 final class BackupWriter {
     /** A restore reads all layers of a disk, so a full read follows after so many. */
     private static final int MOST_LAYERS = 14;
+
+    private static final Pattern SNAPSHOT_ID = Pattern.compile("\"snapshot_id\":\"([0-9a-f]{8,})\"");
 
     private final BackupJobs.Host host;
     private final Job job;
@@ -36,6 +42,9 @@ final class BackupWriter {
     private final StoredBackup.Builder backup;
     private final JsonObject manifest = new JsonObject();
     private final Map<String, List<String>> chains = new HashMap<>();
+    private final List<StoredBackup> parents = new ArrayList<>();
+    /** Restic's snapshot of each new layer, by the disk's id. */
+    private final Map<String, String> snapshots = new HashMap<>();
     /** Tells this job's layers from those of an earlier try. */
     private final String attempt = UUID.randomUUID().toString().substring(0, 13);
 
@@ -73,7 +82,6 @@ final class BackupWriter {
                 readResting(disk);
             }
         }
-        job.awaitCommit();
         commit();
         return backup.build();
     }
@@ -126,6 +134,7 @@ final class BackupWriter {
         DirtyBitmaps.Node node = bitmaps.node(names.alias());
         String id = disk.getDiskId();
         Catalogue.Entry parent = before.entries().stream()
+                .filter(entry -> !entry.backup().getSignature().isEmpty())
                 .filter(entry -> !asked.getFull()
                         && node.bitmaps().getOrDefault(entry.backup().getBackupId(), false))
                 .filter(entry ->
@@ -148,6 +157,7 @@ final class BackupWriter {
             try (Nbd changes = bitmaps.changes(socket, disk.node(), disk.parentId())) {
                 chains.put(disk.id(), new ArrayList<>(parent.layersOf(disk.id())));
                 backup.setIncremental(true);
+                parents.add(parent.backup());
                 store(disk.id(), data, changes);
             }
         }
@@ -181,12 +191,17 @@ final class BackupWriter {
 
     private void store(String disk, Nbd data, @Nullable Nbd changes) throws IOException, InterruptedException {
         String tags = Catalogue.LAYER + "," + Catalogue.vmTag(asked.getBackup()) + ",of=" + attempt + "/" + disk;
-        List<String> arguments = arguments(Catalogue.LAYER_FILE, tags);
-        Restic.Talk<Long> feed = process -> Layer.write(
-                data,
-                changes,
-                process.getOutputStream(),
-                share -> job.at((backup.getDisksCount() + share) / asked.getDisksCount()));
+        List<String> arguments = arguments(tags);
+        Restic.Talk<Long> feed = process -> {
+            long bytes = Layer.write(
+                    data,
+                    changes,
+                    process.getOutputStream(),
+                    share -> job.at((backup.getDisksCount() + share) / asked.getDisksCount()));
+            process.getOutputStream().close();
+            snapshots.put(disk, snapshotMadeBy(process));
+            return bytes;
+        };
         long read;
         try {
             read = restic.run(arguments, feed);
@@ -202,29 +217,36 @@ final class BackupWriter {
                 .addDisks(StoredDisk.newBuilder().setDiskId(disk).setSizeBytes(data.sizeBytes()));
     }
 
+    /** Any host could add a snapshot with the same tags. */
+    private static String snapshotMadeBy(Process restic) throws IOException {
+        Matcher id = SNAPSHOT_ID.matcher(new String(restic.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        if (!id.find()) {
+            throw new IOException("restic has not named the new snapshot");
+        }
+        return id.group(1);
+    }
+
     private void commit() throws IOException, InterruptedException {
         Catalogue after = Catalogue.read(restic, Catalogue.vmTag(asked.getBackup()));
         for (Disk disk : asked.getDisksList()) {
             List<String> chain = chains.computeIfAbsent(disk.getDiskId(), id -> new ArrayList<>());
-            chain.add(after.layerOf(attempt + "/" + disk.getDiskId()));
+            chain.add(after.layerOf(
+                    attempt + "/" + disk.getDiskId(), Objects.requireNonNull(snapshots.get(disk.getDiskId()))));
             if (!after.holds(chain)) {
                 throw new IOException("an older layer was deleted during the backup");
             }
         }
-        // From a file: restic would take a broken pipe for the end of the manifest.
         Path file = Files.writeString(job.folder().resolve(Catalogue.MANIFEST_FILE), manifest.toString());
-        restic.run(
-                arguments(Catalogue.MANIFEST_FILE, Catalogue.manifestTags(backup.build(), chains)),
-                ProcessBuilder.Redirect.from(file.toFile()),
-                process -> true);
+        Catalogue.commit(restic, job, backup.build(), chains, parents, file);
     }
 
-    private List<String> arguments(String file, String tags) {
+    private List<String> arguments(String tags) {
         return List.of(
                 "backup",
                 "--stdin",
                 "--force",
-                "--stdin-filename=" + file,
+                "--stdin-filename=" + Catalogue.LAYER_FILE,
+                "--json",
                 "--host=" + backup.getVmName(),
                 "--tag=" + tags,
                 "--limit-upload=" + Math.ceilDiv(asked.getBytesPerSecond(), 1024));

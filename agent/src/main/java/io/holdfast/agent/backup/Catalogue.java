@@ -6,27 +6,37 @@ import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * The backups of a repository, as the tags of restic's snapshots tell them. Each {@link Layer} is a snapshot. One more
  * snapshot, the manifest, is written last and names all layers that the backup needs. Without a manifest there is no
  * backup.
  *
- * <p>A layer's name is the start of its tree's hash. So a snapshot that is added later cannot take a layer's place.
+ * <p>A layer's name is the start of its tree's hash. So a snapshot that is added later cannot take a layer's place. The
+ * manager signs a digest of the manifest's tags, which name the layers and the hash of the manifest's file.
  */
 final class Catalogue {
     static final String MANIFEST = "holdfast-vm";
@@ -35,6 +45,8 @@ final class Catalogue {
     static final String LAYER_FILE = "layer.tar";
     private static final int NAME_DIGITS = 24;
     private static final int LARGEST_MANIFEST = 2 << 20;
+    private static final String SIGNATURE = "signature";
+    private static final int PART_SNAPSHOTS = 4000;
     /** About 10 MB of the agent's small heap. */
     private static final int MOST_SNAPSHOTS = 20_000;
     /** A younger layer without a manifest may belong to a backup that another cluster is making. */
@@ -44,6 +56,11 @@ final class Catalogue {
 
     /** @param layers of each disk by its id, the full one first */
     record Entry(String snapshot, StoredBackup backup, Map<String, List<String>> layers) {
+        /** Its id, with and without its digest. */
+        List<String> references() {
+            return List.of(backup.getBackupId(), backup.getBackupId() + "@" + backup.getDigest());
+        }
+
         List<String> layersOf(String disk) {
             return layers.getOrDefault(disk, List.of());
         }
@@ -68,31 +85,87 @@ final class Catalogue {
         this.restic = restic;
     }
 
-    /** Writes nothing to the repository. Reads only the snapshots with this tag, or all for an empty one. */
+    /** Reads the snapshots with this tag. Writes nothing to the repository. */
     static Catalogue read(Restic restic, String tag) throws IOException, InterruptedException {
         Catalogue catalogue = new Catalogue(restic);
-        String filter = tag.isEmpty() ? "" : "," + tag;
+        scan(restic, "," + tag, catalogue::add);
+        return catalogue;
+    }
+
+    /** Takes things one by one. */
+    interface Visitor<T> {
+        void visit(T item) throws IOException, InterruptedException;
+    }
+
+    /** Reads a repository of any size in parts that fit the heap. All snapshots of a VM are in the same part. */
+    static void inParts(Restic restic, Job job, Visitor<Catalogue> visitor) throws IOException, InterruptedException {
+        Path spool = job.folder().resolve("snapshots.gz");
+        int count;
+        try (Writer out =
+                new OutputStreamWriter(new GZIPOutputStream(Files.newOutputStream(spool)), StandardCharsets.UTF_8)) {
+            count = scan(
+                    restic,
+                    "",
+                    snapshot -> out.write(tags(snapshot).getOrDefault("vm", "").hashCode() + " " + snapshot + "\n"));
+        }
+        int parts = Math.ceilDiv(count, PART_SNAPSHOTS);
+        for (int part = 0; part < parts; part++) {
+            job.check();
+            Catalogue catalogue = new Catalogue(restic);
+            try (BufferedReader in = new BufferedReader(
+                    new InputStreamReader(new GZIPInputStream(Files.newInputStream(spool)), StandardCharsets.UTF_8))) {
+                for (String line = in.readLine(); line != null; line = in.readLine()) {
+                    int blank = line.indexOf(' ');
+                    if (Math.floorMod(Integer.parseInt(line, 0, blank, 10), parts) == part) {
+                        catalogue.add(
+                                JsonParser.parseString(line.substring(blank)).getAsJsonObject());
+                    }
+                }
+            }
+            visitor.visit(catalogue);
+        }
+    }
+
+    private static int scan(Restic restic, String filter, Visitor<JsonObject> visitor)
+            throws IOException, InterruptedException {
         return restic.run(
                 List.of("snapshots", "--json", "--no-lock", "--tag", MANIFEST + filter, "--tag", LAYER + filter),
                 process -> {
                     JsonReader reader = new JsonReader(process.inputReader(StandardCharsets.UTF_8));
                     reader.beginArray();
-                    for (int count = 0; reader.hasNext(); count++) {
-                        if (count == MOST_SNAPSHOTS) {
-                            throw new IOException(
-                                    "the repository has more than " + count + " snapshots; use several repositories");
-                        }
-                        catalogue.add(JsonParser.parseReader(reader).getAsJsonObject());
+                    int count = 0;
+                    for (; reader.hasNext(); count++) {
+                        visitor.visit(JsonParser.parseReader(reader).getAsJsonObject());
                     }
-                    return catalogue;
+                    return count;
                 });
     }
 
-    private void add(JsonObject snapshot) {
-        Map<String, String> tags = new LinkedHashMap<>();
-        for (JsonElement tag : snapshot.getAsJsonArray("tags")) {
-            String[] pair = tag.getAsString().split("=", 2);
-            tags.put(pair[0], pair[pair.length - 1]);
+    private static Map<String, String> tags(JsonObject snapshot) {
+        return tags(snapshot.getAsJsonArray("tags").asList().stream().map(JsonElement::getAsString));
+    }
+
+    private static Map<String, String> tags(Stream<String> words) {
+        Map<String, String> tags = new TreeMap<>();
+        words.map(word -> word.split("=", 2)).forEach(pair -> tags.put(pair[0], pair[pair.length - 1]));
+        return tags;
+    }
+
+    /** What the manager signs. Stored signatures depend on this form. */
+    private static String digest(Map<String, String> tags) {
+        StringBuilder text = new StringBuilder();
+        tags.forEach((key, value) -> {
+            if (!key.equals(SIGNATURE)) {
+                text.append(key).append('=').append(value.length()).append(':').append(value);
+            }
+        });
+        return Sha256.of(text.toString());
+    }
+
+    private void add(JsonObject snapshot) throws IOException {
+        Map<String, String> tags = tags(snapshot);
+        if (entries.size() + layers.size() == MOST_SNAPSHOTS) {
+            throw new IOException("a single VM has too many snapshots in the repository; use a new repository");
         }
         String id = snapshot.get("id").getAsString().substring(0, NAME_DIGITS);
         try {
@@ -128,6 +201,9 @@ final class Catalogue {
                 .setPolicy(tags.getOrDefault("policy", "").intern())
                 .setTakenWallMillis(Long.parseLong(tags.getOrDefault("taken", "")))
                 .setReadBytes(Long.parseLong(tags.getOrDefault("read", "")))
+                .setDigest(digest(tags))
+                .setContentHash(tags.getOrDefault("content", ""))
+                .setSignature(tags.getOrDefault(SIGNATURE, ""))
                 .setFrozen("true".equals(tags.get("frozen")));
         Map<String, List<String>> chains = new HashMap<>();
         tags.forEach((key, value) -> {
@@ -142,8 +218,35 @@ final class Catalogue {
         return new Entry(snapshot, backup.build(), Map.copyOf(chains));
     }
 
-    /** The tags of a manifest, with commas. */
-    static String manifestTags(StoredBackup backup, Map<String, List<String>> chains) {
+    /** Has the manager sign a backup, and stores its manifest. From a file: restic takes a broken pipe for the end. */
+    static void commit(
+            Restic restic,
+            Job job,
+            StoredBackup backup,
+            Map<String, List<String>> chains,
+            List<StoredBackup> parents,
+            Path file)
+            throws IOException, InterruptedException {
+        StoredBackup.Builder hashed = backup.toBuilder();
+        try (InputStream in = Files.newInputStream(file)) {
+            hashed.setContentHash(Sha256.of(in));
+        }
+        List<String> tags = manifestTags(hashed.build(), chains);
+        tags.add(SIGNATURE + "="
+                + job.awaitCommit(hashed.setDigest(digest(tags(tags.stream()))).build(), parents));
+        restic.run(
+                List.of(
+                        "backup",
+                        "--stdin",
+                        "--force",
+                        "--stdin-filename=" + MANIFEST_FILE,
+                        "--host=" + backup.getVmName(),
+                        "--tag=" + String.join(",", tags)),
+                ProcessBuilder.Redirect.from(file.toFile()),
+                process -> true);
+    }
+
+    private static List<String> manifestTags(StoredBackup backup, Map<String, List<String>> chains) {
         List<String> tags = new ArrayList<>(List.of(
                 MANIFEST,
                 "backup=" + backup.getBackupId(),
@@ -151,23 +254,27 @@ final class Catalogue {
                 "name=" + backup.getVmName(),
                 "policy=" + backup.getPolicy(),
                 "taken=" + backup.getTakenWallMillis(),
+                "content=" + backup.getContentHash(),
                 "read=" + backup.getReadBytes(),
                 "frozen=" + backup.getFrozen()));
         for (StoredDisk disk : backup.getDisksList()) {
             tags.add("disk." + disk.getDiskId() + "=" + disk.getSizeBytes() + ":"
                     + String.join(":", Objects.requireNonNull(chains.get(disk.getDiskId()))));
         }
-        return String.join(",", tags);
+        return tags;
     }
 
     static String vmTag(StoredBackup backup) {
         return "vm=" + backup.getVmId();
     }
 
-    /** The name of the layer with the tag {@code of=origin}. */
-    String layerOf(String origin) throws IOException {
+    /** The name of the layer with the tag {@code of=origin}, in the snapshot whose id restic has printed. */
+    String layerOf(String origin, String snapshot) throws IOException {
         List<String> found = layers.entrySet().stream()
                 .filter(layer -> layer.getValue().origin().equals(origin))
+                .filter(layer -> layer.getValue()
+                        .snapshot()
+                        .regionMatches(0, snapshot, 0, Math.min(NAME_DIGITS, snapshot.length())))
                 .map(Map.Entry::getKey)
                 .toList();
         if (found.size() != 1) {
@@ -181,7 +288,7 @@ final class Catalogue {
     }
 
     /** Restic's id of a layer that the repository {@link #holds}. */
-    String snapshotOf(String layer) {
+    private String snapshotOf(String layer) {
         return Objects.requireNonNull(layers.get(layer)).snapshot();
     }
 
@@ -198,62 +305,118 @@ final class Catalogue {
 
     /** The backups of the VM that this backup is of. */
     static Catalogue around(Restic restic, String backupId) throws IOException, InterruptedException {
-        return read(
-                restic, vmTag(read(restic, "backup=" + backupId).find(backupId).backup()));
+        return read(restic, vmTag(withId(restic, backupId).find(backupId).backup()));
     }
 
-    Entry find(String backupId) throws IOException {
+    /** The manifests that claim the id in this reference. */
+    static Catalogue withId(Restic restic, String reference) throws IOException, InterruptedException {
+        return read(restic, "backup=" + reference.split("@", 2)[0]);
+    }
+
+    /** Several manifests with the same digest say the same, so any of them will do. */
+    Entry find(String reference) throws IOException {
         List<Entry> found = entries.stream()
-                .filter(entry -> entry.backup().getBackupId().equals(backupId))
+                .filter(entry -> entry.references().contains(reference))
                 .toList();
-        if (found.size() != 1) {
+        if (found.stream().map(Entry::references).distinct().count() != 1) {
             throw new IOException(
-                    "the repository has " + (found.isEmpty() ? "no" : "more than one") + " backup " + backupId);
+                    "the repository has " + (found.isEmpty() ? "no" : "more than one") + " backup " + reference);
         }
         return found.getFirst();
     }
 
+    /** Restic's arguments that print a manifest's file. Passes over forgeries that bear copies of the true tags. */
+    List<String> dumpOf(Entry entry) throws IOException, InterruptedException {
+        String hash = entry.backup().getContentHash();
+        IOException failure =
+                new IOException("the content of backup " + entry.backup().getBackupId() + " was changed");
+        for (Entry each : entries) {
+            List<String> dump = List.of("dump", "--no-lock", each.snapshot(), MANIFEST_FILE);
+            try {
+                if (each.references().equals(entry.references())
+                        && (hash.isEmpty()
+                                || hash.equals(restic.run(dump, process -> Sha256.of(process.getInputStream()))))) {
+                    return dump;
+                }
+            } catch (IOException unreadable) {
+                failure = unreadable;
+            }
+        }
+        throw failure;
+    }
+
+    /** Writes the layers of a disk, the oldest first. */
+    void restore(Entry entry, String disk, Layer.Target target, Job job) throws IOException, InterruptedException {
+        List<String> chain = entry.layersOf(disk);
+        for (String layer : chain) {
+            restic.run(List.of("dump", "--no-lock", snapshotOf(layer), LAYER_FILE), process -> {
+                Layer.apply(
+                        process.getInputStream(),
+                        target,
+                        entry.sizeOf(disk),
+                        share -> job.at((chain.indexOf(layer) + share) / chain.size()));
+                return true;
+            });
+        }
+    }
+
+    /** The backup, if the repository has all layers of this disk. */
+    Entry findWhole(String reference, String disk) throws IOException {
+        Entry entry = find(reference);
+        if (!holds(entry.layersOf(disk))) {
+            throw new IOException("the repository lacks a layer of disk " + disk + "; restore another backup");
+        }
+        return entry;
+    }
+
     JsonObject manifest(Entry entry) throws IOException, InterruptedException {
         return restic.run(
-                        List.of("dump", "--no-lock", entry.snapshot(), MANIFEST_FILE),
+                        dumpOf(entry),
                         process -> JsonParser.parseString(new String(
                                 process.getInputStream().readNBytes(LARGEST_MANIFEST), StandardCharsets.UTF_8)))
                 .getAsJsonObject();
     }
 
     /** Deletes backups, and then the layers that no other backup needs: an interruption damages no backup. */
-    void prune(Set<String> backupIds) throws IOException, InterruptedException {
+    static void prune(Restic restic, Job job, Set<String> references) throws IOException, InterruptedException {
+        Set<String> manifests = new HashSet<>();
+        Set<String> unused = new HashSet<>();
+        inParts(restic, job, part -> part.select(references, manifests, unused));
         // Restic leaves out a manifest that it can't read just now. The layers of that backup would seem unused.
         restic.requireNoWarning();
+        restic.run(List.of("unlock"));
+        forget(restic, manifests);
+        if (!manifests.isEmpty()) {
+            // Some versions of restic report success although the server has refused.
+            scan(restic, "," + MANIFEST, snapshot -> {
+                if (manifests.contains(snapshot.get("id").getAsString().substring(0, NAME_DIGITS))) {
+                    throw new IOException("the repository refuses to delete backups");
+                }
+            });
+        }
+        forget(restic, unused);
+        // Backups wait for restic's exclusive lock. So a prune rewrites only so much, and the next one goes on.
+        restic.run(List.of("prune", "--max-repack-size=20G"));
+    }
+
+    private void select(Set<String> references, Set<String> manifests, Set<String> unused) {
         Set<String> needed = new HashSet<>();
         Set<String> freed = new HashSet<>();
-        List<String> manifests = new ArrayList<>();
         for (Entry entry : entries) {
-            boolean goes = backupIds.contains(entry.backup().getBackupId());
+            boolean goes = entry.references().stream().anyMatch(references::contains);
             entry.layers().values().forEach((goes ? freed : needed)::addAll);
             if (goes) {
                 manifests.add(entry.snapshot());
             }
         }
-        List<String> unused = layers.entrySet().stream()
+        layers.entrySet().stream()
                 .filter(layer -> !needed.contains(layer.getKey()))
                 .filter(layer -> layer.getValue().old() || freed.contains(layer.getKey()))
                 .map(layer -> layer.getValue().snapshot())
-                .toList();
-        entries.clear();
-        layers.clear();
-        restic.run(List.of("unlock"));
-        forget(manifests);
-        // Some versions of restic report success although the server has refused.
-        if (!manifests.isEmpty()
-                && read(restic, MANIFEST).entries.stream().anyMatch(entry -> manifests.contains(entry.snapshot()))) {
-            throw new IOException("the repository refuses to delete backups");
-        }
-        forget(unused);
-        restic.run(List.of("prune"));
+                .forEach(unused::add);
     }
 
-    private void forget(List<String> snapshots) throws IOException, InterruptedException {
+    private static void forget(Restic restic, Set<String> snapshots) throws IOException, InterruptedException {
         for (int from = 0; from < snapshots.size(); from += FORGET_AT_ONCE) {
             restic.run(Stream.concat(
                             Stream.of("forget"), snapshots.stream().skip(from).limit(FORGET_AT_ONCE))

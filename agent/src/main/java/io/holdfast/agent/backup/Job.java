@@ -2,7 +2,9 @@ package io.holdfast.agent.backup;
 
 import io.holdfast.agent.vm.Results;
 import io.holdfast.protocol.agent.BackupProgress;
+import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.StoredBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,12 +18,14 @@ final class Job {
     private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(15);
 
     private final Path folder;
+    private final JobStreams streams = new JobStreams();
     private final List<Process> processes = new ArrayList<>();
     private BackupProgress progress = BackupProgress.getDefaultInstance();
     private long askedNanos = System.nanoTime();
     private long movedNanos = System.nanoTime();
     private String failure = "";
     private boolean committed;
+    private String signature = "";
 
     Job(Path folder) {
         this.folder = folder;
@@ -32,11 +36,19 @@ final class Job {
         return folder;
     }
 
-    synchronized CommandResult asked(String operationId) {
+    JobStreams streams() {
+        return streams;
+    }
+
+    synchronized CommandResult asked(String operationId, BackupWork poll) {
+        BackupProgress.Builder answer = progress.toBuilder();
+        if (streams.exchange(poll, answer)) {
+            movedNanos = System.nanoTime();
+        }
         askedNanos = System.nanoTime();
         return failure.isEmpty()
                 ? Results.done(operationId).toBuilder()
-                        .setBackupProgress(progress)
+                        .setBackupProgress(answer)
                         .build()
                 : Results.failed(operationId, failure);
     }
@@ -66,15 +78,23 @@ final class Job {
         }
     }
 
-    synchronized void awaitCommit() throws IOException, InterruptedException {
-        progress = progress.toBuilder().setAwaitsCommit(true).build();
+    /** Shows the manager the new backup and those that it builds on. Gives the manager's signature. */
+    synchronized String awaitCommit(StoredBackup backup, List<StoredBackup> parents)
+            throws IOException, InterruptedException {
+        progress = progress.toBuilder()
+                .setAwaitsCommit(true)
+                .addBackups(backup)
+                .addAllParents(parents)
+                .build();
         while (!committed && !failed()) {
             wait();
         }
         check();
+        return signature;
     }
 
-    synchronized void commit() {
+    synchronized void commit(String signed) {
+        signature = signed;
         committed |= progress.getAwaitsCommit();
         notifyAll();
     }
@@ -97,6 +117,7 @@ final class Job {
     synchronized void fail(String why) {
         if (!failed() && !progress.getFinished()) {
             failure = why;
+            streams.breakOff();
             processes.forEach(Job::stop);
             notifyAll();
         }

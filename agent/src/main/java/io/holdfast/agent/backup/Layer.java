@@ -96,18 +96,22 @@ final class Layer {
         }
     }
 
+    /** Takes the data of a disk. */
+    interface Target {
+        void write(MemorySegment data, long offset) throws IOException;
+    }
+
     /** Writes a layer over a disk. A layer that ends early or has a foreign header is an error. */
-    static void apply(InputStream layer, Nbd disk, Progress progress) throws IOException {
+    static void apply(InputStream layer, Target disk, long size, Progress progress) throws IOException {
         DataInputStream in = new DataInputStream(layer);
         byte[] header = new byte[RECORD];
         byte[] piece = new byte[Nbd.BLOCK];
-        long size = disk.sizeBytes();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment buffer = arena.allocate(MEMBER_BYTES);
             for (in.readFully(header); header[0] != 0; in.readFully(header)) {
                 long offset = Long.parseLong(new String(header, 0, NAME_DIGITS, StandardCharsets.US_ASCII));
                 long length = Long.parseLong(new String(header, SIZE_AT, SIZE_DIGITS, StandardCharsets.US_ASCII), 8);
-                if (length > MEMBER_BYTES || !Arrays.equals(header, header(offset, length))) {
+                if (length > MEMBER_BYTES || offset + length > size || !Arrays.equals(header, header(offset, length))) {
                     throw new IOException("a layer of the backup has a foreign header");
                 }
                 ByteBuffer rest = buffer.asSlice(0, length).asByteBuffer();

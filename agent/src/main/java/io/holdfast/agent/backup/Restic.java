@@ -48,7 +48,7 @@ final class Restic {
 
     /** Feeds or reads a running restic. */
     interface Talk<T> {
-        T with(Process restic) throws IOException;
+        T with(Process restic) throws IOException, InterruptedException;
     }
 
     /** Opens the repository. Restic refuses to create one over another. */

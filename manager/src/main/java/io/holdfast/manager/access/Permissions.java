@@ -80,6 +80,7 @@ public final class Permissions {
             administrator     PUT    /backup-policies/{policy}
             administrator     DELETE /backup-policies/{policy}
             viewer            GET    /backup-status
+            administrator     POST   /backup-signing-key
 
             viewer            GET    /receivers
             viewer            GET    /receivers/{receiver}

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -28,6 +29,8 @@ public final class BackupQueue {
     private static final Logger LOG = LoggerFactory.getLogger(BackupQueue.class);
     private static final int BACKUPS_PER_HOST = 2;
     private static final int ENDED_KEPT = 200;
+    /** A waiting prune lets other jobs pass for so long. A repository that is never idle must be pruned too. */
+    private static final long PRUNE_PATIENCE_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private final Clusters clusters;
     private final LongSupplier wallMillis;
@@ -101,7 +104,11 @@ public final class BackupQueue {
         if (job.kind == BackupJob.Kind.PRUNE) {
             return running.stream().noneMatch(sameRepository);
         }
-        if (prunes.stream().anyMatch(sameRepository)) {
+        if (prunes.stream()
+                .filter(sameRepository)
+                .anyMatch(prune -> running.contains(prune)
+                        || (job.kind == BackupJob.Kind.BACKUP
+                                && wallMillis.getAsLong() - prune.queuedMillis > PRUNE_PATIENCE_MILLIS))) {
             return false;
         }
         List<BackupJob> alike =

@@ -27,6 +27,8 @@ public final class BackupRecords {
 
     public static final Kind<Repository> REPOSITORY = new Kind<>("repository", Repository.class);
     public static final Kind<BackupPolicy> POLICY = new Kind<>("backup-policy", BackupPolicy.class);
+    static final Kind<BackupSignatures.TrustedKeys> KEYS =
+            new Kind<>("trusted-keys", BackupSignatures.TrustedKeys.class);
     static final Kind<BackupStatus> STATUS = new Kind<>("backup-status", BackupStatus.class);
     static final Kind<RestoreTests.Remains> TEST = new Kind<>("restore-test", RestoreTests.Remains.class);
 
@@ -47,7 +49,7 @@ public final class BackupRecords {
         if (epoch != knownEpoch) {
             List<AccessRecord> stored = ledger.access();
             Map<Kind<?>, Map<String, Object>> read = new HashMap<>();
-            for (Kind<?> kind : List.of(REPOSITORY, POLICY, STATUS, TEST)) {
+            for (Kind<?> kind : List.of(REPOSITORY, POLICY, STATUS, TEST, KEYS)) {
                 read.put(
                         kind,
                         stored.stream()

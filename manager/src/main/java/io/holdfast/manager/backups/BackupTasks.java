@@ -15,25 +15,30 @@ import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.protocol.agent.BackupWork;
-import io.holdfast.protocol.agent.ListBackups;
 import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.TakeBackup;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes and deletes backups, for people and for policies. */
 public record BackupTasks(
         Clusters clusters, BackupRecords records, RepositoryClient client, BackupQueue queue, LongSupplier wallMillis) {
+    /** So many references fit into one command. The next prune takes the rest. */
+    private static final int DELETED_AT_ONCE = 10_000;
+
     /**
      * Backs up the job's VM.
      *
@@ -106,12 +111,9 @@ public record BackupTasks(
 
     /** Deletes what the policies no longer keep. Backups by people, and those of deleted or foreign VMs, stay. */
     public void prune(BackupJob job) throws IOException, InterruptedException {
-        List<StoredBackup> all = client.onAnyHost(
-                        job.repository,
-                        BackupWork.newBuilder().setList(ListBackups.getDefaultInstance()),
-                        progress -> job.check())
-                .getBackupsList();
-        List<String> expired = new ArrayList<>();
+        List<StoredBackup> all = client.list(job.repository, progress -> job.check());
+        Predicate<StoredBackup> verified = client.signatures().verifier(job.repository);
+        List<StoredBackup> expired = new ArrayList<>();
         for (BackupPolicy policy : records.current().all(BackupRecords.POLICY).values()) {
             if (policy.repository().equals(job.repository.name())) {
                 all.stream()
@@ -120,23 +122,44 @@ public record BackupTasks(
                                 .anyMatch(state -> state.vms().containsKey(new VmId(backup.getVmId()))))
                         .collect(Collectors.groupingBy(StoredBackup::getVmId))
                         .values()
-                        .forEach(ofVm -> expired.addAll(expired(policy, ofVm)));
+                        .forEach(ofVm -> expired.addAll(expired(policy, ofVm, verified)));
             }
         }
+        Set<String> needed = new HashSet<>(restores(job.repository).keySet());
         // Backups with a date in the future must not push the real last one out.
-        records.all(BackupRecords.STATUS).values().forEach(status -> expired.remove(status.backupId()));
-        expired.removeAll(restores(job.repository).keySet());
-        delete(job, expired);
+        records.all(BackupRecords.STATUS).values().forEach(status -> needed.add(status.backupId()));
+        delete(
+                job,
+                expired.stream()
+                        .filter(backup -> !needed.contains(backup.getBackupId()))
+                        .map(BackupSignatures::reference)
+                        .limit(DELETED_AT_ONCE)
+                        .toList());
     }
 
-    private static List<String> expired(BackupPolicy policy, List<StoredBackup> ofVm) {
+    /** An unverified backup expires as any other, but pushes no other backup out: its date may be forged. */
+    private static List<StoredBackup> expired(
+            BackupPolicy policy, List<StoredBackup> ofVm, Predicate<StoredBackup> verified) {
+        ZoneId zone = ZoneId.of(policy.schedule().timeZone());
         Set<Long> kept = policy.keep()
                 .kept(
-                        ofVm.stream().map(StoredBackup::getTakenWallMillis).toList(),
-                        ZoneId.of(policy.schedule().timeZone()));
+                        ofVm.stream()
+                                .filter(verified)
+                                .map(StoredBackup::getTakenWallMillis)
+                                .toList(),
+                        zone);
         return ofVm.stream()
-                .filter(backup -> !kept.contains(backup.getTakenWallMillis()))
-                .map(StoredBackup::getBackupId)
+                .filter(backup -> {
+                    long taken = backup.getTakenWallMillis();
+                    return !kept.contains(taken)
+                            && (verified.test(backup)
+                                    || !policy.keep()
+                                            .kept(
+                                                    Stream.concat(kept.stream(), Stream.of(taken))
+                                                            .toList(),
+                                                    zone)
+                                            .contains(taken));
+                })
                 .toList();
     }
 
@@ -160,7 +183,7 @@ public record BackupTasks(
             for (Volume volume : state.volumes().values()) {
                 if (volume.source() instanceof Volume.Source.Restore source
                         && source.repository().equals(repository.name())) {
-                    restores.put(source.backup(), volume.name());
+                    restores.put(source.backup().split("@", 2)[0], volume.name());
                 }
             }
         }

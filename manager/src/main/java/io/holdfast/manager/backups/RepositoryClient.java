@@ -1,5 +1,7 @@
 package io.holdfast.manager.backups;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Parser;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.health.HostHealth;
@@ -22,11 +24,15 @@ import io.holdfast.protocol.agent.ListBackups;
 import io.holdfast.protocol.agent.OpenRepository;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.RestoreDisk;
+import io.holdfast.protocol.agent.StoredBackup;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -46,17 +52,24 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     private final DatastoreProbe hosts;
     private final SecretBox box;
     private final BackupRecords records;
+    private final BackupSignatures signatures;
 
     public RepositoryClient(Clusters clusters, DatastoreProbe hosts, SecretBox box, BackupRecords records) {
         this.clusters = clusters;
         this.hosts = hosts;
         this.box = box;
         this.records = records;
+        signatures = new BackupSignatures(box, records);
     }
 
     /** Sees each progress before the host hears more, and throws to cancel the job. */
     interface Watcher {
         void saw(BackupProgress progress) throws IOException;
+
+        /** The piece of the job's input that begins at this offset; empty: there is no more. */
+        default ByteString input(long offset) throws IOException {
+            return ByteString.EMPTY;
+        }
     }
 
     /**
@@ -98,22 +111,111 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
         }
     }
 
+    /** Signs and verifies backups. */
+    public BackupSignatures signatures() {
+        return signatures;
+    }
+
     /**
-     * One backup with its definition, or all backups for an empty id.
+     * All backups, the newest first, verified or not.
      *
-     * @throws ProblemException the repository can't be read, or lacks that backup
+     * @throws ProblemException the repository can't be read
      */
-    public BackupProgress list(Repository repository, String backupId) {
+    public List<StoredBackup> list(Repository repository) {
+        return asking(repository, () -> list(repository, patience()));
+    }
+
+    List<StoredBackup> list(Repository repository, Watcher watcher) throws IOException, InterruptedException {
+        Output output = new Output(watcher);
+        List<StoredBackup> all = new ArrayList<>(onAnyHost(
+                        repository,
+                        BackupWork.newBuilder().setList(ListBackups.newBuilder().setStreamed(true)),
+                        output)
+                .getBackupsList());
+        all.addAll(output.messages(StoredBackup.parser()));
+        all.sort(Comparator.comparingLong(StoredBackup::getTakenWallMillis).reversed());
+        return all;
+    }
+
+    /**
+     * One backup with its definition. Of several that claim the id, the verified one counts.
+     *
+     * @param unverified a backup without a valid signature will do
+     * @throws ProblemException the repository can't be read, or lacks such a backup
+     */
+    BackupProgress find(Repository repository, String backupId, boolean unverified) {
+        BackupProgress claims = describe(repository, backupId);
+        Optional<StoredBackup> verified = claims.getBackupsList().stream()
+                .filter(backup -> backup.getBackupId().equals(backupId))
+                .filter(signatures.verifier(repository))
+                .findFirst();
+        if (claims.getBackupsCount() == 1 && (unverified || verified.isPresent())) {
+            return claims;
+        }
+        return describe(
+                repository,
+                BackupSignatures.reference(
+                        verified.orElseThrow(() -> ProblemException.of(ProblemText.BACKUP_UNVERIFIED, backupId))));
+    }
+
+    private BackupProgress describe(Repository repository, String reference) {
+        return asking(
+                repository,
+                () -> onAnyHost(
+                        repository,
+                        BackupWork.newBuilder().setList(ListBackups.newBuilder().setBackupId(reference)),
+                        patience()));
+    }
+
+    /** Work for which a request waits. */
+    interface Question<T> {
+        T ask() throws IOException, InterruptedException;
+    }
+
+    /** Turns a failure into a {@link ProblemException}. */
+    static <T> T asking(Repository repository, Question<T> question) {
         try {
-            return onAnyHost(
-                    repository,
-                    BackupWork.newBuilder().setList(ListBackups.newBuilder().setBackupId(backupId)),
-                    patience());
+            return question.ask();
         } catch (IOException failure) {
             throw problem(repository, failure);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw ProblemException.of(ProblemText.BUSY);
+        }
+    }
+
+    /** Collects a job's output in memory. */
+    static final class Output implements Watcher {
+        /** About 100,000 backups. A host must not be able to fill the manager's heap. */
+        private static final long MOST_BYTES =
+                Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
+
+        private final Watcher watcher;
+        private ByteString bytes = ByteString.EMPTY;
+
+        Output(Watcher watcher) {
+            this.watcher = watcher;
+        }
+
+        @Override
+        public void saw(BackupProgress progress) throws IOException {
+            watcher.saw(progress);
+            bytes = bytes.concat(progress.getOutput());
+            if (bytes.size() > MOST_BYTES) {
+                throw new IOException("the list is longer than " + (MOST_BYTES >> 20) + " MiB");
+            }
+        }
+
+        <T> List<T> messages(Parser<T> parser) throws IOException {
+            List<T> all = new ArrayList<>();
+            InputStream in = bytes.newInput();
+            for (T one = parser.parseDelimitedFrom(in); one != null; one = parser.parseDelimitedFrom(in)) {
+                if (all.size() > MOST_BYTES / 256) {
+                    throw new IOException("the list has more than " + all.size() + " entries");
+                }
+                all.add(one);
+            }
+            return all;
         }
     }
 
@@ -162,6 +264,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
         String job = UUID.randomUUID().toString();
         BackupWork.Builder next = work.setJobId(job).setRepository(repository.access(box));
         long heardNanos = System.nanoTime();
+        long outputBytes = 0;
         try {
             for (long pause = 20; ; pause = Math.min(LONGEST_PAUSE_MILLIS, pause + 20)) {
                 CommandResult result =
@@ -179,8 +282,19 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
                 watcher.saw(progress);
                 if (result != null) {
                     heardNanos = System.nanoTime();
-                    next = signal(
-                            job, progress.getAwaitsCommit() ? BackupSignal.BACKUP_COMMIT : BackupSignal.BACKUP_POLL);
+                    outputBytes += progress.getOutput().size();
+                    if (!progress.getOutput().isEmpty() || progress.getInputBytes() > next.getInputOffset()) {
+                        pause = 0;
+                    }
+                    next = signal(job, BackupSignal.BACKUP_POLL)
+                            .setOutputBytes(outputBytes)
+                            .setInputOffset(progress.getInputBytes())
+                            .setInput(watcher.input(progress.getInputBytes()));
+                    if (progress.getAwaitsCommit() && (work.hasTake() || work.hasStoreFile())) {
+                        next.setSignal(BackupSignal.BACKUP_COMMIT)
+                                .setSignature(signatures.sign(
+                                        work.hasTake() ? work.getTake().getBackup() : work.getStoreFile(), progress));
+                    }
                 }
                 Thread.sleep(pause);
             }
@@ -198,7 +312,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
         return BackupWork.newBuilder().setJobId(job).setSignal(signal);
     }
 
-    private static Watcher patience() {
+    static Watcher patience() {
         long begun = System.nanoTime();
         return progress -> {
             if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(QUESTION_SECONDS)) {

@@ -54,7 +54,7 @@ public record RestoreTests(BackupTasks tasks, VolumeMaker volumes, DatastoreProb
      * @throws IOException the test has failed, with the reason for people
      */
     public void run(BackupJob job, ClusterLoop loop, String backupId) throws IOException, InterruptedException {
-        VmDefinition definition = new VmDefinition(tasks.client(), job.repository, backupId);
+        VmDefinition definition = new VmDefinition(tasks.client(), job.repository, backupId, false);
         VmId id = new VmId(UUID.randomUUID().toString());
         VmDefinition.Restored restored =
                 definition.vm(id, "restore-test-" + id.value().substring(0, 8), name -> datastore(loop.state(), name));

@@ -50,9 +50,12 @@ public final class VmDefinition {
     private final StoredBackup backup;
     private final Fields fields;
 
-    /** @throws ProblemException the backup can't be read, or is damaged */
-    public VmDefinition(RepositoryClient client, Repository repository, String backupId) {
-        BackupProgress found = client.list(repository, backupId);
+    /**
+     * @param unverified a backup without a valid signature will do
+     * @throws ProblemException the backup can't be read or verified, or is damaged
+     */
+    public VmDefinition(RepositoryClient client, Repository repository, String backupId, boolean unverified) {
+        BackupProgress found = client.find(repository, backupId, unverified);
         this.repository = repository;
         backup = found.getBackups(0);
         fields = Fields.of(found.getDefinition());
@@ -206,7 +209,7 @@ public final class VmDefinition {
                 size,
                 Volume.Stage.CREATING,
                 "",
-                new Volume.Source.Restore(repository.name(), backup.getBackupId(), diskId, firmwareFor));
+                new Volume.Source.Restore(repository.name(), BackupSignatures.reference(backup), diskId, firmwareFor));
     }
 
     private Fields part(String name) {

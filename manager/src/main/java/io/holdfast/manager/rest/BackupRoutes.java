@@ -26,11 +26,11 @@ import io.holdfast.manager.view.Texts;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.javalin.http.Context;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Makes, lists, restores, tests and deletes backups of VMs. */
@@ -108,13 +108,12 @@ public record BackupRoutes(
 
     private void list(Context context) {
         String vm = context.queryParam("vm");
+        Predicate<StoredBackup> verified = tasks.client().signatures().verifier(repository(context));
         BackupSettingsRoutes.items(
                 context,
-                tasks.client().list(repository(context), "").getBackupsList().stream()
+                tasks.client().list(repository(context)).stream()
                         .filter(backup -> vm == null || vm.equals(backup.getVmName()) || vm.equals(backup.getVmId()))
-                        .sorted(Comparator.comparingLong(StoredBackup::getTakenWallMillis)
-                                .reversed())
-                        .map(BackupRoutes::view));
+                        .map(backup -> view(backup).put("verified", verified.test(backup))));
     }
 
     private static ObjectNode view(StoredBackup backup) {
@@ -158,7 +157,7 @@ public record BackupRoutes(
         if (volume != null) {
             throw ProblemException.of(ProblemText.BACKUP_IN_USE, id, volume);
         }
-        if (tasks.client().list(repository, "").getBackupsList().stream()
+        if (tasks.client().list(repository).stream()
                 .noneMatch(backup -> backup.getBackupId().equals(id))) {
             throw ProblemException.of(ProblemText.NOT_FOUND, "backup", id);
         }
@@ -187,8 +186,9 @@ public record BackupRoutes(
         String disk = fields.text("disk", "");
         String datastore = fields.text("datastore", "");
         String network = fields.text("network", "");
+        boolean unverified = fields.flag("unverified", false);
         fields.end();
-        VmDefinition definition = new VmDefinition(tasks.client(), repository, backupId(context));
+        VmDefinition definition = new VmDefinition(tasks.client(), repository, backupId(context), unverified);
         String name = wished.isEmpty() ? definition.name() : wished;
         Function<String, Datastore> target = former -> target(loop.state(), datastore.isEmpty() ? former : datastore);
         ObjectNode answer = JsonNodeFactory.instance.objectNode();

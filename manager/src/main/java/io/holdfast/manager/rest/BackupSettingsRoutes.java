@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupScheduler;
+import io.holdfast.manager.backups.BackupSignatures;
 import io.holdfast.manager.backups.BackupTasks;
 import io.holdfast.manager.backups.Repository;
 import io.holdfast.manager.store.SecretBox;
@@ -17,6 +18,7 @@ import io.holdfast.manager.view.ProblemException;
 import io.holdfast.manager.view.ProblemText;
 import io.holdfast.manager.view.Texts;
 import io.javalin.http.Context;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +54,7 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                                         .map(BackupSettingsRoutes::view))),
                 Route.put("/backup-policies/{policy}", this::putPolicy),
                 Route.delete("/backup-policies/{policy}", this::removePolicy),
+                Route.post("/backup-signing-key", this::showKey),
                 Route.get("/backup-status", this::status));
     }
 
@@ -60,9 +63,21 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
     }
 
     static void items(Context context, Stream<ObjectNode> items) {
+        // Item by item: the tree of a large repository would not fit the heap.
+        context.contentType("application/json")
+                .result(items.map(ObjectNode::toString)
+                        .collect(Collectors.joining(",", "{\"items\":[", "]}"))
+                        .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A POST, so that the audit shows who has seen the key. */
+    private void showKey(Context context) {
+        Fields.of(context.body()).end();
         ClusterRoutes.json(
                 context,
-                ClusterRoutes.items(JsonNodeFactory.instance.arrayNode().addAll(items.toList())));
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("signingSecret", tasks.client().signatures().ownKey()));
     }
 
     private void putRepository(Context context) {
@@ -78,8 +93,18 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                 formed("login", fields.text("login", ""), TEXT, "holdfast"),
                 box.seal(formed("loginSecret", fields.text("loginSecret", ""), TEXT, "******** (0–500)")),
                 fields.flag("appendOnly", false));
+        String key = formed("signingSecret", fields.text("signingSecret", ""), "([0-9a-f]{32})?", "******** (32)");
         fields.end();
+        // First, so that a mistyped location at a second site gets no new repository.
+        if (!key.isEmpty()
+                && tasks.client().list(repository).stream()
+                        .noneMatch(backup -> BackupSignatures.signedWith(key, backup))) {
+            throw ProblemException.about("signingSecret", ProblemText.BACKUP_KEY, repository.name());
+        }
         tasks.client().prove(repository);
+        if (!key.isEmpty()) {
+            tasks.client().signatures().trust(repository, key);
+        }
         records().put(BackupRecords.REPOSITORY, repository.name(), repository);
         ClusterRoutes.json(context, view(repository));
     }
@@ -95,6 +120,7 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                 .ifPresent(user -> {
                     throw ProblemException.of(ProblemText.BACKUP_IN_USE, repository.name(), user);
                 });
+        tasks.client().signatures().forget(repository);
         records().put(BackupRecords.REPOSITORY, repository.name(), null);
         context.status(204);
     }

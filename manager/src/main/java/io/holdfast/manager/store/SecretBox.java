@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import javax.crypto.Cipher;
+import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -29,6 +30,22 @@ public final class SecretBox {
     /** Reads the key file, or makes one, readable by its owner only. */
     public static SecretBox openOrCreate(Path keyFile) throws IOException {
         return new SecretBox(KeyFile.openOrCreate(keyFile, KeyFile::random));
+    }
+
+    /** A key of 32 bytes for another purpose. It tells nothing about this box's key. */
+    public byte[] derive(String purpose) {
+        return hmac(key.getEncoded(), purpose);
+    }
+
+    /** HMAC-SHA256 of a text in UTF-8. */
+    public static byte[] hmac(byte[] key, String text) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("HMAC-SHA256 is missing in this Java runtime", impossible);
+        }
     }
 
     /** Nonce and ciphertext, base64. */

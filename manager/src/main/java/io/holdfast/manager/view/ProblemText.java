@@ -314,6 +314,11 @@ public enum ProblemText {
     BACKUP_FAILED(502, "The work with repository {0} has failed: {1}", "对备份仓库 {0} 的操作失败：{1}"),
     BACKUP_IN_USE(409, "{0} is still needed by {1}. Wait for that, or remove it.", "{1} 仍在使用 {0}。请等待其结束，或先将其删除。"),
     BACKUP_DAMAGED(409, "The repository lacks data of backup {0}. Restore another backup.", "仓库中缺少备份 {0} 的数据。请改用其他备份。"),
+    BACKUP_UNVERIFIED(
+            409,
+            "Backup {0} has no valid signature, and may be forged. See \"holdfast help vm-backup\".",
+            "备份 {0} 没有有效签名，可能是伪造的。详见 \"holdfast help vm-backup\"。"),
+    BACKUP_KEY(422, "No backup in {0} is signed with this key. Check the key.", "仓库 {0} 中没有用该密钥签名的备份。请核对密钥。"),
     BACKUP_APPEND_ONLY(
             409,
             "Repository {0} is append-only. See \"holdfast help vm-backup\".",

@@ -1,0 +1,36 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The backup that a command is about. */
+final class BackupChoice {
+    @Parameters(index = "0", paramLabel = "BACKUP", description = "Id, or the name of a VM for its latest backup")
+    String backup = "";
+
+    @Mixin
+    RepositoryOption repository = new RepositoryOption();
+
+    /** Its path in the REST interface. A VM's name never leads to an unverified backup, whose date may be forged. */
+    String path(Holdfast root, Session session) {
+        String name = repository.chosen(root, session);
+        String id = backup;
+        if (!backup.matches("[0-9a-f-]{36}")) {
+            List<JsonNode> all = new ArrayList<>();
+            Json.parse(VmBackupCommands.backups(session, name, backup))
+                    .path("items")
+                    .forEach(all::add);
+            all.removeIf(item -> !item.path("verified").asBoolean());
+            if (all.stream().map(item -> item.path("vm")).distinct().count() != 1) {
+                throw root.wrong(
+                        "repository " + name + " has verified backups of " + (all.isEmpty() ? "no VM" : "several VMs")
+                                + " named " + backup + "; take an id from: holdfast vm-backup list");
+            }
+            id = Json.string(all.getFirst(), "id");
+        }
+        return ApiClient.path("backup-repositories", name, "backups", id);
+    }
+}

@@ -1,0 +1,24 @@
+package io.holdfast.cli;
+
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** {@code --repository}, which may be left out where there is only one. */
+final class RepositoryOption {
+    @Option(names = "--repository", paramLabel = "NAME", defaultValue = "", description = "Default: the only one")
+    String repository = "";
+
+    String chosen(Holdfast root, Session session) {
+        if (!repository.isEmpty()) {
+            return repository;
+        }
+        List<String> names = session.api().read("/backup-repositories").findValuesAsText("name");
+        if (names.size() != 1) {
+            throw root.wrong(
+                    names.isEmpty()
+                            ? "there is no repository; add one: holdfast repository add NAME LOCATION"
+                            : "choose with --repository: " + String.join(", ", names));
+        }
+        return names.getFirst();
+    }
+}
