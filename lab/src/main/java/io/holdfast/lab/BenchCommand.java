@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ./holdfast lab bench failover}, {@code migration}, {@code planes} and {@code management}. */
+/** {@code ./holdfast lab bench failover}, {@code migration}, {@code backup}, {@code planes} and {@code management}. */
 @Command(
         name = "bench",
         description = "Measures.",
@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
             PeersBench.class,
             BenchCommand.Migration.class,
             PlanesBench.class,
+            BackupBench.class,
             BenchCommand.ManagementFaults.class
         })
 final class BenchCommand implements Callable<Integer> {
@@ -27,7 +28,7 @@ final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new LabException(
-                "what shall be measured? There are: ./holdfast lab bench failover --trials 10, ./holdfast lab bench migration --moves 30, ./holdfast lab bench planes and ./holdfast lab bench management --trials 10");
+                "what shall be measured? There are: ./holdfast lab bench failover --trials 10, ./holdfast lab bench migration --moves 30, ./holdfast lab bench backup, ./holdfast lab bench planes and ./holdfast lab bench management --trials 10");
     }
 
     @Command(

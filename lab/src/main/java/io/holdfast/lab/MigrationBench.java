@@ -159,7 +159,7 @@ final class MigrationBench {
         return json;
     }
 
-    private static void write(Path file, Map<String, Object> json) {
+    static void write(Path file, Map<String, Object> json) {
         try {
             Files.writeString(
                     file,

@@ -1,0 +1,60 @@
+package io.holdfast.lab;
+
+import io.holdfast.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code lab bench backup}: whether backups hold their instant through faults, and what an incremental one costs. */
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        description = "Whether each backup of a writing guest restores its instant, and what a backup costs.")
+final class BackupBench implements Callable<Integer> {
+    @Option(names = "--trials", defaultValue = "20", description = "backups of the journal (default 20)")
+    int trials;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "write the result as JSON")
+    @Nullable
+    Path json;
+
+    @Option(names = "--keep", description = "keep the lab's folder (logs, disks) at the end")
+    boolean keep;
+
+    @Override
+    public Integer call() throws IOException {
+        if (trials < 0 || trials > 100) {
+            throw new LabException("--trials " + trials + ": 0 to 100");
+        }
+        Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
+        file.ifPresent(DemoCommand::checkWritable);
+        if (!LabLauncher.inside()) {
+            return Instance.launch(keep, false);
+        }
+        Terminal terminal = Terminal.standard();
+        BackupTrials bench = new BackupTrials(Session.begin(new LabOptions(2, 1, true, "standard"), terminal));
+        List<Fault> faults =
+                List.of(Fault.POWER_CUT, Fault.AGENT_KILL, Fault.POWER_CUT, Fault.MANAGER_KILL, Fault.POWER_CUT);
+        for (int trial = 1; trial <= trials; trial++) {
+            if (trial % 4 == 2) {
+                terminal.line(bench.breakOff(faults.get(trial / 4 % faults.size())));
+            }
+            terminal.line("backup " + trial + " of " + trials + ": " + bench.backUpJournal());
+        }
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("consistentRestores", bench.restoreAll());
+        terminal.line(figures.toString());
+        BackupTrials.Cost cost = bench.cost();
+        figures.put("secondBackup", cost);
+        file.ifPresent(path -> MigrationBench.write(path, figures));
+        terminal.line(cost + "; the targets are 150 MiB and 20 %");
+        return cost.meetsTargets() ? 0 : 1;
+    }
+}

@@ -1,0 +1,228 @@
+package io.holdfast.lab;
+
+import io.holdfast.cli.Progress;
+import io.holdfast.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The trials of {@link BackupBench}. Each throws {@link LabException} when a promise is broken. */
+final class BackupTrials {
+    private static final String VM = Lab.vmName(1);
+    private static final String LARGE = "large";
+    private static final String REPOSITORY = "/backup-repositories/nas";
+    private static final long LIMIT_MILLIS = 300_000;
+    private static final int WRITES_AT_ONCE = 100;
+    private static final int BLOCK = 64 << 10;
+    /** 100 MiB. */
+    private static final int CHANGED_BLOCKS = 1600;
+
+    private final Session session;
+    private final Lab lab;
+    private final ManagerClient api;
+    private final Path store;
+    private final List<Taken> taken = new ArrayList<>();
+    private final Random random = new Random(1);
+
+    /** The journal had so many records before the backup was ordered, and after it had ended. */
+    private record Taken(String id, int before, int after) {}
+
+    /** Of the second backup of a 10 GiB disk with 100 MiB of changes. */
+    record Cost(long readMebibytes, long storedMebibytes, long writesPerSecond, long slowdownPercent) {
+        boolean meetsTargets() {
+            return Math.max(readMebibytes, storedMebibytes) <= 150 && slowdownPercent <= 20;
+        }
+    }
+
+    BackupTrials(Session session) throws IOException {
+        this.session = session;
+        lab = session.lab();
+        api = lab.client();
+        store = Files.createDirectories(lab.paths().root().resolve("vault"));
+        api.post("/datastores", Map.of("name", "vault", "sharedPath", Map.of("path", store.toString())));
+        api.put(REPOSITORY, Map.of("location", store + "/repository", "password", "a long passphrase"));
+    }
+
+    String backUpJournal() {
+        int before = records();
+        String id = done(begin(VM));
+        taken.add(new Taken(id, before, records()));
+        return "between records " + before + " and " + taken.getLast().after();
+    }
+
+    /** Begins a backup, does the fault while QEMU holds the backup's instant, and waits until nothing is left of it. */
+    String breakOff(Fault fault) {
+        LabHost host = host(VM);
+        Path scratch = host.folder().resolve("libvirt/lib/holdfast-scratch");
+        begin(VM);
+        Waiting.until(
+                () -> entries(scratch).stream()
+                        .anyMatch(vm -> Files.exists(scratch.resolve(vm).resolve("vda"))),
+                10,
+                LIMIT_MILLIS,
+                () -> "the backup does not begin");
+        lab.apply(new Fault.Call(
+                fault, Optional.of(host.name()).filter(name -> fault != Fault.MANAGER_KILL), Optional.empty()));
+        if (fault == Fault.POWER_CUT) {
+            until(() -> !session.cluster().vmsOn(host.name()).contains(VM) && runs(VM), "no failover");
+        }
+        lab.restore();
+        until(api::answers, "the manager is not back");
+        try (Progress progress = new Progress(Terminal.standard())) {
+            Progress.Step step = progress.begin("recovery");
+            session.cluster().awaitHosts(step);
+            session.cluster().awaitLeases(step);
+            session.cluster().liftHolds();
+            session.cluster().awaitWriting(step, Clock.bootNanos());
+            step.done();
+        }
+        until(() -> entries(scratch).isEmpty(), "scratch files are left in " + scratch);
+        return fault + " in the middle of a backup: the guest writes, and no scratch file is left";
+    }
+
+    /** Each restored journal must be a beginning of the real one, without holes, that ends within its backup. */
+    int restoreAll() throws IOException {
+        if (api.items(REPOSITORY + "/backups").size() != taken.size()
+                || !lab.check().clean()) {
+            throw new LabException("a broken backup is listed, or the real journal is damaged");
+        }
+        Path raw = lab.paths().root().resolve("restored.raw");
+        Path noConsoles = Files.createDirectories(lab.paths().root().resolve("no-consoles"));
+        for (Taken backup : taken) {
+            String name = "copy-" + taken.indexOf(backup);
+            String volume = api.post(
+                            REPOSITORY + "/backups/" + backup.id() + "/actions/restore",
+                            Map.of("name", name, "datastore", "vault"))
+                    .at("/volumes/0/id")
+                    .asText();
+            until(() -> !api.get("/volumes/" + volume).toString().contains("creating"), name + " is not restored");
+            Shell.run(
+                    "qemu-img",
+                    "convert",
+                    "-O",
+                    "raw",
+                    store.resolve(api.vm(name).at("/disks/0/volume").asText()).toString(),
+                    raw.toString());
+            JournalCheck check = new DiskJournal(VM, raw).check(noConsoles);
+            long differs = Files.mismatch(raw, lab.storage().volume(1));
+            if (!check.clean()
+                    || check.records() < backup.before()
+                    || check.records() > backup.after()
+                    || (differs >= 0 && differs < (long) check.records() * JournalRecord.BYTES)) {
+                throw new LabException(backup + " restores " + check + ", which differs from byte " + differs);
+            }
+        }
+        return taken.size();
+    }
+
+    /** The VM's own QEMU writes, because an emulated guest would be slower than its disk and hide the cost. */
+    Cost cost() {
+        api.post(
+                "/vms",
+                Map.of(
+                        "name",
+                        LARGE,
+                        "cpuCores",
+                        1,
+                        "memoryBytes",
+                        64L << 20,
+                        "disks",
+                        List.of(Map.of("datastore", "vault", "sizeBytes", 10L << 30))));
+        api.post("/vms/" + LARGE + "/actions/start", Map.of());
+        until(() -> runs(LARGE), LARGE + " does not run");
+        change();
+        done(begin(LARGE));
+        change();
+        double alone = writeRate(rounds -> rounds < 20);
+        long before = storedMebibytes();
+        String job = begin(LARGE);
+        double during = writeRate(rounds -> rounds == 0 || !over(job));
+        done(job);
+        long read =
+                api.items(REPOSITORY + "/backups").getFirst().path("readBytes").asLong();
+        return new Cost(
+                read >> 20, storedMebibytes() - before, Math.round(alone), Math.round(100 * (1 - during / alone)));
+    }
+
+    /** Random data in 100 places of the disk. */
+    private void change() {
+        write(IntStream.range(0, 100).mapToObj(place -> "-s /dev/urandom " + place * 100 + "M 1M"));
+    }
+
+    /** Synchronous writes of 4 KiB each second, at random places among the changed blocks. */
+    private double writeRate(IntPredicate goOn) {
+        long nanos = 0;
+        int rounds = 0;
+        for (; goOn.test(rounds); rounds++) {
+            nanos += write(random.longs(WRITES_AT_ONCE, 0, CHANGED_BLOCKS)
+                    .mapToObj(block -> "-f " + (block / 16 * (100 << 20) + block % 16 * BLOCK) + " 4k"));
+        }
+        return 1e9 * rounds * WRITES_AT_ONCE / nanos;
+    }
+
+    /** Gives the nanoseconds that it took. */
+    private long write(Stream<String> writes) {
+        LabHost host = host(LARGE);
+        String commands = writes.map(what -> "qemu-monitor-command " + LARGE
+                        + " --hmp 'qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"write -q " + what
+                        + "\"'")
+                .collect(Collectors.joining(";"));
+        long begun = System.nanoTime();
+        host.run("virsh", commands);
+        return System.nanoTime() - begun;
+    }
+
+    private long storedMebibytes() {
+        return Long.parseLong(Shell.run("du", "-sm", store + "/repository").split("\\s", 2)[0]);
+    }
+
+    private int records() {
+        return lab.journal(VM).check(lab.paths().root().resolve("hosts")).records();
+    }
+
+    private String begin(String vm) {
+        return api.post("/vms/" + vm + "/backups", Map.of("repository", "nas"))
+                .path("id")
+                .asText();
+    }
+
+    private boolean over(String job) {
+        return api.get("/backup-jobs/" + job).path("stage").asText().matches("done|failed");
+    }
+
+    private String done(String job) {
+        until(() -> over(job), "the backup does not end");
+        String failure = api.get("/backup-jobs/" + job).path("failure").asText();
+        if (!failure.isEmpty()) {
+            throw new LabException("a backup has failed: " + failure);
+        }
+        return job;
+    }
+
+    private boolean runs(String vm) {
+        return api.vm(vm).path("state").asText().equals("running");
+    }
+
+    private LabHost host(String vm) {
+        return lab.host(api.vm(vm).at("/host/name").asText());
+    }
+
+    private static List<String> entries(Path folder) {
+        return List.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]));
+    }
+
+    private static void until(BooleanSupplier holds, String late) {
+        Waiting.until(holds, 200, LIMIT_MILLIS, () -> late);
+    }
+}
