@@ -1962,6 +1962,133 @@ paths:
       responses:
         '200': {description: Found, content: {application/json: {schema: {type: object, required: [signingSecret], properties: {signingSecret: {type: string}}}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/site-backups:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: listSiteBackups
+      x-role: viewer
+      summary: The verified configurations and manager's backups in a repository, the newest first
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/SiteBackup'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createSiteBackup
+      x-role: operator
+      summary: Store the configuration and the manager's latest backup, if they have changed
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/site-backups/{backup}/content:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: downloadSiteBackup
+      x-role: administrator
+      summary: The file of a site backup
+      responses:
+        '200': {description: The file. An answer that is shorter than its Content-Length has failed., content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/site-backups/{backup}/actions/import:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: importRecoveryPlans
+      x-role: administrator
+      summary: Add the recovery plans of a configuration. Plans of the same names stay as they are.
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/RecoveryPlan'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans:
+    get:
+      operationId: listRecoveryPlans
+      x-role: viewer
+      summary: The recovery plans
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/RecoveryPlan'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    put:
+      operationId: putRecoveryPlan
+      x-role: administrator
+      summary: Add a recovery plan, or replace the one of this name
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RecoveryPlanChange'}
+            example: {repository: nas, groups: [{vms: [db1]}, {vms: [web1, web2]}], networks: [business=standby]}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/RecoveryPlan'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteRecoveryPlan
+      x-role: administrator
+      summary: Remove a recovery plan. Its virtual machines stay.
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/drill:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: drillRecoveryPlan
+      x-role: operator
+      summary: Start isolated copies by the plan, wait for their guest agents, and remove them
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, properties: {cluster: {type: string}}}
+            example: {cluster: default}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/recover:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: runRecoveryPlan
+      x-role: administrator
+      summary: Restore and start the virtual machines in the real networks. The originals must be off.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [confirm], properties: {cluster: {type: string}, confirm: {type: string, description: The name of the plan}}}
+            example: {confirm: shop}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/backups/{backup}/disks/{disk}/actions/open:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}, {name: disk, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: openBackupDisk
+      x-role: operator
+      summary: Have a host unpack a disk, so that its files can be read. It closes after 30 idle minutes.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/backups/{backup}/disks/{disk}/files:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}, {name: disk, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: listBackupFiles
+      x-role: operator
+      summary: A directory of an open disk
+      parameters: [{name: path, in: query, description: 'Such as /part1/etc. The directory / holds the file systems.', schema: {type: string}}]
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/BackupFile'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /backup-repositories/{repository}/backups/{backup}/disks/{disk}/content:
+    parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}, {name: disk, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: downloadBackupFile
+      x-role: operator
+      summary: A file of an open disk
+      parameters: [{name: path, in: query, description: 'Such as /part1/etc. The directory / holds the file systems.', schema: {type: string}}]
+      responses:
+        '200': {description: The file. An answer that is shorter than its Content-Length has failed., content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /backup-status:
     get:
       operationId: getBackupStatus
@@ -2315,7 +2442,7 @@ components:
       required: [id, kind, repository, vm, queuedAt, stage, percent, failure]
       properties:
         id: {type: string}
-        kind: {type: string, enum: [backup, prune, test]}
+        kind: {type: string, enum: [backup, prune, test, site, drill, recovery, open]}
         repository: {type: string}
         vm: {type: string, description: 'Name, or empty'}
         queuedAt: {type: [string, 'null'], format: date-time}
@@ -2347,6 +2474,53 @@ components:
         verified: {type: boolean, description: 'This site or a trusted one has signed it'}
         readBytes: {type: integer, format: int64}
         disks: {type: array, items: {type: object, required: [id, sizeBytes], properties: {id: {type: string}, sizeBytes: {type: integer, format: int64}}}}
+    BackupFile:
+      type: object
+      required: [name, directory, sizeBytes]
+      properties:
+        name: {type: string}
+        directory: {type: boolean}
+        sizeBytes: {type: integer, format: int64}
+    SiteBackup:
+      type: object
+      required: [id, kind, takenAt, sizeBytes, thisSite]
+      properties:
+        id: {type: string}
+        kind: {type: string, enum: [configuration, manager]}
+        takenAt: {type: [string, 'null'], format: date-time}
+        sizeBytes: {type: integer, format: int64}
+        thisSite: {type: boolean}
+    RecoveryPlanChange:
+      type: object
+      required: [repository, groups]
+      properties:
+        repository: {type: string}
+        groups: {type: array, description: 'In the order of their start', items: {type: object, required: [vms], properties: {vms: {type: array, items: {type: string}}}}}
+        datastore: {type: string, description: 'Empty: the datastores of the former names'}
+        networks: {type: array, description: 'FORMER=NEW', items: {type: string}}
+        addresses: {type: array, description: 'MAC addresses in lower case, FORMER=NEW', items: {type: string}}
+        drillNetwork: {type: string, description: 'Empty: no interfaces in a drill'}
+        waitSeconds: {type: integer, description: 'For the guest agents of a group; 10 to 3600. Default 300'}
+    RecoveryPlan:
+      type: object
+      required: [name, repository, groups, datastore, networks, addresses, drillNetwork, waitSeconds]
+      properties:
+        name: {type: string}
+        repository: {type: string}
+        groups: {type: array, description: 'In the order of their start', items: {type: object, required: [vms], properties: {vms: {type: array, items: {type: string}}}}}
+        datastore: {type: string, description: 'Empty: the datastores of the former names'}
+        networks: {type: array, description: 'FORMER=NEW', items: {type: string}}
+        addresses: {type: array, description: 'MAC addresses in lower case, FORMER=NEW', items: {type: string}}
+        drillNetwork: {type: string, description: 'Empty: no interfaces in a drill'}
+        waitSeconds: {type: integer, description: 'For the guest agents of a group; 10 to 3600. Default 300'}
+        lastRun:
+          type: object
+          required: [kind, queuedAt, stage, failure]
+          properties:
+            kind: {type: string, enum: [drill, recovery]}
+            queuedAt: {type: [string, 'null'], format: date-time}
+            stage: {type: string, enum: [running, done, failed]}
+            failure: {type: string}
     RestoreRequest:
       type: object
       properties:

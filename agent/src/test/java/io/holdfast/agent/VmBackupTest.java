@@ -10,9 +10,11 @@ import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.protocol.agent.BackupFile;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupSignal;
 import io.holdfast.protocol.agent.BackupWork;
+import io.holdfast.protocol.agent.BrowseDisk;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
@@ -131,6 +133,7 @@ class VmBackupTest {
                 SOON);
         generation();
         shell("mkdir -p " + SCRATCH + " && mount -t tmpfs -o size=2g tmpfs " + SCRATCH);
+        shell("cd /var/lib/libvirt; mkdir -p holdfast-files && mount -t tmpfs -o size=3g tmpfs holdfast-files");
     }
 
     @BeforeEach
@@ -332,6 +335,39 @@ class VmBackupTest {
                                 .setList(ListBackups.newBuilder().setBackupId(reference))))
                         .getDefinition())
                 .isEqualTo("{\"cpuCores\":1}");
+    }
+
+    @Test
+    void singleFileComesBackAndNoPathLeadsToTheHost() throws Exception {
+        shell(
+                "mkdir -p tree/etc; seq 99999 >tree/etc/$'1 \\xe6\\x96\\x87'; ln -s /etc/passwd tree/link; mkfs.ext4 -qF -d tree disk1");
+        backUp("a");
+        done(begin(browse(BrowseDisk.Action.UNPACK, "")));
+        assertThat(messages(BackupFile.parser(), browse(BrowseDisk.Action.LIST, "/")))
+                .extracting(BackupFile::getName)
+                .containsExactly("disk");
+        assertThat(messages(BackupFile.parser(), browse(BrowseDisk.Action.LIST, "/disk/etc")))
+                .containsExactly(BackupFile.newBuilder()
+                        .setName("1 文")
+                        .setSizeBytes(588_888)
+                        .build());
+        assertThat(output(browse(BrowseDisk.Action.READ, "/disk/etc/1 文")).toStringUtf8())
+                .isEqualTo(IntStream.rangeClosed(1, 99_999)
+                        .mapToObj(line -> line + "\n")
+                        .collect(Collectors.joining()));
+        for (String path : List.of("/host/etc/passwd", "/disk/link", "/disk/../../etc/passwd")) {
+            assertThat(end(begin(browse(BrowseDisk.Action.READ, path))).getOutcome())
+                    .isEqualTo(Outcome.FAILED);
+        }
+    }
+
+    private static BackupWork.Builder browse(BrowseDisk.Action action, String path) {
+        return BackupWork.newBuilder()
+                .setBrowse(BrowseDisk.newBuilder()
+                        .setAction(action)
+                        .setBackupId("a")
+                        .setDiskId("disk1")
+                        .setPath(path));
     }
 
     private <T> List<T> messages(Parser<T> parser, BackupWork.Builder work) throws Exception {

@@ -75,6 +75,8 @@ public final class Main {
         commands.put("snapshot", () -> new SnapshotCommands(root));
         commands.put("vm-backup", () -> new VmBackupCommands(root));
         commands.put("vm-backup-policy", () -> new BackupPolicyCommands(root));
+        commands.put("site-backup", () -> new SiteBackupCommands(root));
+        commands.put("recovery-plan", () -> new RecoveryPlanCommands(root));
         commands.put("repository", () -> new RepositoryCommands(root));
         commands.put("datastore", () -> new DatastoreCommands(root));
         commands.put("switch", () -> new SwitchCommands(root));

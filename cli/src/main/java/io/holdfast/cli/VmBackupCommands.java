@@ -2,8 +2,12 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +24,7 @@ final class VmBackupCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: status, create, list, restore, test, delete, prune, jobs or cancel");
+        throw root.wrong("say what to do: status, create, list, restore, files, test, delete, prune, jobs or cancel");
     }
 
     @Command(name = "status", description = "The last backup and restore test of each VM, by its policies")
@@ -147,6 +151,49 @@ final class VmBackupCommands implements Runnable {
                 session.api().post(backup.path(root, session) + "/actions/test", given(Map.of("cluster", cluster))));
     }
 
+    @Command(
+            name = "files",
+            description = "Lists a directory in a backup, or saves a single file",
+            footer = {"", "Example: vm-backup files web1 /part1/etc/hosts --save hosts"})
+    int files(
+            @Mixin BackupChoice backup,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "PATH",
+                            arity = "0..1",
+                            defaultValue = "/",
+                            description = "Default: the file systems")
+                    String path,
+            @Option(names = "--disk", paramLabel = "DISK", defaultValue = "disk0", description = "Default: disk0")
+                    String diskId,
+            @Option(names = "--save", paramLabel = "FILE", description = "Save the file at PATH under this name")
+                    @Nullable
+                    Path file)
+            throws IOException {
+        if (file != null) {
+            SavedFile.requireNew(root, file);
+        }
+        Session session = root.session();
+        String disk = backup.path(root, session) + ApiClient.path("disks", diskId);
+        if (awaitDone(session, Json.parse(session.api().post(disk + "/actions/open", null)))
+                .isEmpty()) {
+            return ExitCode.FAILED;
+        }
+        if (file != null) {
+            return SavedFile.save(session, ApiClient.query(disk + "/content", Map.of("path", path)), file);
+        }
+        return session.show(session.api().get(ApiClient.query(disk + "/files", Map.of("path", path))), answer -> {
+            Table table = session.table("name", ">size");
+            for (JsonNode item : answer.path("items")) {
+                boolean directory = item.path("directory").asBoolean();
+                table.row(
+                        Cell.of(Json.string(item, "name") + (directory ? "/" : "")),
+                        directory ? Cell.of("") : View.size(item, "sizeBytes"));
+            }
+            table.print(session.terminal(), session.words().of("none.files"));
+        });
+    }
+
     @Command(name = "delete", description = "Deletes one backup; all others can still be restored")
     int delete(@Parameters(paramLabel = "ID") String id, @Mixin RepositoryOption repository) {
         Session session = root.session();
@@ -167,7 +214,7 @@ final class VmBackupCommands implements Runnable {
                                 null));
     }
 
-    @Command(name = "jobs", description = "Backups, prunes and restore tests of this leader")
+    @Command(name = "jobs", description = "The jobs of this leader")
     int jobs() {
         Session session = root.session();
         return session.show(session.api().get("/backup-jobs"), answer -> {
@@ -192,7 +239,7 @@ final class VmBackupCommands implements Runnable {
         return session.removed("vmBackup.cancelled");
     }
 
-    private static ObjectNode given(Map<String, String> options) {
+    static ObjectNode given(Map<String, String> options) {
         ObjectNode body = Json.object();
         options.forEach((field, value) -> {
             if (!value.isEmpty()) {
@@ -202,11 +249,11 @@ final class VmBackupCommands implements Runnable {
         return body;
     }
 
-    private static Cell time(JsonNode item, String field) {
+    static Cell time(JsonNode item, String field) {
         return item.hasNonNull(field) ? Cell.of(View.instant(Json.string(item, field))) : View.value(item, field);
     }
 
-    private static String kind(Session session, JsonNode job) {
+    static String kind(Session session, JsonNode job) {
         return session.words().of("vmBackup." + Json.string(job, "kind"));
     }
 
@@ -236,15 +283,24 @@ final class VmBackupCommands implements Runnable {
         }
     }
 
-    private static int follow(Session session, String begun) {
+    static int follow(Session session, String begun) {
         JsonNode job = Json.parse(begun);
+        return awaitDone(session, job)
+                .map(done -> session.done(
+                        done.toString(), "vmBackup." + Json.string(job, "kind") + ".done", Json.string(job, "id")))
+                .orElse(ExitCode.FAILED);
+    }
+
+    /** Empty: the job has failed, and that has been shown. */
+    private static Optional<JsonNode> awaitDone(Session session, JsonNode begun) {
+        JsonNode job = begun;
         try (Progress progress = new Progress(session.json() ? VolumeProgress.nowhere() : session.terminal())) {
             Progress.Step step = progress.begin(kind(session, job));
             while (!Json.string(job, "stage").equals("done")) {
                 if (Json.string(job, "stage").equals("failed")) {
                     step.failed(Json.string(job, "failure"));
                     session.show(job.toString(), shown -> {});
-                    return ExitCode.FAILED;
+                    return Optional.empty();
                 }
                 step.detail(stage(session, job));
                 ServerSetup.pause();
@@ -252,6 +308,6 @@ final class VmBackupCommands implements Runnable {
             }
             step.done();
         }
-        return session.done(job.toString(), "vmBackup." + Json.string(job, "kind") + ".done", Json.string(job, "id"));
+        return Optional.of(job);
     }
 }

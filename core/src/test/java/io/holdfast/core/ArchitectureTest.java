@@ -164,6 +164,7 @@ class ArchitectureTest {
                 "ALARM_BACKUP_LATE",
                 "ALARM_BACKUP_PRUNE",
                 "ALARM_PERFORMANCE_HISTORY",
+                "ALARM_SITE_BACKUP",
                 "ALARM_DISK_FULL",
                 "ALARM_TPM_UNSAVED",
                 "ALARM_CEPH_HEALTH",

@@ -90,6 +90,8 @@ final class VmBackupTest {
         SharedLab.lab().apply(new Fault.Call(Fault.POWER_CUT, Optional.of(second), Optional.empty()));
         runsElsewhere(second);
 
+        Shell.run("sh", "-c", "cd " + store + "; mkdir tree; seq 50000 >tree/notes; mkfs.ext2 -q -d tree image 1M");
+        write("-s " + store + "/image 0 1M");
         done("vm-backup create " + VM);
         assertThat(api().items("/backup-jobs"))
                 .extracting(job -> job.path("stage").asText())
@@ -103,6 +105,10 @@ final class VmBackupTest {
         assertThat(Shell.feed("", List.of("qemu-io", "-r", "-c", "read -P 1 1M 1M", disk.toString())))
                 .contains("read 1048576")
                 .doesNotContain("failed");
+
+        done("vm-backup files " + VM + " /disk/notes --save " + store + "/notes");
+        assertThat(store.resolve("notes")).hasSameBinaryContentAs(store.resolve("tree/notes"));
+        done("site-backup create");
     }
 
     /** Gives the host, when libvirt's job runs there. The backup would take 96 s. */

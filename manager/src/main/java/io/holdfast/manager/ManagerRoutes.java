@@ -11,8 +11,12 @@ import io.holdfast.manager.backups.BackupQueue;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupScheduler;
 import io.holdfast.manager.backups.BackupTasks;
+import io.holdfast.manager.backups.FileBrowser;
 import io.holdfast.manager.backups.RepositoryClient;
+import io.holdfast.manager.backups.RestoreSteps;
 import io.holdfast.manager.backups.RestoreTests;
+import io.holdfast.manager.backups.SiteBackups;
+import io.holdfast.manager.backups.SiteRecovery;
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.PowerScheduleTimer;
@@ -42,6 +46,7 @@ import io.holdfast.manager.rest.ArbiterRoutes;
 import io.holdfast.manager.rest.AuditRoutes;
 import io.holdfast.manager.rest.AuthorityRoutes;
 import io.holdfast.manager.rest.AvailabilityRoutes;
+import io.holdfast.manager.rest.BackupFileRoutes;
 import io.holdfast.manager.rest.BackupRoutes;
 import io.holdfast.manager.rest.BackupSettingsRoutes;
 import io.holdfast.manager.rest.BalanceRoutes;
@@ -75,6 +80,7 @@ import io.holdfast.manager.rest.RuleRoutes;
 import io.holdfast.manager.rest.ScreenRoutes;
 import io.holdfast.manager.rest.SecondFactorRoutes;
 import io.holdfast.manager.rest.SecondPerson;
+import io.holdfast.manager.rest.SecondSiteRoutes;
 import io.holdfast.manager.rest.SessionRoutes;
 import io.holdfast.manager.rest.SetupProgram;
 import io.holdfast.manager.rest.SetupRoutes;
@@ -161,7 +167,7 @@ final class ManagerRoutes {
                 parts.identity().wallMillis(),
                 (alarm, active) -> tell(parts, alarm, active));
         ceph.start(parts.timers());
-        VmBackups backups = backups(parts);
+        VmBackups backups = backups(parts, settings);
         StoryRoutes story = new StoryRoutes(
                 parts.clusters(),
                 directory,
@@ -252,7 +258,14 @@ final class ManagerRoutes {
         var unused = new SnapshotTimer(parts.clusters(), snapshots, parts.timers());
         routes.addAll(new SnapshotRoutes(directory, writes, snapshots).routes());
         VolumeMaker volumes = backups.volumes();
-        routes.addAll(new BackupRoutes(directory, writes, second, backups.tasks(), backups.tests()).routes());
+        BackupRoutes backupRoutes = new BackupRoutes(directory, writes, second, backups.tasks(), backups.tests());
+        routes.addAll(backupRoutes.routes());
+        routes.addAll(new BackupFileRoutes(backupRoutes, new FileBrowser(backups.tasks())).routes());
+        routes.addAll(new SecondSiteRoutes(
+                        backupRoutes,
+                        backups.site(),
+                        new SiteRecovery(backups.tasks(), backups.tests().steps()))
+                .routes());
         routes.addAll(new BackupSettingsRoutes(backups.tasks(), backups.scheduler(), parts.box(), second).routes());
         VolumeWorks works = new VolumeWorks(writes, parts.probe(), new Reception(parts.sessions()));
         routes.addAll(new VolumeRoutes(parts.clusters(), directory, writes, works, volumes).routes());
@@ -315,20 +328,22 @@ final class ManagerRoutes {
         return server;
     }
 
-    private record VmBackups(BackupTasks tasks, VolumeMaker volumes, RestoreTests tests, BackupScheduler scheduler) {}
+    private record VmBackups(
+            BackupTasks tasks, VolumeMaker volumes, RestoreTests tests, BackupScheduler scheduler, SiteBackups site) {}
 
-    private static VmBackups backups(Parts parts) {
+    private static VmBackups backups(Parts parts, ManagerSettings settings) {
         BackupRecords records = new BackupRecords(parts.ledger(), parts.leadership());
         RepositoryClient client = new RepositoryClient(parts.clusters(), parts.probe(), parts.box(), records);
         LongSupplier clock = parts.identity().wallMillis();
         BackupTasks tasks =
                 new BackupTasks(parts.clusters(), records, client, new BackupQueue(parts.clusters(), clock), clock);
         VolumeMaker volumes = new VolumeMaker(parts.clusters(), parts.sessions(), client, parts.timers());
-        RestoreTests tests = new RestoreTests(tasks, volumes, parts.probe(), parts.readiness());
-        BackupScheduler scheduler = new BackupScheduler(tests, (alarm, active) -> tell(parts, alarm, active));
+        RestoreTests tests = new RestoreTests(tasks, new RestoreSteps(volumes, parts.probe(), parts.readiness()));
+        SiteBackups site = new SiteBackups(tasks, settings.state());
+        BackupScheduler scheduler = new BackupScheduler(tests, site, (alarm, active) -> tell(parts, alarm, active));
         parts.readiness().judgeBackupsBy(scheduler::readiness);
         scheduler.start(parts.timers());
-        return new VmBackups(tasks, volumes, tests, scheduler);
+        return new VmBackups(tasks, volumes, tests, scheduler, site);
     }
 
     /** Those that belong to no cluster. */

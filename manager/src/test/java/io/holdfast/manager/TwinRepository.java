@@ -11,6 +11,7 @@ import io.holdfast.protocol.agent.StoredDisk;
 import io.holdfast.protocol.agent.TakeBackup;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -69,6 +70,11 @@ final class TwinRepository {
                                                 .setSizeBytes(1 << 20)));
                     }
                 });
+            case STORE_FILE -> store(work.getStoreFile(), asked, progress);
+            case FETCH_FILE ->
+                progress.setFinished(asked.getOutputBytes() > 0)
+                        .setOutput(Objects.requireNonNull(backups.get(work.getFetchFile()))
+                                .getDefinitionBytes());
             case RESTORE -> {
                 files.add(work.getRestore().getFile());
                 progress.setFinished(!slow);
@@ -80,6 +86,19 @@ final class TwinRepository {
                                 .removeIf(take -> BackupSignatures.reference(take.getBackup())
                                         .startsWith(reference)));
             default -> {}
+        }
+    }
+
+    /** A text that fits into one piece. */
+    private void store(StoredBackup file, BackupWork asked, BackupProgress.Builder progress) {
+        progress.setAwaitsCommit(true).addBackups(file).setFinished(asked.getSignal() == BackupSignal.BACKUP_COMMIT);
+        if (progress.getFinished()) {
+            backups.put(
+                    file.getBackupId(),
+                    TakeBackup.newBuilder()
+                            .setBackup(file.toBuilder().setSignature(asked.getSignature()))
+                            .setDefinitionBytes(asked.getInput())
+                            .build());
         }
     }
 }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.TakeBackup;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ class VmBackupRoutesTest {
     @TempDir
     Path directory;
 
-    private final TwinAgents agents = new TwinAgents();
+    private TwinAgents agents = new TwinAgents();
     private final TestManager.Panel panel = new TestManager.Panel();
     private TestManager manager;
     private SmallCluster cluster;
@@ -151,6 +153,7 @@ class VmBackupRoutesTest {
                         .asText())
                 .isEmpty();
         assertThat(agents.starts()).hasSize(1);
+        until(() -> text(NAS + "/site-backups").contains("configuration"));
         until(() -> !agents.repository.backups.containsKey("expired"));
         assertThat(agents.repository.backups)
                 .containsKeys("foreign", manual.getBackup().getBackupId())
@@ -229,6 +232,94 @@ class VmBackupRoutesTest {
                 "running");
         agents.repository.slow = false;
         ended(prune, "done");
+    }
+
+    @Test
+    void secondSiteImportsThePlanDrillsItAndRecoversInOrder(@TempDir Path secondSite) throws IOException {
+        send(
+                201,
+                "POST",
+                "/vms",
+                "{'name': 'db', 'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}");
+        job("/vms/db/backups", "{'repository': 'nas'}", "done");
+        ended(backUp(), "done");
+        String mac = manager.get("/vms/web").body().at("/nics/0/mac").asText();
+        String shop = "/recovery-plans/shop";
+        String plan = "{'repository': 'nas', 'groups': [{'vms': ['db']}, {'vms': ['web']}], ";
+        send(200, "PUT", shop, plan + "'addresses': ['" + mac + "=52:54:00:00:01:0a']}");
+        assertThat(job(shop + "/actions/recover", "{'confirm': 'shop'}", "failed"))
+                .contains("is at this site");
+        Files.writeString(directory.resolve("last-backup.tar.gpg"), "[42]");
+        job(NAS + "/site-backups", "", "done");
+        job(NAS + "/site-backups", "", "done");
+
+        moveTo(secondSite);
+        JsonNode found = manager.get(NAS + "/site-backups").items();
+        assertThat(found).hasSize(2);
+        for (JsonNode item : found) {
+            String path = NAS + "/site-backups/" + item.path("id").asText();
+            if (item.path("kind").asText().equals("manager")) {
+                assertThat(text(path + "/content")).contains("[42]");
+            } else {
+                send(200, "POST", path + "/actions/import", "");
+            }
+        }
+        Map.of("'drillNetwork': 'business'}", "not isolated", "'networks': ['business=absent']}", "no network absent")
+                .forEach((mistake, why) -> {
+                    send(200, "PUT", "/recovery-plans/wrong", plan + mistake);
+                    assertThat(job("/recovery-plans/wrong/actions/drill", "{}", "failed"))
+                            .contains(why);
+                });
+
+        agents.repository.slow = true;
+        String drill =
+                send(202, "POST", shop + "/actions/drill", "{}").path("id").asText();
+        until(() -> manager.get("/vms").items().size() == 2);
+        assertThat(manager.get("/vms").items().findValues("nics")).hasSize(2).allMatch(JsonNode::isEmpty);
+        agents.repository.slow = false;
+        ended(drill, "done");
+        until(() -> manager.get("/volumes").items().isEmpty());
+
+        send(400, "POST", shop + "/actions/recover", "{'confirm': 'yes'}");
+        job(shop + "/actions/recover", "{'confirm': 'shop'}", "done");
+        job(shop + "/actions/recover", "{'confirm': 'shop'}", "done");
+        JsonNode web = manager.get("/vms/web").body();
+        assertThat(web.at("/nics/0/mac").asText()).isEqualTo("52:54:00:00:01:0a");
+        assertThat(agents.starts())
+                .hasSize(4)
+                .last()
+                .asString()
+                .contains(web.path("id").asText());
+        List<String> wrong = new ArrayList<>();
+        DOCUMENT.check("RecoveryPlan", manager.get("/recovery-plans").items().get(0), wrong);
+        DOCUMENT.check("SiteBackup", found.get(0), wrong);
+        assertThat(wrong).isEmpty();
+    }
+
+    /** Nothing is left of the first site but a copy of the repository, its password and the signing key. */
+    private void moveTo(Path secondSite) {
+        String key = send(200, "POST", "/backup-signing-key", "")
+                .path("signingSecret")
+                .asText();
+        assertThat(text("/audit")).contains("backup-signing-key").doesNotContain(key);
+        Map<String, TakeBackup> copy = agents.repository.backups;
+        end();
+        agents = new TwinAgents();
+        agents.repository.backups.putAll(copy);
+        manager = TestManager.start(secondSite, agents, panel);
+        SmallCluster.build(manager, agents, panel, 2, 0);
+        send(200, "PUT", NAS, ACCESS + "}");
+        assertThat(manager.get(NAS + "/site-backups").items()).isEmpty();
+        send(422, "PUT", NAS, ACCESS + ", 'signingSecret': '" + "0".repeat(32) + "'}");
+        send(200, "PUT", NAS, ACCESS + ", 'signingSecret': '" + key + "'}");
+        assertThat(text("/audit")).doesNotContain(key);
+    }
+
+    private String job(String path, String body, String stage) {
+        String job = "/backup-jobs/" + send(202, "POST", path, body).path("id").asText();
+        until(() -> manager.get(job).body().path("stage").asText().matches("done|failed"));
+        assertThat(manager.get(job).body().path("stage").asText()).as(text(job)).isEqualTo(stage);
+        return text(job);
     }
 
     private JsonNode send(int status, String method, String path, String body) {

@@ -51,6 +51,8 @@ public final class BackupJobs implements Runnable {
     private final VolumeFiles volumes;
     private final Path folders;
     private final Path cache;
+    private final Path uploads;
+    private final UnpackedDisks unpacked = new UnpackedDisks();
     private final Map<String, Job> jobs = new ConcurrentHashMap<>();
     private final Semaphore threads = new Semaphore(MOST_JOBS);
 
@@ -62,6 +64,7 @@ public final class BackupJobs implements Runnable {
                 host.disks(), () -> vms.environment().get().datastores().values());
         folders = runDirectory.resolve("jobs");
         cache = stateDirectory.resolve("restic-cache");
+        uploads = stateDirectory.resolve("site-files");
     }
 
     /** A live move comes first: gives up the VM's backup. True: the guest may be frozen, and must not move now. */
@@ -140,6 +143,9 @@ public final class BackupJobs implements Runnable {
             case RESTORE -> restore(job, restic, work.getRestore(), work.getJobId());
             case PRUNE ->
                 Catalogue.prune(restic, job, Set.copyOf(work.getPrune().getBackupIdsList()));
+            case STORE_FILE -> SiteFiles.store(job, restic, work.getStoreFile(), uploads);
+            case FETCH_FILE -> SiteFiles.fetch(job, restic, work.getFetchFile());
+            case BROWSE -> unpacked.browse(job, restic, work.getBrowse());
             case SIGNAL, KIND_NOT_SET -> throw new IOException("this agent doesn't know the job; upgrade it");
         }
         return result;
@@ -240,10 +246,13 @@ public final class BackupJobs implements Runnable {
             while (true) {
                 Thread.sleep(SWEEP_MILLIS);
                 host.pulls().sweep();
+                unpacked.unused().forEach(BackupJobs::remove);
                 jobs.values().removeIf(Job::abandoned);
-                String[] left = folders.toFile().list();
-                if (left != null && threads.availablePermits() == MOST_JOBS) {
-                    Stream.of(left).map(folders::resolve).forEach(BackupJobs::remove);
+                for (Path parent : List.of(folders, uploads)) {
+                    String[] left = parent.toFile().list();
+                    if (left != null && threads.availablePermits() == MOST_JOBS) {
+                        Stream.of(left).map(parent::resolve).forEach(BackupJobs::remove);
+                    }
                 }
             }
         } catch (InterruptedException e) {

@@ -125,6 +125,7 @@ public final class Backups {
             Path made = made(plan, work);
             whole = true;
             prune(plan);
+            offer(made, work);
             return made;
         } finally {
             // The manager's part alone, which sets the mark, is no backup.
@@ -133,6 +134,13 @@ public final class Backups {
             }
             delete(work);
         }
+    }
+
+    /**
+     * The manager sends this copy to the repositories of its VMs. It must never wait for the folder, which may hang.
+     */
+    private void offer(Path made, Path work) throws IOException {
+        Files.move(Files.copy(made, work.resolve("offer")), server.file(MADE + ENDING), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** A power cut may have left copies that nobody encrypted. */

@@ -81,6 +81,18 @@ public final class Permissions {
             administrator     DELETE /backup-policies/{policy}
             viewer            GET    /backup-status
             administrator     POST   /backup-signing-key
+            operator          POST   /backup-repositories/{repository}/backups/{backup}/disks/{disk}/actions/open
+            operator          GET    /backup-repositories/{repository}/backups/{backup}/disks/{disk}/files
+            operator          GET    /backup-repositories/{repository}/backups/{backup}/disks/{disk}/content
+            viewer            GET    /backup-repositories/{repository}/site-backups
+            operator          POST   /backup-repositories/{repository}/site-backups
+            administrator     GET    /backup-repositories/{repository}/site-backups/{backup}/content
+            administrator     POST   /backup-repositories/{repository}/site-backups/{backup}/actions/import
+            viewer            GET    /recovery-plans
+            administrator     PUT    /recovery-plans/{plan}
+            administrator     DELETE /recovery-plans/{plan}
+            operator          POST   /recovery-plans/{plan}/actions/drill
+            administrator     POST   /recovery-plans/{plan}/actions/recover
 
             viewer            GET    /receivers
             viewer            GET    /receivers/{receiver}

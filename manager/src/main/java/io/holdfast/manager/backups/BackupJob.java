@@ -9,13 +9,17 @@ import java.io.IOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A backup, a prune or a restore test. Jobs live in the leader's memory only. */
+/** Long work with a repository. Jobs live in the leader's memory only. */
 public final class BackupJob {
     /** What a job does. */
     public enum Kind {
         BACKUP,
         PRUNE,
-        TEST
+        TEST,
+        SITE,
+        DRILL,
+        RECOVERY,
+        OPEN
     }
 
     /** WAITING leads to RUNNING or FAILED, and RUNNING to DONE or FAILED. */

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs jobs in turn: one backup for each VM and two for each host, one restore test, and a prune alone in its
+ * Runs jobs in turn: one backup for each VM and two for each host, one job of each other kind, and a prune alone in its
  * repository.
  */
 public final class BackupQueue {

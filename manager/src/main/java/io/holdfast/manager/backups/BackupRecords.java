@@ -2,6 +2,7 @@ package io.holdfast.manager.backups;
 
 import io.holdfast.core.backup.BackupPolicy;
 import io.holdfast.core.backup.BackupStatus;
+import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.DeposedException;
@@ -29,6 +30,8 @@ public final class BackupRecords {
     public static final Kind<BackupPolicy> POLICY = new Kind<>("backup-policy", BackupPolicy.class);
     static final Kind<BackupSignatures.TrustedKeys> KEYS =
             new Kind<>("trusted-keys", BackupSignatures.TrustedKeys.class);
+    public static final Kind<RecoveryPlan> PLAN = new Kind<>("recovery-plan", RecoveryPlan.class);
+    public static final Kind<SiteRecovery.LastRun> PLAN_RUN = new Kind<>("recovery-run", SiteRecovery.LastRun.class);
     static final Kind<BackupStatus> STATUS = new Kind<>("backup-status", BackupStatus.class);
     static final Kind<RestoreTests.Remains> TEST = new Kind<>("restore-test", RestoreTests.Remains.class);
 
@@ -49,7 +52,7 @@ public final class BackupRecords {
         if (epoch != knownEpoch) {
             List<AccessRecord> stored = ledger.access();
             Map<Kind<?>, Map<String, Object>> read = new HashMap<>();
-            for (Kind<?> kind : List.of(REPOSITORY, POLICY, STATUS, TEST, KEYS)) {
+            for (Kind<?> kind : List.of(REPOSITORY, POLICY, STATUS, TEST, KEYS, PLAN, PLAN_RUN)) {
                 read.put(
                         kind,
                         stored.stream()

@@ -45,6 +45,7 @@ public final class BackupScheduler {
     private final BackupTasks tasks;
     private final BackupRecords records;
     private final RestoreTests tests;
+    private final SiteBackups site;
     private final BiConsumer<Alarm, Boolean> tell;
     private final AtomicBoolean looking = new AtomicBoolean();
     /** The last prune of each repository, by its name. */
@@ -65,8 +66,9 @@ public final class BackupScheduler {
     }
 
     /** @param tell hears of each alarm that begins (true) or ends */
-    public BackupScheduler(RestoreTests tests, BiConsumer<Alarm, Boolean> tell) {
+    public BackupScheduler(RestoreTests tests, SiteBackups site, BiConsumer<Alarm, Boolean> tell) {
         this.tests = tests;
+        this.site = site;
         this.tell = tell;
         tasks = tests.tasks();
         records = tasks.records();
@@ -179,6 +181,9 @@ public final class BackupScheduler {
             if (all.isEmpty() || states.stream().allMatch(state -> DatastoreProbe.reaching(state) == null)) {
                 // After a start, the hosts need a moment to connect.
                 prunes.clear();
+                if (all.isEmpty()) {
+                    site.keepCurrent(List.of());
+                }
                 tests.cleanUp();
                 return;
             }
@@ -194,6 +199,7 @@ public final class BackupScheduler {
                             + each.repository().name()
                             + each.vm().id()))
                     .forEach(this::backUp);
+            site.keepCurrent(used(all).toList());
             pruneWhereDue(all, due);
             if (active.stream().noneMatch(job -> job.kind == BackupJob.Kind.TEST)
                     && records.all(BackupRecords.TEST).isEmpty()) {
@@ -260,14 +266,18 @@ public final class BackupScheduler {
                         result);
     }
 
-    /** A prune holds up backups, so it waits for a moment when none is due, but not for ever. */
-    private void pruneWhereDue(List<Coverage> all, List<Coverage> due) {
-        List<Repository> used = all.stream()
+    /** The repositories in which a policy has made a backup. */
+    private static Stream<Repository> used(List<Coverage> all) {
+        return all.stream()
                 .filter(each -> !each.status().backupId().isEmpty())
                 .map(Coverage::repository)
-                .filter(repository -> !repository.appendOnly())
-                .distinct()
-                .toList();
+                .distinct();
+    }
+
+    /** A prune holds up backups, so it waits for a moment when none is due, but not for ever. */
+    private void pruneWhereDue(List<Coverage> all, List<Coverage> due) {
+        List<Repository> used =
+                used(all).filter(repository -> !repository.appendOnly()).toList();
         prunes.keySet().retainAll(used.stream().map(Repository::name).toList());
         for (Repository repository : used) {
             BackupJob last = prunes.get(repository.name());
@@ -287,6 +297,7 @@ public final class BackupScheduler {
                 .filter(job -> job.kind == BackupJob.Kind.PRUNE)
                 .forEach(job -> prunes.replace(job.repository.name(), job));
         Map<String, Alarm> present = new TreeMap<>();
+        site.alarms().forEach(alarm -> present.put(alarm.key(), alarm));
         Stream.concat(
                         all.stream().flatMap(each -> each.policy().alarms(each.vm(), each.status(), now()).stream()),
                         prunes.values().stream()

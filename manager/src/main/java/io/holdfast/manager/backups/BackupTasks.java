@@ -113,7 +113,7 @@ public record BackupTasks(
     public void prune(BackupJob job) throws IOException, InterruptedException {
         List<StoredBackup> all = client.list(job.repository, progress -> job.check());
         Predicate<StoredBackup> verified = client.signatures().verifier(job.repository);
-        List<StoredBackup> expired = new ArrayList<>();
+        List<StoredBackup> expired = new ArrayList<>(SiteBackups.expired(all, client.signatures()));
         for (BackupPolicy policy : records.current().all(BackupRecords.POLICY).values()) {
             if (policy.repository().equals(job.repository.name())) {
                 all.stream()

@@ -206,6 +206,10 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
             }
         }
 
+        ByteString bytes() {
+            return bytes;
+        }
+
         <T> List<T> messages(Parser<T> parser) throws IOException {
             List<T> all = new ArrayList<>();
             InputStream in = bytes.newInput();

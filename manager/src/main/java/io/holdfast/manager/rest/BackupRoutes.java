@@ -16,6 +16,7 @@ import io.holdfast.manager.backups.BackupQueue;
 import io.holdfast.manager.backups.BackupTasks;
 import io.holdfast.manager.backups.Repository;
 import io.holdfast.manager.backups.RestoreTests;
+import io.holdfast.manager.backups.SiteBackups;
 import io.holdfast.manager.backups.VmDefinition;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -57,11 +58,11 @@ public record BackupRoutes(
                 Route.delete("/backup-jobs/{job}", this::cancel));
     }
 
-    private Repository repository(Context context) {
+    Repository repository(Context context) {
         return tasks.records().repository(context.pathParam("repository"));
     }
 
-    private static String backupId(Context context) {
+    static String backupId(Context context) {
         return BackupSettingsRoutes.formed(
                 "backup", context.pathParam("backup"), "[0-9a-f-]{24,36}", "6f9619ff-8b86-4d01-b42d-00c04fc964ff");
     }
@@ -71,12 +72,12 @@ public record BackupRoutes(
         return tasks.queue().find(id).orElseThrow(() -> ProblemException.of(ProblemText.NOT_FOUND, "job", id));
     }
 
-    private ClusterLoop cluster(Fields fields) {
+    ClusterLoop cluster(Fields fields) {
         return directory.cluster("cluster", fields.text("cluster", directory.usualCluster()));
     }
 
     /** The request reaches the audit before the job begins. */
-    private void begin(Context context, BackupJob job, BackupQueue.Task task) {
+    void begin(Context context, BackupJob job, BackupQueue.Task task) {
         if (!writes.replayed(context)) {
             audit(context, new Answer(202, job.view().toString()));
             tasks.queue().add(job, task, why -> {});
@@ -112,6 +113,7 @@ public record BackupRoutes(
         BackupSettingsRoutes.items(
                 context,
                 tasks.client().list(repository(context)).stream()
+                        .filter(backup -> !SiteBackups.isOne(backup))
                         .filter(backup -> vm == null || vm.equals(backup.getVmName()) || vm.equals(backup.getVmId()))
                         .map(backup -> view(backup).put("verified", verified.test(backup))));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.backup.BackupPolicy;
 import io.holdfast.core.backup.BackupStatus;
+import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.backup.Retention;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -111,11 +112,15 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
 
     private synchronized void removeRepository(Context context) {
         Repository repository = records().repository(context.pathParam("repository"));
-        Stream.concat(
+        Stream.of(
+                        records().all(BackupRecords.PLAN).values().stream()
+                                .filter(plan -> plan.repository().equals(repository.name()))
+                                .map(RecoveryPlan::name),
                         records().all(BackupRecords.POLICY).values().stream()
                                 .filter(policy -> policy.repository().equals(repository.name()))
                                 .map(BackupPolicy::name),
                         tasks.restores(repository).values().stream())
+                .flatMap(names -> names)
                 .findFirst()
                 .ifPresent(user -> {
                     throw ProblemException.of(ProblemText.BACKUP_IN_USE, repository.name(), user);

@@ -1,0 +1,90 @@
+package io.holdfast.manager.backups;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.core.backup.RecoveryPlan;
+import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.manager.view.ProblemText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A recovery plan as the REST interface and a site backup show it. */
+public final class RecoveryPlanJson {
+    private static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,62}";
+    /** Unicast only. */
+    private static final String MAC = "[0-9a-f][02468ace](:[0-9a-f]{2}){5}";
+
+    private static final int MOST_VMS = 200;
+
+    private RecoveryPlanJson() {}
+
+    /** Checks the form only, because the names are those of another site. Throws {@link ProblemException}. */
+    public static RecoveryPlan read(String name, Repository repository, Fields fields) {
+        List<List<String>> groups = new ArrayList<>();
+        for (Fields group : fields.objects("groups")) {
+            groups.add(group.texts("vms"));
+            group.end();
+        }
+        RecoveryPlan plan = new RecoveryPlan(
+                name,
+                repository.name(),
+                groups,
+                fields.text("datastore", ""),
+                pairs(fields, "networks", NAME, "business=standby"),
+                pairs(fields, "addresses", MAC, "52:54:00:00:00:0a=52:54:00:00:01:0a"),
+                fields.text("drillNetwork", ""),
+                fields.integer("waitSeconds", 300));
+        List<String> vms = plan.vms();
+        require(name.matches(NAME), "name", "shop");
+        require(
+                !vms.isEmpty()
+                        && vms.size() <= MOST_VMS
+                        && Set.copyOf(vms).size() == vms.size()
+                        && vms.stream().allMatch(vm -> vm.matches(NAME)),
+                "groups",
+                "db1; web1, web2 (1–" + MOST_VMS + ")");
+        require(plan.datastore().matches("|" + NAME), "datastore", "nfs1");
+        require(plan.drillNetwork().matches("|" + NAME), "drillNetwork", "isolated");
+        require(plan.waitSeconds() >= 10 && plan.waitSeconds() <= 3600, "waitSeconds", "10–3600");
+        return plan;
+    }
+
+    private static Map<String, String> pairs(Fields fields, String field, String form, String example) {
+        Map<String, String> pairs = new TreeMap<>();
+        for (String pair : fields.has(field) ? fields.texts(field) : List.<String>of()) {
+            String[] sides = pair.split("=", 2);
+            require(pair.matches(form + "=" + form) && !pairs.containsKey(sides[0]), field, example);
+            pairs.put(sides[0], sides[1]);
+        }
+        return pairs;
+    }
+
+    private static void require(boolean right, String field, String example) {
+        if (!right) {
+            throw ProblemException.about(field, ProblemText.FIELD_FORM, field, example);
+        }
+    }
+
+    /** The opposite of {@link #read}. */
+    public static ObjectNode write(RecoveryPlan plan) {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", plan.name())
+                .put("repository", plan.repository())
+                .put("datastore", plan.datastore())
+                .put("drillNetwork", plan.drillNetwork())
+                .put("waitSeconds", plan.waitSeconds());
+        ArrayNode groups = json.putArray("groups");
+        plan.groups().forEach(group -> group.forEach(groups.addObject().putArray("vms")::add));
+        ArrayNode networks = json.putArray("networks");
+        plan.networks().forEach((from, to) -> networks.add(from + "=" + to));
+        ArrayNode addresses = json.putArray("addresses");
+        plan.addresses().forEach((from, to) -> addresses.add(from + "=" + to));
+        return json;
+    }
+}

@@ -1,0 +1,130 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.decision.placement.DatastoreSpace;
+import io.holdfast.core.inventory.Boot;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.ReservePolicy;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.inventory.Volume;
+import io.holdfast.core.inventory.VolumeId;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.manager.engine.Answer;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.engine.RejectedException;
+import io.holdfast.manager.engine.Submission;
+import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.manager.readiness.ReadinessDesk;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.manager.view.ProblemText;
+import io.holdfast.manager.volumes.VolumeMaker;
+import io.holdfast.protocol.agent.AskGuest;
+import io.holdfast.protocol.agent.Command;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The steps that restore tests and recovery plans share. Each throws {@link IOException} with the reason for people.
+ */
+public record RestoreSteps(VolumeMaker volumes, DatastoreProbe hosts, ReadinessDesk readiness) {
+    static final long LOOK_MILLIS = 500;
+
+    /** A kernel is any file of a host, so only an administrator may name one. */
+    static void requireKnownKernel(State state, Vm vm) throws IOException {
+        if (!vm.boot().equals(Boot.FROM_DISK)
+                && state.vms().values().stream().noneMatch(other -> other.boot().equals(vm.boot()))) {
+            throw new IOException("the backup names a kernel that no VM of the cluster has");
+        }
+    }
+
+    void start(ClusterLoop loop, VmId id) throws IOException, InterruptedException {
+        Request start = new Request.StartVm(id);
+        if (loop.state().cluster().settings().reserve().admission() != ReservePolicy.Admission.WARN
+                && readiness.objection(loop.state(), start) != null) {
+            throw new IOException("the cluster has no room beside its reserve");
+        }
+        store(loop, List.of(start));
+    }
+
+    /** A full datastore pauses every guest that writes there, and no test is worth that. */
+    static void requireRoom(State state, List<Volume> made) throws IOException {
+        for (Datastore datastore : state.datastores().values()) {
+            long bytes = made.stream()
+                    .filter(volume -> volume.datastore().equals(datastore.id()))
+                    .mapToLong(Volume::sizeBytes)
+                    .sum();
+            if (bytes > 0 && !DatastoreSpace.canSpare(DatastoreSpace.of(state.health(), datastore.id()), bytes)) {
+                throw new IOException(
+                        "datastore " + datastore.name() + " has no room for a copy of the disks; make room there");
+            }
+        }
+    }
+
+    /** The former datastore if volumes can be made there, else another one. */
+    static Datastore datastore(State state, String name) {
+        return state.datastores().values().stream()
+                .filter(each -> !(each.location() instanceof Datastore.Location.Iscsi))
+                .max(Comparator.comparing(each -> each.name().equals(name)))
+                .orElseThrow(() -> ProblemException.of(ProblemText.RESTORE_TARGET));
+    }
+
+    void awaitVolume(BackupJob job, ClusterLoop loop, VolumeId id) throws IOException, InterruptedException {
+        while (Optional.ofNullable(loop.state().volumes().get(id))
+                .filter(volume -> volume.stage() == Volume.Stage.CREATING)
+                .isPresent()) {
+            job.check();
+            VolumeMaker.Progress progress = volumes.progress(id);
+            if (progress != null && progress.failure() != null) {
+                throw progress.failure();
+            }
+            job.percent = progress == null ? 0 : progress.percent();
+            Thread.sleep(LOOK_MILLIS);
+        }
+    }
+
+    boolean answers(State state, VmId vm) {
+        Placement placement = state.placements().get(vm);
+        Host host =
+                placement == null || !placement.live() ? null : state.hosts().get(placement.servingHost());
+        return placement != null
+                && host != null
+                && hosts.work(
+                                state,
+                                host,
+                                Command.newBuilder()
+                                        .setAskGuest(AskGuest.newBuilder()
+                                                .setVmId(vm.value())
+                                                .setRun(placement.servingRun())))
+                        instanceof DatastoreProbe.Work.Done;
+    }
+
+    static void store(ClusterLoop loop, List<Request> requests) throws IOException, InterruptedException {
+        try {
+            loop.ask(new Submission(
+                            "Holdfast",
+                            "Restore",
+                            state -> requests,
+                            Map.of(),
+                            state -> new Answer(204, ""),
+                            null,
+                            "",
+                            null))
+                    .get(1, TimeUnit.MINUTES);
+        } catch (ExecutionException | TimeoutException failure) {
+            throw new IOException(
+                    failure.getCause() instanceof RejectedException rejected
+                            ? ProblemException.of(rejected.rejected()).getMessage()
+                            : "the manager can't store the next step",
+                    failure);
+        }
+    }
+}

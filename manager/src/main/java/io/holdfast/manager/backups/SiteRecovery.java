@@ -1,0 +1,280 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.backup.RecoveryPlan;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.inventory.Volume;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.view.ProblemException;
+import io.holdfast.manager.view.ProblemText;
+import io.holdfast.manager.view.VmView;
+import io.holdfast.protocol.agent.StoredBackup;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Carries out a {@link RecoveryPlan}: restores the latest verified backup of each VM, and starts the groups in turn.
+ * All disks are new volumes, so no disk gets a second writer, even if the first site still runs.
+ */
+public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
+    private static final int LONGEST_NAME = 63;
+    private static final int START_SECONDS = 300;
+    /** Stored when a run begins, so that it stays if the manager dies. */
+    private static final String INTERRUPTED = "the run was interrupted; repeat it";
+
+    /**
+     * The last run of a plan.
+     *
+     * @param failure empty: the run has succeeded
+     * @param recovered the VMs that real runs have made, by their entries in the plan; a later run goes on with them
+     */
+    public record LastRun(String job, boolean drill, long atMillis, String failure, Map<String, VmId> recovered) {}
+
+    /**
+     * Runs a job of the kind DRILL or RECOVERY. {@link RestoreTests#cleanUp} removes the VMs of a drill.
+     *
+     * @throws IOException with the reason for people
+     */
+    public void run(BackupJob job, ClusterLoop loop, RecoveryPlan plan) throws IOException, InterruptedException {
+        try {
+            note(job, plan, INTERRUPTED, Map.of());
+            Map<String, VmId> vms = drill(job) ? addCopies(job, loop, plan) : addVms(job, loop, plan);
+            for (List<String> group : plan.groups()) {
+                startGroup(job, loop, plan, group.stream().map(vms::get).toList());
+            }
+            note(job, plan, "", Map.of());
+        } catch (IOException | ProblemException failure) {
+            note(job, plan, String.valueOf(failure.getMessage()), Map.of());
+            throw failure;
+        }
+    }
+
+    private static boolean drill(BackupJob job) {
+        return job.kind == BackupJob.Kind.DRILL;
+    }
+
+    private Map<String, VmId> recovered(RecoveryPlan plan) {
+        LastRun last = tasks.records().current().all(BackupRecords.PLAN_RUN).get(plan.name());
+        return new TreeMap<>(last == null ? Map.of() : last.recovered());
+    }
+
+    private synchronized void note(BackupJob job, RecoveryPlan plan, String failure, Map<String, VmId> added) {
+        Map<String, VmId> all = recovered(plan);
+        all.putAll(added);
+        tasks.records()
+                .put(
+                        BackupRecords.PLAN_RUN,
+                        plan.name(),
+                        new LastRun(job.id, drill(job), job.queuedMillis, failure, all));
+    }
+
+    private Map<String, VmId> addVms(BackupJob job, ClusterLoop loop, RecoveryPlan plan)
+            throws IOException, InterruptedException {
+        Map<String, VmId> vms = recovered(plan);
+        vms.values().retainAll(allVms().map(Vm::id).collect(Collectors.toSet()));
+        List<Request> requests = new ArrayList<>();
+        for (var entry : latest(
+                        job,
+                        plan.vms().stream()
+                                .filter(name -> !vms.containsKey(name))
+                                .toList())
+                .entrySet()) {
+            StoredBackup backup = entry.getValue();
+            if (allVms().anyMatch(vm -> vm.id().value().equals(backup.getVmId()))) {
+                throw new IOException(
+                        "the original " + backup.getVmName() + " is at this site; run the plan at the second site");
+            }
+            VmDefinition.Restored restored = restored(job, loop.state(), plan, backup, backup.getVmName());
+            Vm vm = restored.vm().withNics(plan.nics(restored.vm().nics())).withSchedule(null);
+            requireFreeAddresses(vm);
+            requests.addAll(restored.requests(vm));
+            vms.put(entry.getKey(), vm.id());
+        }
+        note(job, plan, INTERRUPTED, vms);
+        RestoreSteps.store(loop, requests);
+        return vms;
+    }
+
+    private Map<String, VmId> addCopies(BackupJob job, ClusterLoop loop, RecoveryPlan plan)
+            throws IOException, InterruptedException {
+        Map<String, VmId> vms = new TreeMap<>();
+        List<Request> requests = new ArrayList<>();
+        List<Volume> volumes = new ArrayList<>();
+        for (var entry : latest(job, plan.vms()).entrySet()) {
+            String name = "drill-" + job.id.substring(0, 4) + "-" + (vms.size() + 1) + "-"
+                    + entry.getValue().getVmName();
+            VmDefinition.Restored restored = restored(
+                    job,
+                    loop.state(),
+                    plan,
+                    entry.getValue(),
+                    name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+            requireNetworks(loop.state(), plan, restored.vm());
+            Vm vm = restored.vm()
+                    .withNics(plan.drillNics(restored.vm().nics()))
+                    .withSchedule(null)
+                    .withPriority(RestartPriority.NEVER)
+                    .described(List.of(), "Drill of recovery plan " + plan.name() + ". Holdfast deletes this VM.");
+            RestoreSteps.requireKnownKernel(loop.state(), vm);
+            requireFreeAddresses(vm);
+            tasks.records()
+                    .put(
+                            BackupRecords.TEST,
+                            job.id + "/" + vm.id(),
+                            new RestoreTests.Remains(
+                                    loop.state().cluster().id(),
+                                    vm.id(),
+                                    restored.volumes().stream().map(Volume::id).toList()));
+            volumes.addAll(restored.volumes());
+            requests.addAll(restored.requests(vm));
+            vms.put(entry.getKey(), vm.id());
+        }
+        RestoreSteps.requireRoom(loop.state(), volumes);
+        RestoreSteps.store(loop, requests);
+        return vms;
+    }
+
+    /** A drill must reach nothing real, and must fail where the real run would lack a network. */
+    private void requireNetworks(State state, RecoveryPlan plan, Vm vm) throws IOException {
+        List<Nic> real = plan.nics(vm.nics());
+        if (Stream.of(vm.nics().stream(), real.stream(), allVms().flatMap(other -> other.nics().stream()))
+                .flatMap(nics -> nics)
+                .anyMatch(nic -> nic.network().equals(plan.drillNetwork()))) {
+            throw new IOException("network " + plan.drillNetwork()
+                    + " is not isolated, because other VMs use it; give the drill its own network");
+        }
+        for (Nic nic : real) {
+            if (!state.cluster().networks().contains(nic.network())) {
+                throw new IOException(
+                        "this cluster has no network " + nic.network() + "; map it to another one in the plan");
+            }
+        }
+    }
+
+    private void requireFreeAddresses(Vm vm) throws IOException {
+        List<String> wanted = vm.nics().stream().map(Nic::mac).toList();
+        Optional<Vm> owner = allVms().filter(
+                        other -> other.nics().stream().map(Nic::mac).anyMatch(wanted::contains))
+                .findFirst();
+        if (owner.isPresent()) {
+            throw new IOException(owner.get().name() + " has a MAC address of " + vm.name()
+                    + "; end a running drill, or map the address in the plan");
+        }
+    }
+
+    private Stream<Vm> allVms() {
+        return tasks.clusters().states().stream().flatMap(state -> state.vms().values().stream());
+    }
+
+    private Map<String, StoredBackup> latest(BackupJob job, List<String> names)
+            throws IOException, InterruptedException {
+        List<StoredBackup> usable = tasks.client().list(job.repository, progress -> job.check()).stream()
+                .filter(backup -> !backup.getDamaged() && !SiteBackups.isOne(backup))
+                .filter(tasks.client().signatures().verifier(job.repository))
+                .toList();
+        Map<String, StoredBackup> latest = new LinkedHashMap<>();
+        for (String name : names) {
+            List<String> ids = usable.stream()
+                    .filter(backup -> name.equals(backup.getVmName()) || name.equals(backup.getVmId()))
+                    .map(StoredBackup::getVmId)
+                    .distinct()
+                    .toList();
+            if (ids.size() != 1) {
+                throw new IOException(
+                        ids.isEmpty()
+                                ? "the repository has no verified backup of " + name
+                                        + "; check the name and the first site's signing key"
+                                : "several VMs were named " + name
+                                        + "; put one of these ids into the plan (the latest first): "
+                                        + String.join(", ", ids));
+            }
+            // By its id, because the VM may have been renamed since.
+            latest.put(
+                    name,
+                    usable.stream()
+                            .filter(backup -> ids.contains(backup.getVmId()))
+                            .findFirst()
+                            .orElseThrow());
+        }
+        return latest;
+    }
+
+    private VmDefinition.Restored restored(
+            BackupJob job, State state, RecoveryPlan plan, StoredBackup backup, String name) throws IOException {
+        job.check();
+        return new VmDefinition(tasks.client(), job.repository, backup.getBackupId(), false)
+                .vm(new VmId(UUID.randomUUID().toString()), name, former -> {
+                    String wanted = plan.datastore().isEmpty() ? former : plan.datastore();
+                    Datastore found = RestoreSteps.datastore(state, wanted);
+                    if (!found.name().equals(wanted)) {
+                        throw ProblemException.of(ProblemText.NOT_FOUND, "shared path or Ceph datastore", wanted);
+                    }
+                    return found;
+                });
+    }
+
+    private void startGroup(BackupJob job, ClusterLoop loop, RecoveryPlan plan, List<VmId> group)
+            throws IOException, InterruptedException {
+        for (VmId id : group) {
+            List<String> files =
+                    vm(loop.state(), id).disks().stream().map(Disk::volume).toList();
+            for (Volume volume : loop.state().volumes().values()) {
+                if (files.contains(volume.file())) {
+                    steps.awaitVolume(job, loop, volume.id());
+                }
+            }
+            job.check();
+            if (vm(loop.state(), id).requested() != RequestedState.STARTED) {
+                steps.start(loop, id);
+            }
+        }
+        long begun = System.nanoTime();
+        for (VmId id : group) {
+            while (!runs(loop.state(), id) || !steps.answers(loop.state(), id)) {
+                job.check();
+                boolean runs = runs(loop.state(), id);
+                int limit = runs ? plan.waitSeconds() : Math.max(plan.waitSeconds(), START_SECONDS);
+                if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(limit)) {
+                    if (runs && !drill(job)) {
+                        break; // A guest without an agent must not keep the rest of the site down.
+                    }
+                    throw new IOException(vm(loop.state(), id).name()
+                            + (runs ? " runs, but its guest agent has not answered" : " has not started") + " within "
+                            + limit + " s");
+                }
+                Thread.sleep(RestoreSteps.LOOK_MILLIS);
+            }
+        }
+    }
+
+    private static boolean runs(State state, VmId id) throws IOException {
+        return VmView.word(
+                        state,
+                        vm(state, id),
+                        state.placements().get(id),
+                        state.recoveries().get(id))
+                .equals("running");
+    }
+
+    private static Vm vm(State state, VmId id) throws IOException {
+        return Optional.ofNullable(state.vms().get(id))
+                .orElseThrow(
+                        () -> new IOException("a VM of the plan was deleted, or was recovered in another cluster"));
+    }
+}
