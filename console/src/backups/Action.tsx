@@ -63,7 +63,7 @@ function Dialog<T extends object>({
       width={640}
       title={[text(word), subject].filter(Boolean).join(" · ")}
       okText={text(word)}
-      okButtonProps={{ danger: word === "delete" }}
+      okButtonProps={{ danger: word === "delete" || word === "recover" }}
       confirmLoading={work.isPending}
       onOk={form.submit}
       onCancel={onClose}

@@ -1,4 +1,6 @@
 import type { UseQueryResult } from "@tanstack/react-query";
+import { Space, Typography } from "antd";
+import { useState } from "react";
 import { client, type Schemas } from "../api/client";
 import { Action, type Field } from "./Action";
 import { Listing, useItems, type Word } from "./Listing";
@@ -20,9 +22,10 @@ const nameField: Field = { name: "name", required: true };
 export function Repositories({ query }: { query: UseQueryResult<Schemas["BackupRepository"][]> }) {
   return (
     <>
-      <p>
+      <Space style={{ marginBottom: 16 }}>
         <EditRepository />
-      </p>
+        <SigningKey />
+      </Space>
       <Listing
         query={query}
         rowKey={(item) => item.name}
@@ -50,6 +53,26 @@ export function Repositories({ query }: { query: UseQueryResult<Schemas["BackupR
   );
 }
 
+function SigningKey() {
+  const [key, setKey] = useState<string>();
+  return key ? (
+    <Typography.Text code copyable>
+      {key}
+    </Typography.Text>
+  ) : (
+    <Action
+      word="showKey"
+      hint="keyHint"
+      needs="administrator"
+      send={async () => {
+        const answer = await client.POST("/backup-signing-key");
+        setKey(answer.data?.signingSecret);
+        return answer;
+      }}
+    />
+  );
+}
+
 function EditRepository({ present }: { present?: Schemas["BackupRepository"] }) {
   return (
     <Action<Schemas["BackupRepositoryChange"] & { name: string }>
@@ -63,6 +86,7 @@ function EditRepository({ present }: { present?: Schemas["BackupRepository"] }) 
         { name: "appendOnly", kind: "flag" },
         { name: "login" },
         { name: "loginSecret", kind: "password" },
+        { name: "signingSecret", kind: "password" },
       ]}
       send={({ name, ...body }) =>
         client.PUT("/backup-repositories/{repository}", {

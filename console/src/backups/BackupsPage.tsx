@@ -7,6 +7,7 @@ import { Action } from "./Action";
 import { Policies, Repositories } from "./BackupSettings";
 import { BackupStatus } from "./BackupStatus";
 import { Listing, useItems, useText, useTime, type Word } from "./Listing";
+import { SecondSite } from "./SecondSite";
 import { StoredBackups } from "./StoredBackups";
 
 /** Backups of VMs. Without a repository, only the tab for adding one is open. */
@@ -41,6 +42,7 @@ export function BackupsPage() {
     backups: <StoredBackups repositories={names} onJob={onJob} />,
     jobs: <Jobs />,
     policies: <Policies repositories={names} />,
+    secondSite: <SecondSite repositories={names} onJob={onJob} />,
     repositories: <Repositories query={repositories} />,
   };
   return (

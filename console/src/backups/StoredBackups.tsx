@@ -5,6 +5,7 @@ import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useFormats } from "../i18n/format";
 import { Action } from "./Action";
+import { BackupFiles } from "./BackupFiles";
 import { Listing, useText, useTime } from "./Listing";
 
 type Backup = Schemas["VmBackup"];
@@ -50,6 +51,7 @@ export function StoredBackups({ repositories, onJob }: { repositories: string[];
             <Space>
               {text(item.incremental ? "incremental" : "full")}
               {item.frozen ? <Tag>{text("frozen")}</Tag> : null}
+              {item.verified ? null : <Tag color="warning">{text("unsigned")}</Tag>}
               {item.damaged ? <Tag color="error">{text("damaged")}</Tag> : null}
             </Space>
           ),
@@ -81,12 +83,14 @@ function BackupActions({ repository, backup, onJob }: { repository: string; back
           { name: "datastore" },
           { name: "network" },
           { name: "cluster" },
+          ...(backup.verified ? [] : [{ name: "unverified", kind: "flag" } as const]),
         ]}
         send={(body) =>
           client.POST("/backup-repositories/{repository}/backups/{backup}/actions/restore", { params, body })
         }
         onDone={() => void navigate({ to: "/volumes" })}
       />
+      <BackupFiles repository={repository} backup={backup} subject={subject} />
       <Action<{ cluster?: string }>
         word="test"
         hint="testHint"
