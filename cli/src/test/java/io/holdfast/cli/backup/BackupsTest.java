@@ -117,7 +117,8 @@ class BackupsTest {
         assertThat(state.resolve("holdfast.db")).hasContent("hosts and VMs");
         try (var left = Files.list(state)) {
             assertThat(left.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder("holdfast.db", "pki", "last-backup", "daily-backup");
+                    .containsExactlyInAnyOrder(
+                            "holdfast.db", "pki", "last-backup", "last-backup.tar.gpg", "daily-backup");
         }
     }
 
