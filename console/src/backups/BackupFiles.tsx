@@ -52,7 +52,7 @@ function Opening({ disk, job }: { disk: Disk; job: string }) {
   return failure ? (
     <Alert type="error" showIcon title={failure} />
   ) : (
-    <Progress percent={data?.percent ?? 0} status="active" />
+    <Progress aria-label={disk.disk} percent={data?.percent ?? 0} status="active" />
   );
 }
 

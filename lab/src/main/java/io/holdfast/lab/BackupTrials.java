@@ -68,7 +68,7 @@ final class BackupTrials {
         begin(VM);
         Waiting.until(
                 () -> entries(scratch).stream()
-                        .anyMatch(vm -> Files.exists(scratch.resolve(vm).resolve("vda"))),
+                        .anyMatch(vm -> !entries(scratch.resolve(vm)).isEmpty()),
                 10,
                 LIMIT_MILLIS,
                 () -> "the backup does not begin");
@@ -151,6 +151,9 @@ final class BackupTrials {
         done(job);
         long read =
                 api.items(REPOSITORY + "/backups").getFirst().path("readBytes").asLong();
+        if (read < (long) CHANGED_BLOCKS * BLOCK) {
+            throw new LabException("the second backup has read only " + read + " bytes of 100 MiB of changes");
+        }
         return new Cost(
                 read >> 20, storedMebibytes() - before, Math.round(alone), Math.round(100 * (1 - during / alone)));
     }
@@ -174,9 +177,8 @@ final class BackupTrials {
     /** Gives the nanoseconds that it took. */
     private long write(Stream<String> writes) {
         LabHost host = host(LARGE);
-        String commands = writes.map(what -> "qemu-monitor-command " + LARGE
-                        + " --hmp 'qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"write -q " + what
-                        + "\"'")
+        String commands = writes.map(what ->
+                        "qemu-monitor-command " + LARGE + " --hmp 'qemu-io -d scsi0-0-0-0 \"write -q " + what + "\"'")
                 .collect(Collectors.joining(";"));
         long begun = System.nanoTime();
         host.run("virsh", commands);
