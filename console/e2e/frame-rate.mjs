@@ -14,6 +14,10 @@ async function framesPerSecond() {
 }
 
 const { page, close } = await openBrowser({ viewport: { width: 1280, height: 860 } });
+const devTools = await page.context().newCDPSession(page);
+await devTools.send("Performance.enable", { timeDomain: "threadTicks" });
+const metrics = async () =>
+  Object.fromEntries((await devTools.send("Performance.getMetrics")).metrics.map(({ name, value }) => [name, value]));
 try {
   await withMock(async (base) => {
     await fetch(`${base}/mock/crowd`, { method: "POST" });
@@ -21,8 +25,11 @@ try {
       await page.goto(base + path);
       await page.waitForSelector("tr.ant-table-row, [data-vm]", { timeout: 120_000 });
       await page.waitForTimeout(3000);
+      const before = await metrics();
       const rate = await page.evaluate(framesPerSecond);
-      console.log(`${path}: ${rate.toFixed(1)} frames a second`);
+      const after = await metrics();
+      const busy = (100 * (after.ThreadTime - before.ThreadTime)) / (after.Timestamp - before.Timestamp);
+      console.log(`${path}: ${rate.toFixed(1)} frames a second; the page's thread took ${busy.toFixed(0)} % of a core`);
       if (path === "/vms" && rate <= 30) process.exitCode = 1;
     }
   });
