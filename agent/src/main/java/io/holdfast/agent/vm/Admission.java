@@ -106,7 +106,8 @@ final class Admission {
             String datastore = disk.getDatastoreId();
             if (!disk.getReadOnly()
                     || start.getGenerationsList().stream()
-                            .anyMatch(named -> named.getDatastoreId().equals(datastore))) {
+                            .anyMatch(named ->
+                                    !named.getSpare() && named.getDatastoreId().equals(datastore))) {
                 leased.add(datastore);
             }
         }

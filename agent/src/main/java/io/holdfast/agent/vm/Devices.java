@@ -65,7 +65,9 @@ public final class Devices {
             return notPlugged(id, "run " + plug.getRun() + " doesn't run steadily on this host");
         }
         LocalRun run = found.get();
-        if (plug.hasDisk() && !run.datastores().contains(plug.getDisk().getDatastoreId())) {
+        if (plug.hasDisk()
+                && !plug.getDisk().getReadOnly()
+                && !run.datastores().contains(plug.getDisk().getDatastoreId())) {
             return notPlugged(id, "the run has had no disk on that datastore since its start");
         }
         DomainXml.Environment environment = parts.environment().get();
@@ -75,7 +77,7 @@ public final class Devices {
                     .isPresent()) {
                 return Results.done(id);
             }
-            StorageLogin.tell(parts.hypervisor(), run.datastores(), environment.datastores());
+            StorageLogin.tell(parts.hypervisor(), List.of(plug.getDisk().getDatastoreId()), environment.datastores());
             if (plug.hasDisk()) {
                 RbdDisks.takeOver(List.of(plug.getDisk()), environment.datastores());
             }

@@ -75,6 +75,7 @@ class DomainXmlTest {
         StartVm.Builder start = StartVm.newBuilder()
                 .addDisks(Disk.newBuilder().setDatastoreId("own"))
                 .addDisks(Disk.newBuilder().setDatastoreId("iso").setReadOnly(true));
+        start.addGenerationsBuilder().setDatastoreId("iso").setSpare(true);
         assertThat(Admission.leasedDatastores(start.build())).containsExactly("own");
         start.addGenerationsBuilder().setDatastoreId("iso");
         assertThat(Admission.leasedDatastores(start.build())).containsExactly("iso", "own");

@@ -14,11 +14,14 @@ import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.CommandSigner;
 import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.manager.link.SpareGenerations;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.ManagerMessage;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -63,7 +66,7 @@ public final class CommandRunner {
     public void carryOut(ClusterLoop loop, Command command) {
         switch (command) {
             case Command.ToAgent toAgent ->
-                toAgent(toAgent, loop.state().stored().commit());
+                toAgent(loop, toAgent, loop.state().stored().commit());
             case Command.ReadPower read ->
                 Thread.ofVirtual().name("power-read").start(() -> {
                     PowerReading reading = power.read(access(read.bmc()));
@@ -107,7 +110,7 @@ public final class CommandRunner {
                 : new Event.LetInDone(now, host, datastore.id(), command.operation(), done, detail));
     }
 
-    private void toAgent(Command.ToAgent command, long commit) {
+    private void toAgent(ClusterLoop loop, Command.ToAgent command, long commit) {
         if (command instanceof Command.ProbePeer probe) {
             if (probes.size() > PROBE_LIMIT) {
                 probes.clear();
@@ -116,7 +119,11 @@ public final class CommandRunner {
         } else {
             LOG.info("{} {} to {}", command.getClass().getSimpleName(), command.operation(), command.host());
         }
-        if (!link.send(command.host().value(), signer.sign(AgentCommands.message(command, commit)))) {
+        var health = loop.state().health().get(command.host());
+        var report = health == null ? null : health.report();
+        ManagerMessage message = SpareGenerations.add(
+                AgentCommands.message(command, commit), report == null ? List.of() : report.leases());
+        if (!link.send(command.host().value(), signer.sign(message))) {
             LOG.info("Agent of {} is not connected: {} dropped", command.host(), command.operation());
         }
     }

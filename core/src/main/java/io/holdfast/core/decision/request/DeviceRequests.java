@@ -40,7 +40,8 @@ final class DeviceRequests {
             return busy;
         }
         // The run's lease, and with it the proof that it writes no more, is only for the datastores of its start.
-        if (live != null && live.generationOn(disk.datastore()) == 0) {
+        boolean onlyReads = disk.readOnly() && present.datastores().contains(disk.datastore());
+        if (live != null && !onlyReads && live.generationOn(disk.datastore()) == 0) {
             return reject(
                     Rejected.Code.NOT_NOW,
                     "disks",
