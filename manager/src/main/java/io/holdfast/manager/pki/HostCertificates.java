@@ -1,6 +1,5 @@
 package io.holdfast.manager.pki;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
@@ -31,9 +30,12 @@ public final class HostCertificates {
     private volatile Map<String, Enrolment> enrolments = Map.of();
     private long readNanos = System.nanoTime();
 
-    /** As stored, for each host. Former versions also stored whether the certificate was used. */
-    @JsonIgnoreProperties("used")
-    private record Enrolment(long beginsWallMillis) {}
+    /**
+     * As stored, for each host.
+     *
+     * @param used false only in records of former versions: the host may still depend on its old certificate
+     */
+    private record Enrolment(long beginsWallMillis, boolean used) {}
 
     /** Begins to read what is stored: a database that is away must not keep the manager from starting. */
     public HostCertificates(Ledger ledger) {
@@ -63,7 +65,7 @@ public final class HostCertificates {
 
     /** A certificate was made for a host that begins then. */
     public synchronized void made(String host, long beginsWallMillis) throws DeposedException {
-        Enrolment enrolment = new Enrolment(beginsWallMillis);
+        Enrolment enrolment = new Enrolment(beginsWallMillis, true);
         ledger.storeAccess(List.of(new AccessRecord(KIND, host, json.write(enrolment))));
         Map<String, Enrolment> more = new HashMap<>(enrolments);
         more.put(host, enrolment);
@@ -78,12 +80,13 @@ public final class HostCertificates {
             Thread.ofVirtual().start(() -> reload(now));
         }
         Enrolment enrolment = enrolments.get(host);
-        return enrolment == null || beginsWallMillis >= enrolment.beginsWallMillis();
+        return enrolment == null || !enrolment.used() || beginsWallMillis >= enrolment.beginsWallMillis();
     }
 
     /** The same by what the database says now, for a stolen certificate must earn no new one. May wait. */
     public boolean mayRenew(String host, long beginsWallMillis) {
         reload(System.nanoTime());
-        return counts(host, beginsWallMillis);
+        Enrolment enrolment = enrolments.get(host);
+        return enrolment == null || beginsWallMillis >= enrolment.beginsWallMillis();
     }
 }

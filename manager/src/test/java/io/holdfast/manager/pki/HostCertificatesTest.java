@@ -30,10 +30,13 @@ class HostCertificatesTest {
             assertThat(certificates.counts("h2", 1000)).as("another host").isTrue();
             HostCertificates restarted = new HostCertificates(ledger);
             ledger.storeAccess(
-                    List.of(new AccessRecord("enrolment", "h3", "{\"beginsWallMillis\":2000,\"used\":true}")));
+                    List.of(new AccessRecord("enrolment", "h3", "{\"beginsWallMillis\":2000,\"used\":false}")));
             assertThat(restarted.mayRenew("h3", 1000))
                     .as("stored by a former version")
                     .isFalse();
+            assertThat(restarted.counts("h3", 1000))
+                    .as("an update cuts no host off")
+                    .isTrue();
             assertThat(restarted.counts("h1", 1000)).as("after a restart").isFalse();
         }
     }

@@ -518,7 +518,8 @@ final class LocalNode implements NodeOperations {
         boolean single = stay || (journal.has(NodeJournal.Fact.MANAGER_ENDED) && !journal.has(NodeJournal.Fact.DONE));
         if (single) {
             enable(node.manager());
-            if (!manager().alive()) {
+            // A silent systemd counts as "alive", and a second start of a unit does no harm.
+            if (node.manager() instanceof Control.Unit || !manager().alive()) {
                 manager().start(List.of());
             }
         }
