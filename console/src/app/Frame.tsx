@@ -7,6 +7,7 @@ import {
   DesktopOutlined,
   ExperimentOutlined,
   FieldTimeOutlined,
+  FireOutlined,
   HddOutlined,
   HistoryOutlined,
   MailOutlined,
@@ -38,6 +39,7 @@ const places = [
   { to: "/readiness", key: "readiness", icon: <SafetyOutlined /> },
   { to: "/policy", key: "policy", icon: <TableOutlined /> },
   { to: "/what-if", key: "whatIf", icon: <ExperimentOutlined /> },
+  { to: "/drills", key: "drills", icon: <FireOutlined /> },
   { to: "/balance", key: "balance", icon: <SwapOutlined /> },
   { to: "/availability", key: "availability", icon: <FieldTimeOutlined /> },
   { to: "/events", key: "events", icon: <HistoryOutlined /> },
@@ -59,6 +61,7 @@ const ofClusters = [
   "failovers",
   "readiness",
   "availability",
+  "drills",
   "balance",
 ];
 

@@ -131,6 +131,12 @@ const policyRoute = createRoute({
   component: lazyRouteComponent(() => import("../network/PolicyPage"), "PolicyPage"),
 });
 
+const drillsRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/drills",
+  component: lazyRouteComponent(() => import("../readiness/DrillsPage"), "DrillsPage"),
+});
+
 const balanceRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/balance",
@@ -179,6 +185,7 @@ export const router = createRouter({
     availabilityRoute,
     networksRoute,
     policyRoute,
+    drillsRoute,
     balanceRoute,
     accountsRoute,
     auditRoute,

@@ -24,6 +24,7 @@ export const en = {
     availability: "Availability",
     networks: "Networks",
     policy: "Policy",
+    drills: "Drills",
     balance: "Balancing",
     accounts: "Accounts",
     audit: "Audit",

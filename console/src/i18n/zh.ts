@@ -25,6 +25,7 @@ export const zh: Texts = {
     availability: "可用性",
     networks: "网络",
     policy: "故障策略",
+    drills: "故障演练",
     balance: "负载均衡",
     accounts: "账号",
     audit: "审计",

@@ -10,6 +10,7 @@ import { LoadFailure } from "../common/LoadFailure";
 import { ReportButtons } from "../common/ReportButtons";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { Forecast } from "./Forecast";
 import { PageOfCluster } from "./PageOfCluster";
 
 function monthBefore(months: number): string {
@@ -52,6 +53,7 @@ function MonthlyReport({ cluster }: { cluster: string }) {
       {report.error ? <LoadFailure error={report.error} onRetry={() => report.refetch()} /> : null}
       {report.isPending ? <Skeleton active /> : null}
       {report.data ? <AvailabilityView report={report.data} /> : null}
+      <Forecast cluster={cluster} />
       <Allowed to="viewer">
         <RestoreTests />
       </Allowed>

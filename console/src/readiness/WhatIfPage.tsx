@@ -32,6 +32,8 @@ function Play({ cluster }: { cluster: string }) {
     queryKey: ["what-if", cluster],
     queryFn: async () => ({
       hosts: unwrap("hosts", await client.GET("/hosts", { params })).items,
+      switches: unwrap("switches", await client.GET("/clusters/{cluster}/switches", { params: { path: { cluster } } }))
+        .items,
       datastores: unwrap("datastores", await client.GET("/datastores", { params })).items,
     }),
   });
@@ -42,7 +44,7 @@ function Play({ cluster }: { cluster: string }) {
         await client.POST("/clusters/{cluster}/what-if/preview", { params: { path: { cluster } }, body }),
       ),
   });
-  const { hosts = [], datastores = [] } = parts.data ?? {};
+  const { hosts = [], datastores = [], switches = [] } = parts.data ?? {};
   const error = play.error ?? parts.error;
   const one = (name: keyof Question, names: (string | undefined)[]) => (
     <Form.Item key={name} name={name} label={words.t(`whatIf.${name}`, { defaultValue: name })}>
@@ -91,6 +93,12 @@ function Play({ cluster }: { cluster: string }) {
               ? one(
                   "datastore",
                   datastores.map(({ name }) => name),
+                )
+              : null}
+            {plane === "business" && switches.length > 0
+              ? one(
+                  "switch",
+                  switches.map(({ name }) => name),
                 )
               : null}
             {plane === "business"

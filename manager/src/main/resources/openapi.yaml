@@ -2153,6 +2153,84 @@ paths:
                 required: [delivered, problem]
                 properties: {delivered: {type: boolean}, problem: {type: string, description: What the server or the network said; empty when it was delivered}}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/drills:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listDrills
+      x-role: viewer
+      x-scope: cluster
+      summary: The reports of drills, newest first, and the schedules
+      responses:
+        '200': {description: Reports and schedules, content: {application/json: {schema: {$ref: '#/components/schemas/Drills'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: beginDrill
+      x-role: administrator
+      summary: Cause a real failover. Refused unless each affected VM has the tag allow-drill and the cluster is well
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DrillTarget'}
+            examples:
+              vm: {value: {kind: vm, target: vm1}}
+      responses:
+        '202': {description: The report so far, content: {application/json: {schema: {$ref: '#/components/schemas/Drill'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/drills/preview:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    post:
+      operationId: previewDrill
+      x-role: administrator
+      summary: What a drill would expect, or its refusal. Nothing is changed
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DrillTarget'}
+            examples:
+              vm: {value: {kind: vm, target: vm1}}
+      responses:
+        '200': {description: The expectation, content: {application/json: {schema: {$ref: '#/components/schemas/Drill'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/drill-schedules:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    post:
+      operationId: scheduleDrill
+      x-role: administrator
+      summary: Have a drill begin by itself. All checks are made at that time
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewDrillSchedule'}
+            examples:
+              vm: {value: {kind: vm, target: vm1, first: '2027-03-07T02:00:00Z', everyDays: 28}}
+      responses:
+        '201': {description: The schedule, content: {application/json: {schema: {$ref: '#/components/schemas/DrillSchedule'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/drill-schedules/{schedule}:
+    parameters:
+      - {$ref: '#/components/parameters/Cluster'}
+      - {name: schedule, in: path, required: true, schema: {type: string}}
+    delete:
+      operationId: unscheduleDrill
+      x-role: administrator
+      summary: Remove a schedule. A drill that has begun goes on
+      responses:
+        '204': {description: Removed}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/forecast:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: getForecast
+      x-role: viewer
+      x-scope: cluster
+      summary: The downtime to expect in a year, and the three changes that would help most
+      description: Can take several seconds. Refused with 409 during a failover.
+      responses:
+        '200': {description: The forecast, content: {application/json: {schema: {$ref: '#/components/schemas/Forecast'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/availability:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     get:
@@ -3669,6 +3747,7 @@ components:
         plane: {type: string, enum: [power, management, storage, business], description: Power if left out}
         datastore: {type: string, description: 'With the plane storage: only this one'}
         network: {type: string, description: 'With the plane business: only this one'}
+        switch: {type: string, description: 'With the plane business: the port groups of this distributed switch'}
         bmcSurvives: {type: boolean, description: A BMC still answers after its host has lost power}
         leader: {type: boolean, description: The management node that leads fails}
         settings: {$ref: '#/components/schemas/ClusterChange'}
@@ -3748,8 +3827,8 @@ components:
         reserve: {$ref: '#/components/schemas/ReadinessCheck', description: After the changes and before the failure; only with changes}
     DowntimeCause:
       type: string
-      description: Only `cold-move` counts as planned
-      enum: [host-failed, storage-lost, network-lost, vm-crashed, disk-error, guest-hung, start-delayed, cold-move]
+      description: Only `cold-move` and `drill` count as planned
+      enum: [host-failed, storage-lost, network-lost, vm-crashed, disk-error, guest-hung, start-delayed, cold-move, drill]
     DowntimeSum:
       type: object
       required: [serviceMillis, unplannedMillis, plannedMillis]
@@ -3758,6 +3837,105 @@ components:
         unplannedMillis: {type: integer, format: int64}
         plannedMillis: {type: integer, format: int64}
         percent: {type: number, description: 'Service time without unplanned downtime, rounded down; missing without service time'}
+    DrillKind: {type: string, enum: [vm, host, management]}
+    DrillTarget:
+      type: object
+      required: [kind]
+      properties:
+        kind: {$ref: '#/components/schemas/DrillKind'}
+        target: {type: string, description: Name or id of the VM or host; left out for management}
+    NewDrillSchedule:
+      type: object
+      required: [kind, first]
+      properties:
+        kind: {$ref: '#/components/schemas/DrillKind'}
+        target: {type: string, description: Name or id of the VM or host; left out for management}
+        first: {type: string, format: date-time, description: Within the coming year}
+        everyDays: {type: integer, minimum: 0, maximum: 366, description: 0 or left out for a single drill}
+    DrillSchedule:
+      type: object
+      required: [id, kind, target, actor, next, everyDays]
+      properties:
+        id: {type: string}
+        kind: {$ref: '#/components/schemas/DrillKind'}
+        target: {type: string}
+        actor: {type: string}
+        next: {type: string, format: date-time}
+        everyDays: {type: integer}
+    Drills:
+      type: object
+      required: [drills, schedules]
+      properties:
+        drills: {type: array, items: {$ref: '#/components/schemas/Drill'}}
+        schedules: {type: array, items: {$ref: '#/components/schemas/DrillSchedule'}}
+    Drill:
+      type: object
+      required: [id, kind, target, actor, began, result, vms, differences]
+      properties:
+        id: {type: string}
+        kind: {$ref: '#/components/schemas/DrillKind'}
+        target: {type: string}
+        actor: {type: string}
+        began: {type: string, format: date-time}
+        ended: {type: string, format: date-time}
+        result: {type: string, enum: [preview, running, passed, failed, refused]}
+        expectedMillis: {type: integer, description: 'The longest downtime, or the time of the switch-over'}
+        actualMillis: {type: integer}
+        differences: {type: array, items: {$ref: '#/components/schemas/Text'}}
+        vms:
+          type: array
+          items:
+            type: object
+            required: [name, from, expectedHost, expectedMillis]
+            properties:
+              name: {type: string}
+              from: {type: string}
+              expectedHost: {type: string}
+              expectedMillis: {type: integer}
+              actualHost: {type: string}
+              actualMillis: {type: integer}
+              failover: {type: string}
+    Forecast:
+      type: object
+      description: Downtimes are those of the average virtual machine in one year
+      required: [vms, played, possible, historyDays, causes, improvements]
+      properties:
+        vms: {type: integer, description: How many run and would be restarted by HA}
+        played: {type: integer, description: Of the possible single failures; the others are estimated from these}
+        possible: {type: integer}
+        historyDays: {type: integer}
+        year:
+          type: object
+          description: Missing without virtual machines
+          required: [percent, downMillis, lowMillis, highMillis, badYearMillis, fourNines]
+          properties:
+            percent: {type: number}
+            downMillis: {type: integer}
+            lowMillis: {type: integer, description: Lower end of the 95 % interval of downMillis}
+            highMillis: {type: integer}
+            badYearMillis: {type: integer, description: One year in a hundred is worse}
+            fourNines: {type: number, description: 'Share of years with at least 99.99 %, 0 to 1'}
+        causes:
+          type: array
+          items:
+            type: object
+            required: [failure, source, defaultPerYear, seen, perYear, repairMillis, downMillis]
+            properties:
+              failure: {$ref: '#/components/schemas/Text'}
+              source: {$ref: '#/components/schemas/Text'}
+              defaultPerYear: {type: number}
+              seen: {type: integer, description: Failures in the history of the cluster}
+              perYear: {type: number, description: Failures of one part; the default mixed with the history}
+              repairMillis: {type: integer}
+              downMillis: {type: integer}
+        improvements:
+          type: array
+          items:
+            type: object
+            required: [change, savedMillis]
+            properties:
+              change: {$ref: '#/components/schemas/Text'}
+              savedMillis: {type: integer}
     Availability:
       type: object
       required: [cluster, month, zone, wholeMonth, sum, vms, causes, downtimes, omitted]

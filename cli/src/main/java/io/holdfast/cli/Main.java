@@ -68,7 +68,9 @@ public final class Main {
         commands.put("performance", () -> new PerformanceCommands(root));
         commands.put("check", () -> new CheckCommand(root));
         commands.put("availability", () -> new AvailabilityCommand(root));
+        commands.put("forecast", () -> new ForecastCommand(root));
         commands.put("what-if", () -> new WhatIfCommand(root));
+        commands.put("drill", () -> new DrillCommands(root));
         commands.put("balance", () -> new BalanceCommand(root));
         commands.put("host", () -> new HostCommands(root));
         commands.put("vm", () -> new VmCommands(root));

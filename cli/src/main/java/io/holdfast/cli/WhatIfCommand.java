@@ -50,6 +50,12 @@ final class WhatIfCommand implements Callable<Integer> {
     @Option(names = "--network", paramLabel = "NAME", description = "The named hosts, or all, lose this network")
     private @Nullable String network;
 
+    @Option(
+            names = "--switch",
+            paramLabel = "NAME",
+            description = "The named hosts, or all, lose this distributed switch")
+    private @Nullable String lostSwitch;
+
     @Option(names = "--bmc-survives", description = "A BMC still answers after its host has lost power")
     private boolean bmcSurvives;
 
@@ -95,8 +101,11 @@ final class WhatIfCommand implements Callable<Integer> {
     }
 
     private ObjectNode failure() {
-        if (Stream.of(plane, datastore, network).filter(Objects::nonNull).count() > 1) {
-            throw root.wrong("give only one of --plane, --datastore and --network");
+        if (Stream.of(plane, datastore, network, lostSwitch)
+                        .filter(Objects::nonNull)
+                        .count()
+                > 1) {
+            throw root.wrong("give only one of --plane, --datastore, --network and --switch");
         }
         ObjectNode body = Json.object();
         hosts.forEach(host -> body.withArray("hosts").add(host));
@@ -107,6 +116,8 @@ final class WhatIfCommand implements Callable<Integer> {
             body.put("plane", plane);
         } else if (datastore != null) {
             body.put("plane", "storage").put("datastore", datastore);
+        } else if (lostSwitch != null) {
+            body.put("plane", "business").put("switch", lostSwitch);
         } else if (network != null) {
             body.put("plane", "business").put("network", network);
         }

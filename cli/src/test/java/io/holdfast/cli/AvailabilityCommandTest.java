@@ -14,6 +14,14 @@ class AvailabilityCommandTest {
     }
 
     @Test
+    void theForecastNamesItsIntervalAndWhatHelps() {
+        server.text("GET /clusters/default/forecast", 200, """
+                {"year": {"percent": 99.9997, "downMillis": 74000, "lowMillis": 9000, "highMillis": 200000},
+                 "improvements": [{"savedMillis": 900, "change": {"text": {"en": "Add a node."}}}]}""");
+        assertThat(Run.of(server, "forecast").out()).contains("99.9997 %", "interval", "Add a node.", "Not included");
+    }
+
+    @Test
     void theReportNamesTheCauseAndWhatIsNotMeasured() {
         server.text("GET /clusters/default/availability", 200, """
                 {"zone": "Asia/Shanghai", "from": "2026-10-31T16:00:00Z", "to": "2026-11-10T00:00:00Z",

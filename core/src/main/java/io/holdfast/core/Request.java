@@ -180,6 +180,16 @@ public sealed interface Request {
     /** Begin a live move for load balancing at once, or refuse. The sender has checked the gain and the reserve. */
     record BalanceVm(VmId vm, HostId host) implements Request {}
 
+    /** Kills this run for a drill, if the VM allows it. The sender has checked the reserve. */
+    record DrillVm(VmId vm, long run) implements Request {}
+
+    /**
+     * Cuts a host's power for a drill, if all its VMs allow it. The sender has checked the reserve.
+     *
+     * @param guid what the host's BMC has just told as its machine; empty: nothing
+     */
+    record DrillHost(HostId host, String guid) implements Request {}
+
     record PutRule(Rule rule) implements Request {}
 
     record RemoveRule(RuleId rule) implements Request {}

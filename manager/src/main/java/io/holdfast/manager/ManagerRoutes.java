@@ -18,6 +18,8 @@ import io.holdfast.manager.backups.RestoreTests;
 import io.holdfast.manager.backups.SiteBackups;
 import io.holdfast.manager.backups.SiteRecovery;
 import io.holdfast.manager.ceph.CephWatch;
+import io.holdfast.manager.drills.DrillDesk;
+import io.holdfast.manager.drills.DrillRecords;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.PowerScheduleTimer;
 import io.holdfast.manager.leadership.LeadershipView;
@@ -58,7 +60,9 @@ import io.holdfast.manager.rest.Directory;
 import io.holdfast.manager.rest.DirectoryRoutes;
 import io.holdfast.manager.rest.DiskLook;
 import io.holdfast.manager.rest.Doorkeeper;
+import io.holdfast.manager.rest.DrillRoutes;
 import io.holdfast.manager.rest.EnrolmentRoutes;
+import io.holdfast.manager.rest.ForecastRoutes;
 import io.holdfast.manager.rest.Gate;
 import io.holdfast.manager.rest.GrantWords;
 import io.holdfast.manager.rest.HostRoutes;
@@ -168,6 +172,7 @@ final class ManagerRoutes {
                 (alarm, active) -> tell(parts, alarm, active));
         ceph.start(parts.timers());
         VmBackups backups = backups(parts, settings);
+        DrillRecords drills = new DrillRecords(parts.ledger(), parts.leadership());
         StoryRoutes story = new StoryRoutes(
                 parts.clusters(),
                 directory,
@@ -175,7 +180,7 @@ final class ManagerRoutes {
                 parts.views().story(),
                 parts.monitor(),
                 parts.database(),
-                () -> alarms(parts, ceph, backups.scheduler(), new OwnFiles(settings.state())));
+                () -> alarms(parts, drills, ceph, backups.scheduler(), new OwnFiles(settings.state())));
         GrantWords words = new GrantWords(parts.clusters());
         Doorkeeper doorkeeper = new Doorkeeper(parts.people().signIn(), parts.audit(), words, settings.signIn());
         List<Route> routes = new ArrayList<>();
@@ -303,7 +308,9 @@ final class ManagerRoutes {
         routes.addAll(new ReceiverRoutes(parts.notifier()).routes());
         parts.notifier().start(new AlarmNotices(parts.clusters(), story, management::status));
         routes.addAll(new ReadinessRoutes(parts.clusters(), directory, parts.readiness()).routes());
+        routes.addAll(new ForecastRoutes(directory, parts.ledger(), parts.readiness()).routes());
         routes.addAll(new WhatIfRoutes(directory, parts.readiness()).routes());
+        routes.addAll(drills(parts, directory, drills, ceph, management).routes());
         BalanceDesk balance = new BalanceDesk(
                 parts.clusters(), parts.ledger(), parts.readiness()::now, parts.performance()::busyCores);
         balance.start(parts.timers());
@@ -331,6 +338,26 @@ final class ManagerRoutes {
     private record VmBackups(
             BackupTasks tasks, VolumeMaker volumes, RestoreTests tests, BackupScheduler scheduler, SiteBackups site) {}
 
+    private static DrillRoutes drills(
+            Parts parts, Directory directory, DrillRecords records, CephWatch ceph, ManagementRoutes management) {
+        DrillDesk desk = new DrillDesk(
+                new DrillDesk.Parts(
+                        parts.clusters(),
+                        parts.ledger(),
+                        parts.leadership(),
+                        parts.readiness(),
+                        parts.power(),
+                        () -> {
+                            management.requireReadyPeer();
+                            parts.handOver().give(null);
+                        },
+                        ceph::alarms,
+                        (alarm, active) -> tell(parts, alarm, active)),
+                records);
+        desk.start(parts.timers());
+        return new DrillRoutes(directory, desk, records, parts.identity().wallMillis());
+    }
+
     private static VmBackups backups(Parts parts, ManagerSettings settings) {
         BackupRecords records = new BackupRecords(parts.ledger(), parts.leadership());
         RepositoryClient client = new RepositoryClient(parts.clusters(), parts.probe(), parts.box(), records);
@@ -347,7 +374,8 @@ final class ManagerRoutes {
     }
 
     /** Those that belong to no cluster. */
-    private static List<Alarm> alarms(Parts parts, CephWatch ceph, BackupScheduler backups, OwnFiles files) {
+    private static List<Alarm> alarms(
+            Parts parts, DrillRecords drills, CephWatch ceph, BackupScheduler backups, OwnFiles files) {
         List<Alarm> all = new ArrayList<>(parts.notifier().alarms());
         all.addAll(parts.people().accounts().alarms());
         all.addAll(parts.people().forwarder().alarms());
@@ -355,6 +383,7 @@ final class ManagerRoutes {
         all.addAll(parts.renewal().alarms());
         all.addAll(parts.performance().alarms());
         all.addAll(ceph.alarms());
+        all.addAll(drills.alarms(parts.identity().wallMillis().getAsLong()));
         all.addAll(files.alarms(parts.identity().wallMillis().getAsLong()));
         all.addAll(parts.readiness().alarms());
         return all;

@@ -46,6 +46,11 @@ class AvailabilityRoutesTest {
             assertThat(report.path("wholeMonth").asBoolean()).isFalse();
             List<String> wrong = new ArrayList<>();
             new ApiDocument().check("Availability", report, wrong);
+            JsonNode forecast = await().atMost(Duration.ofSeconds(60))
+                    .until(() -> manager.get("/clusters/default/forecast").body(), body -> body.has("year"));
+            assertThat(forecast.at("/causes/0/seen").asInt()).isPositive();
+            assertThat(forecast.at("/causes/0/perYear").asDouble()).isGreaterThan(0.1);
+            new ApiDocument().check("Forecast", forecast, wrong);
             assertThat(wrong).isEmpty();
 
             manager.post("/clusters", "{\"name\": \"east\"}");

@@ -38,6 +38,29 @@ class SwitchRoutesTest {
     }
 
     @Test
+    void aPlayedLossOfASwitchSparesOtherNetworks() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 2, 1);
+            String play = "/clusters/default/what-if/preview";
+            String loss = "{\"plane\": \"business\", \"switch\": \"vms\"}";
+            assertThat(manager.post(play, loss).status()).isEqualTo(404);
+            put(manager, SWITCH, DEFINITION);
+            awaitApplied(manager);
+            manager.post("/vms", """
+                    {"name": "desk", "cpuCores": 1, "memoryBytes": 67108864, "nics": [{"network": "office"}],
+                     "disks": [{"datastore": "shared", "volume": "desk.img", "sizeBytes": 1048576}]}""");
+            await().atMost(SOON)
+                    .until(() -> manager.post("/vms/desk/actions/start", "").status() == 202);
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(
+                                    manager.post(play, loss).body().path("vms").toString())
+                            .contains("desk")
+                            .doesNotContain("vm1"));
+        }
+    }
+
+    @Test
     void badInputIsRefusedAndStoresNothing() {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(directory, agents, panel)) {

@@ -32,11 +32,13 @@ final class TestManager extends RestClient {
 
     /** A BMC panel: what each address answers. */
     static final class Panel implements PowerControl, PowerPanel {
+volatile Runnable afterPowerOff = () -> {};
+final Map<String, String> guids = new ConcurrentHashMap<>();
         private final Map<String, PowerState> states = new ConcurrentHashMap<>();
 
         @Override
         public Optional<String> systemGuid(BmcAccess bmc) {
-            return Optional.empty();
+            return Optional.ofNullable(guids.get(bmc.address()));
         }
 
         @Override
@@ -56,10 +58,16 @@ final class TestManager extends RestClient {
         }
 
         @Override
+        public PowerReading powerOn(BmcAccess bmc) {
+            states.replace(bmc.address(), PowerState.OFF, PowerState.ON);
+            return read(bmc);
+        }
+
+        @Override
         public PowerReading powerOff(BmcAccess bmc) {
             PowerState state = states.getOrDefault(bmc.address(), PowerState.UNREACHABLE);
             if (state == PowerState.ON) {
-                states.put(bmc.address(), PowerState.OFF);
+                states.put(bmc.address(), PowerState.OFF);afterPowerOff.run();
             }
             return read(bmc);
         }

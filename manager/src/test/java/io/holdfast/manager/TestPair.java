@@ -168,6 +168,9 @@ final class TestPair implements AutoCloseable {
         }
     }
 
+    /** What both supervisors say. */
+    volatile SupervisorWatch.Sight sight = SupervisorWatch.NONE;
+
     TestPair(Path state, Database database) {
         this.state = state;
         this.database = database;
@@ -191,8 +194,8 @@ final class TestPair implements AutoCloseable {
                     new StoppableRow(new SqlLeadershipStore(database, Duration.ofSeconds(3))),
                     new StoppableClock(),
                     new AtomicReference<>());
-            Leading.Pair pair = new Leading.Pair(
-                    parts.row, LeadershipTerms.STANDARD, parts.clock, database::migrate, () -> SupervisorWatch.NONE);
+            Leading.Pair pair =
+                    new Leading.Pair(parts.row, LeadershipTerms.STANDARD, parts.clock, database::migrate, () -> sight);
             Manager manager = new Manager(
                     new ManagerSettings(
                             name,

@@ -144,7 +144,7 @@ final class TwinHost {
                     .setCpuCores(8)
                     .setMemoryBytes(8L << 30)
                     .setAccelerator("KVM")
-                    .setMachine("machine of " + id)
+                    .setMachine(id)
                     .setKnowsHardware(true)
                     .setKnowsDiskWork(true)
                     .setKnowsGuestDevices(true)

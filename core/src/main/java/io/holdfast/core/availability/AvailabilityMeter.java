@@ -1,7 +1,9 @@
 package io.holdfast.core.availability;
 
+import io.holdfast.core.RunKey;
 import io.holdfast.core.State;
 import io.holdfast.core.TimelineEntry;
+import io.holdfast.core.drill.DrillReview;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -29,6 +31,7 @@ public final class AvailabilityMeter {
     private final Map<VmId, List<VmHistory.Moment>> moments = new HashMap<>();
     private final Map<VmId, Boolean> ranAtFirst = new HashMap<>();
     private final Map<VmId, String> names = new HashMap<>();
+    private final Map<RunKey, Long> drilledAt = new HashMap<>();
     private final Map<String, VmId> ids = new HashMap<>();
 
     /** Begins with the present state, which must not be newer than the last line that will be read. */
@@ -44,6 +47,9 @@ public final class AvailabilityMeter {
             return;
         }
         VmId vm = line.vm();
+        if (vm != null && (line.message() == Message.DRILL_KILLS || line.message() == Message.DRILL_CUTS_POWER)) {
+            drilledAt.put(new RunKey(vm, Long.parseLong(line.arguments().get(1))), line.wallMillis());
+        }
         if (vm != null && line.message() == Message.VM_PLACED) {
             ranAtFirst.putIfAbsent(vm, line.failover() != null);
         }
@@ -81,8 +87,12 @@ public final class AvailabilityMeter {
             long until = outcome.done()
                     ? Math.max(failover.openedWallMillis(), outcome.runningWallMillis())
                     : Long.MAX_VALUE;
+            Long drilled = drilledAt.get(new RunKey(outcome.vm(), outcome.fromRun()));
+            Downtime.Cause cause = drilled != null && since - drilled < DrillReview.ACT_MILLIS
+                    ? Downtime.Cause.DRILL
+                    : cause(failover.verdict());
             // First, because a crash comes before what follows from it in the same millisecond.
-            its.addFirst(new VmHistory.Down(since, cause(failover.verdict()), failover.id(), until));
+            its.addFirst(new VmHistory.Down(since, cause, failover.id(), until));
             if (outcome.result() == VmOutcome.Result.RUNNING) {
                 its.add(new VmHistory.Runs(Math.max(since, until)));
             } else if (outcome.result() == VmOutcome.Result.NOT_RESTARTED && !failover.open()) {

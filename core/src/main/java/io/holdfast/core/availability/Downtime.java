@@ -26,8 +26,13 @@ public record Downtime(
         GUEST_HUNG,
         /** Outside a failover, the VM found no host or its start failed. */
         START_DELAYED,
-        /** The VM was stopped to be started elsewhere. This is the only planned cause. */
-        COLD_MOVE
+        /** The VM was stopped to be started elsewhere. */
+        COLD_MOVE,
+        DRILL;
+
+        boolean planned() {
+            return this == COLD_MOVE || this == DRILL;
+        }
     }
 
     /** What came after it. */

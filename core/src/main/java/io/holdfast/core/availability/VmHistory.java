@@ -57,7 +57,7 @@ final class VmHistory {
         end(to, Downtime.Ending.STILL_DOWN);
         long all = downtimes.stream().mapToLong(Downtime::millis).sum();
         long planned = downtimes.stream()
-                .filter(each -> each.cause() == Downtime.Cause.COLD_MOVE)
+                .filter(each -> each.cause().planned())
                 .mapToLong(Downtime::millis)
                 .sum();
         return new Availability.OfVm(

@@ -159,6 +159,8 @@ public enum Message implements Wording {
     MOVE_DONE("{0} runs on host {1} now; its last step took {2} ms.", "{0} 现已在主机 {1} 上运行；最后一步用时 {2} 毫秒。"),
     MOVE_FAILED(
             WARNING, "{0} could not be moved and runs on where it is, on host {1}: {2}", "{0} 未能迁移，继续在主机 {1} 上运行：{2}"),
+    DRILL_KILLS("A drill kills run {1} of {0}.", "故障演练：强制终止 {0} 的第 {1} 次运行。"),
+    DRILL_CUTS_POWER("A drill cuts the power of the host of {0} (run {1}).", "故障演练：切断 {0}（第 {1} 次运行）所在主机的电源。"),
     MOVE_COLD("{0} is stopped on host {1} to be started elsewhere.", "正在主机 {1} 上停止 {0}，随后在其他主机上启动。"),
     HOST_SHUTDOWN(
             "Host {0} is about to go down. For its {2} virtual machines: {1}. The host may be switched off when none is left on it.",
@@ -417,6 +419,7 @@ public enum Message implements Wording {
             WARNING,
             "The certificate of {0} ends on {1}. After that day its connections are refused. Have it renewed.",
             "{0} 的证书将于 {1} 到期，此后其连接会被拒绝。请更新证书。"),
+    ALARM_DRILL(WARNING, "The last drill of {0} did not pass. {1}", "{0} 的最近一次故障演练未通过。{1}"),
     ALARM_RESERVE(
             WARNING,
             "Cluster {0} lacks its reserve. {1} See \"holdfast check\".",

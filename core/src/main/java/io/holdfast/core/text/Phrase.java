@@ -54,6 +54,49 @@ public enum Phrase implements Wording {
     GAP_WITHHELD(
             "After a failure, some virtual machines might stay down. An operator of the cluster can see which.",
             "发生故障后，部分虚拟机可能无法恢复。详情请咨询集群运维人员。"),
+    FAILURE_HOST("A host fails", "主机故障"),
+    FAILURE_STORAGE_PATH("A host loses its storage", "主机存储链路中断"),
+    FAILURE_UPLINK("An uplink fails", "上行链路故障"),
+    FAILURE_DATASTORE("A whole datastore fails", "数据存储整体故障"),
+    RATE_OF_STUDY("Vishwanath and Nagappan, SoCC 2010", "Vishwanath 与 Nagappan，SoCC 2010"),
+    RATE_ASSUMED("assumption", "假设值"),
+    IMPROVE_STORAGE_PATH("Give host {0} a second path to the storage, if it has only one.", "若主机 {0} 只有一条存储链路，请再增加一条。"),
+    IMPROVE_UPLINK("Give host {0} a second uplink for network {1}.", "为主机 {0} 的网络 {1} 增加一条上行链路。"),
+    IMPROVE_DATASTORE(
+            "Put datastore {0} on redundant storage, if it is on a single server.", "若数据存储 {0} 位于单台服务器上，请改用冗余存储。"),
+    IMPROVE_STANDBY("Add a second management node.", "增加一个备用管理节点。"),
+    IMPROVE_RESTART(
+            "Let all virtual machines of host {0} restart elsewhere. The obstacle: {1}.",
+            "让主机 {0} 上的虚拟机都能在其他主机上重启。当前障碍：{1}。"),
+    IMPROVE_TWO_HOSTS("Prepare the cluster for two hosts that fail together.", "使集群能够承受两台主机同时故障。"),
+    DRILL_PAUSED("HA is paused. Resume HA first.", "高可用已暂停，请先恢复。"),
+    DRILL_BUSY("A drill, a start, a move or a failover is under way. Try again later.", "有演练、启动、迁移或故障切换正在进行，请稍后重试。"),
+    DRILL_HOST_UNWELL(
+            "Host {0} is silent, in maintenance, or lacks a datastore or a network. Mend that first.",
+            "主机 {0} 失联、正在维护，或存储、网络不可用，请先处理。"),
+    DRILL_ALARM("Deal with this alarm first: {0}", "请先处理此告警：{0}"),
+    DRILL_NO_CONSENT(
+            "{0} would be affected, and has not agreed. Its owner can give it the tag allow-drill.",
+            "{0} 会受影响，但未同意参加演练。其负责人可为它添加 allow-drill 标签。"),
+    DRILL_STAYS_DOWN("{0} might stay down. Look at its protection first.", "{0} 可能无法恢复，请先检查其保护状态。"),
+    DRILL_NOTHING_RUNS("No running virtual machine would take part. Start one first.", "没有运行中的虚拟机可参加演练，请先启动。"),
+    DRILL_BMC(
+            "No BMC has shown that it belongs to host {0}. Check the BMC, or drill single virtual machines.",
+            "无法确认 BMC 属于主机 {0}。请检查 BMC，或改为逐台演练虚拟机。"),
+    DRILL_NO_STANDBY(
+            "No standby is ready to take over. Set up the management pair, or mend it.", "没有可接管的备用管理节点，请先部署或修复双管理节点。"),
+    DRILL_RESERVE(
+            "The reserve would not hold during the drill. Make room, or choose a smaller reserve.",
+            "演练期间无法满足故障切换预留。请腾出资源或降低预留。"),
+    DRILL_INTERRUPTED(
+            "The cluster or its leader changed before the act. Begin the drill again.", "执行前集群或主管理节点发生变化，请重新发起演练。"),
+    DRILL_MISSED("The drill could not begin within 15 minutes of its time.", "未能在计划时间后 15 分钟内开始演练。"),
+    DRILL_OTHER_FAILURE("{0} failed unexpectedly (failover {1}).", "{0} 发生了预期之外的故障（故障切换 {1}）。"),
+    DRILL_OTHER_HOST("{0} came back on host {1}, not on {2}.", "{0} 在主机 {1} 上恢复，而非预期的 {2}。"),
+    DRILL_SLOWER("{0} took {1} s longer than expected.", "{0} 比预期慢 {1} 秒。"),
+    DRILL_POWER_STAYED("Host {0} did not lose its power. Check its BMC.", "主机 {0} 未断电，请检查其 BMC。"),
+    DRILL_NOT_BACK("{0} did not come back in time.", "{0} 未按时恢复。"),
+    DRILL_SAME_LEADER("The standby did not take over.", "备用管理节点未接管。"),
     REMEDY_MOVE("One remedy: move {0} to {1}.", "可选方案：将 {0} 迁移到 {1}。"),
     REMEDY_RULE("One remedy: make the rule {0} a soft rule.", "可选方案：将规则 {0} 改为非严格规则。"),
     REMEDY_MEMORY("One remedy: add {0} GiB of memory to each host.", "可选方案：为每台主机增加 {0} GiB 内存。"),
@@ -106,6 +149,7 @@ public enum Phrase implements Wording {
     DID_IGNORE_VM("ended the management of virtual machine", "不再管理虚拟机"),
     DID_MOVE_VM("moved virtual machine", "迁移虚拟机"),
     DID_BALANCE_VM("began a move to balance the load:", "为均衡负载发起迁移"),
+    DID_DRILL("began a drill of", "发起故障演练："),
     DID_PUT_RULE("stored rule", "保存规则"),
     DID_REMOVE_RULE("removed rule", "删除规则"),
     DID_CONFIRM_ISOLATION("confirmed the isolation of host", "确认已隔离主机"),

@@ -248,6 +248,10 @@ public enum Refusal implements Text {
             "Host {0} does not report; its virtual machines are recovered by what is proven about it.",
             "主机 {0} 没有上报；其虚拟机将在取得隔离证明后恢复。"),
     REJECT_MOVE_THERE("{0} runs on host {1} already.", "{0} 已在主机 {1} 上运行。"),
+    REJECT_DRILL("The drill is refused. {0}", "无法开始演练。{0}"),
+    REJECT_DRILL_SCHEDULE(
+            "Give the first drill a time within the coming year, and an interval of 0 to 366 days.",
+            "首次演练时间须在未来一年之内，间隔须为 0 至 366 天。"),
     REJECT_BALANCE_PAUSED("Balancing rests while HA is paused. Resume HA first.", "高可用已暂停，负载均衡随之暂停。请先恢复高可用。"),
     REJECT_BALANCE_FAILOVER(
             "Balancing rests while a host with virtual machines is silent or a failover is open.",

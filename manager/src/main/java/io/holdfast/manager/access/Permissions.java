@@ -111,6 +111,12 @@ public final class Permissions {
             administrator     PATCH  /clusters/{cluster}/policy                      cluster
             viewer            POST   /clusters/{cluster}/policy/preview              cluster
             viewer            POST   /clusters/{cluster}/what-if/preview
+            viewer            GET    /clusters/{cluster}/forecast                    cluster
+            viewer            GET    /clusters/{cluster}/drills                      cluster
+            administrator     POST   /clusters/{cluster}/drills
+            administrator     POST   /clusters/{cluster}/drills/preview
+            administrator     POST   /clusters/{cluster}/drill-schedules
+            administrator     DELETE /clusters/{cluster}/drill-schedules/{schedule}
             viewer            GET    /clusters/{cluster}/balance                     cluster
             operator          POST   /clusters/{cluster}/actions/balance             cluster
             viewer            GET    /clusters/{cluster}/rules                       cluster

@@ -47,6 +47,11 @@ public final class IpmitoolPower implements PowerControl {
         return ask(bmc, "off");
     }
 
+    @Override
+    public PowerReading powerOn(BmcAccess bmc) {
+        return ask(bmc, "on");
+    }
+
     /** Get System GUID (IPMI 2.0, section 22.14), raw: ipmitool's own command guesses at the order of the bytes. */
     @Override
     public Optional<String> systemGuid(BmcAccess bmc) {

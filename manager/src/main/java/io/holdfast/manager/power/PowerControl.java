@@ -16,6 +16,9 @@ public interface PowerControl {
      */
     PowerReading powerOff(BmcAccess bmc);
 
+    /** Switches the power on. ON means that the BMC took the command. */
+    PowerReading powerOn(BmcAccess bmc);
+
     /** The system GUID as 32 small hexadecimal digits, in the order of the wire. Empty: the BMC does not tell. */
     Optional<String> systemGuid(BmcAccess bmc);
 }

@@ -192,7 +192,8 @@ public final class ReadinessDesk implements AutoCloseable {
                 state, vm, readiness == null ? null : readiness.vms().get(vm.id()));
     }
 
-    private ManagerFacts facts(State state) {
+    /** What the manager knows besides the state. */
+    public ManagerFacts facts(State state) {
         long wall = parts.clock().get().wallMillis();
         Supplier<SupervisorWatch.Sight> supervisor = parts.supervisor();
         Map<HostId, ManagerFacts.OfHost> hosts = new HashMap<>();

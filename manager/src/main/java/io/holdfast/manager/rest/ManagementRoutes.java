@@ -98,7 +98,8 @@ public final class ManagementRoutes {
         Writes.answer(context, answer);
     }
 
-    private void requireReadyPeer() {
+    /** Throws {@link ProblemException} unless the other node could take over now. */
+    public void requireReadyPeer() {
         SupervisorWatch.Sight sight = supervisor.get();
         if (sight.document() == null) {
             throw ProblemException.of(ProblemText.PEER_NOT_READY, sight.why());

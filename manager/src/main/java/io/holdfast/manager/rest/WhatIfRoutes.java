@@ -81,22 +81,39 @@ public final class WhatIfRoutes {
             hosts.addAll(inRack);
         }
         Outage.Plane plane = fields.has("plane") ? fields.constant("plane", Outage.Plane.values()) : Outage.Plane.POWER;
-        String only = "";
-        if (plane == Outage.Plane.STORAGE && fields.has("datastore")) {
-            only = Directory.datastoreIn(state, "datastore", fields.text("datastore"))
-                    .id()
-                    .value();
-        } else if (plane == Outage.Plane.BUSINESS && fields.has("network")) {
-            only = fields.text("network");
-            if (!state.cluster().networks().contains(only)) {
-                throw ProblemException.about("network", ProblemText.NOT_FOUND, "network", only);
-            }
-        }
+        List<String> only = parts(fields, state, plane);
         if (hosts.isEmpty() && plane != Outage.Plane.POWER) {
             hosts.addAll(state.hosts().keySet());
         }
         return new Outage(
                 List.copyOf(hosts), plane, only, fields.flag("bmcSurvives", false), fields.flag("leader", false));
+    }
+
+    private static List<String> parts(Fields fields, State state, Outage.Plane plane) {
+        if (plane == Outage.Plane.STORAGE && fields.has("datastore")) {
+            return List.of(Directory.datastoreIn(state, "datastore", fields.text("datastore"))
+                    .id()
+                    .value());
+        }
+        List<String> networks = new ArrayList<>();
+        if (plane == Outage.Plane.BUSINESS && fields.has("switch")) {
+            String name = fields.text("switch");
+            state.cluster().switches().stream()
+                    .filter(each -> each.name().equals(name))
+                    .flatMap(each -> each.portGroups().stream())
+                    .forEach(group -> networks.add(group.name()));
+            if (networks.isEmpty()) {
+                throw ProblemException.about("switch", ProblemText.NOT_FOUND, "port group", name + "/*");
+            }
+        }
+        if (plane == Outage.Plane.BUSINESS && fields.has("network")) {
+            String name = fields.text("network");
+            if (!state.cluster().networks().contains(name)) {
+                throw ProblemException.about("network", ProblemText.NOT_FOUND, "network", name);
+            }
+            networks.add(name);
+        }
+        return networks;
     }
 
     private static List<Request> changes(Fields fields, State state) {

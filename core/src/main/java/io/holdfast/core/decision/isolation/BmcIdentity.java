@@ -34,19 +34,26 @@ public final class BmcIdentity {
                 || read.guid().length() != DIGITS) {
             return;
         }
-        List<String> spellings = Arrays.stream(BYTE_ORDERS)
-                .map(order -> inOrder(read.guid(), order))
-                .toList();
-        List<HostId> owners = turn.facts().values().stream()
-                .filter(facts -> spellings.contains(facts.machine().replace("-", "")))
-                .map(HostFacts::host)
-                .toList();
+        List<HostId> owners = owners(turn, read.guid());
         HostFacts own = turn.facts().get(host.id());
         if (owners.contains(host.id())) {
             turn.clear(Message.ALARM_BMC_SWAPPED, host.id().value());
         } else if (owners.size() == 1 && own != null && !own.machine().isEmpty()) {
             SignsOfLife.raise(turn, Message.ALARM_BMC_SWAPPED, host.id(), owners.getFirst());
         }
+    }
+
+    /** The hosts whose machine has this GUID. */
+    public static List<HostId> owners(StepDraft turn, String guid) {
+        if (guid.length() != DIGITS) {
+            return List.of();
+        }
+        List<String> spellings =
+                Arrays.stream(BYTE_ORDERS).map(order -> inOrder(guid, order)).toList();
+        return turn.facts().values().stream()
+                .filter(facts -> spellings.contains(facts.machine().replace("-", "")))
+                .map(HostFacts::host)
+                .toList();
     }
 
     private static String inOrder(String digits, int[] order) {

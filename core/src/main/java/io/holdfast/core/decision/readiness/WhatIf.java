@@ -22,6 +22,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.ManagerFacts;
+import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.readiness.Prediction;
 import io.holdfast.core.readiness.Topic;
@@ -50,7 +51,7 @@ public final class WhatIf {
 
     private static final long MOST_MILLIS = 1_800_000;
     /** Assumed for the standby of a pair (docs/management-figures.md). */
-    private static final long TAKEOVER_MILLIS = 2000;
+    static final long TAKEOVER_MILLIS = 2000;
 
     private final Now begin;
     private final ManagerFacts facts;
@@ -112,6 +113,14 @@ public final class WhatIf {
             }
         });
         return new Prediction(zero, timeline, vms, reserve, complete);
+    }
+
+    /** Whether the room for the reserve is proven as the play stands now. */
+    boolean keepsReserve() {
+        return new ReserveProof(Occupancy.of(new StepDraft(state, now())), ReserveProof.MOST_WORK, 1)
+                        .run()
+                        .mark()
+                == Mark.OK;
     }
 
     private void loseLeader() {

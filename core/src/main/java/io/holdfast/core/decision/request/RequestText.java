@@ -90,6 +90,8 @@ record RequestText(Phrase what, String subject) {
                 new RequestText(Phrase.DID_MOVE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
             case Request.BalanceVm move ->
                 new RequestText(Phrase.DID_BALANCE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
+            case Request.DrillVm drill -> new RequestText(Phrase.DID_DRILL, turn.name(drill.vm()));
+            case Request.DrillHost drill -> new RequestText(Phrase.DID_DRILL, turn.name(drill.host()));
             case Request.PutRule put ->
                 new RequestText(Phrase.DID_PUT_RULE, put.rule().id().value());
             case Request.RemoveRule remove ->

@@ -96,6 +96,8 @@ public final class Requests {
             case Request.SetRequestedState set -> VmRequests.setRequested(turn, set);
             case Request.MoveVm move -> MoveRequests.move(turn, move);
             case Request.BalanceVm move -> BalancingMoves.begin(turn, move);
+            case Request.DrillVm drill -> DrillRequests.kill(turn, drill);
+            case Request.DrillHost drill -> DrillRequests.cutPower(turn, drill);
             case Request.PutRule put -> putRule(turn, put.rule());
             case Request.RemoveRule remove -> removeRule(turn, remove.rule());
             case Request.ConfirmIsolation confirm -> HostRequests.confirmIsolation(turn, actor, confirm);

@@ -1,0 +1,233 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast drill …}. */
+@Command(name = "drill", description = "A real failover on purpose, with a report")
+final class DrillCommands implements Runnable {
+    private static final String CLUSTER = "The cluster, if not default";
+    private static final String CONSENT = "allow-drill";
+
+    /** Seconds. The manager ends a drill after 20 minutes. */
+    private static final int MOST_LOOKS = 1500;
+
+    private static final int MOST_FAILED_LOOKS = 60;
+
+    private final Holdfast root;
+
+    DrillCommands(Holdfast root) {
+        this.root = root;
+    }
+
+    @Override
+    public void run() {
+        throw root.wrong("say what to do: allow, forbid, run, list, show, schedule or unschedule");
+    }
+
+    @Command(name = "allow", description = "Lets drills crash this VM")
+    int allow(@Parameters(paramLabel = "VM") String vm) {
+        return retag(vm, List.of(CONSENT), "drill.allowed");
+    }
+
+    @Command(name = "forbid", description = "Keeps drills away from this VM")
+    int forbid(@Parameters(paramLabel = "VM") String vm) {
+        return retag(vm, List.of(), "drill.forbidden");
+    }
+
+    private int retag(String vm, List<String> consent, String said) {
+        Session session = root.session();
+        String path = ApiClient.path("vms", vm);
+        ObjectNode body = Json.object();
+        ArrayNode tags = body.putArray("tags");
+        for (JsonNode tag : session.api().read(path).path("tags")) {
+            if (!tag.asText().equals(CONSENT)) {
+                tags.add(tag);
+            }
+        }
+        consent.forEach(tags::add);
+        return session.done(session.api().patch(path, body), said, vm);
+    }
+
+    @Command(
+            name = "run",
+            description = "Kills a VM, cuts a host's power, or switches the management node over",
+            footer = {"", "Exit code 6: the drill did not pass."})
+    int begin(
+            @Parameters(index = "0", paramLabel = "KIND", description = "vm, host or management") String kind,
+            @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The VM or host") @Nullable
+                    String name,
+            @Option(names = "--dry-run", description = "Only show what is expected") boolean dry,
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
+                    String cluster)
+            throws InterruptedException {
+        Session session = root.session();
+        JsonNode drill;
+        try (Progress progress = new Progress(session.json() ? VolumeProgress.nowhere() : session.terminal())) {
+            Progress.Step step = progress.begin(session.words().of(dry ? "drill.preview" : "drill.running"));
+            drill = awaitEnd(
+                    session,
+                    cluster,
+                    Json.parse(session.api().post(drills(cluster) + (dry ? "/preview" : ""), target(kind, name))));
+            step.done();
+        }
+        session.show(drill.toString(), report -> print(session, report));
+        return dry || Json.string(drill, "result").equals("passed") ? ExitCode.OK : ExitCode.NOT_WELL;
+    }
+
+    private static JsonNode awaitEnd(Session session, String cluster, JsonNode begun) throws InterruptedException {
+        JsonNode drill = begun;
+        int failed = 0;
+        for (int looks = 0; looks < MOST_LOOKS && Json.string(drill, "result").equals("running"); looks++) {
+            Thread.sleep(1000);
+            try {
+                drill = find(session, cluster, Json.string(begun, "id")).orElse(drill);
+            } catch (ApiException switchingOver) {
+                if (++failed > MOST_FAILED_LOOKS) {
+                    throw switchingOver;
+                }
+            }
+        }
+        return drill;
+    }
+
+    @Command(name = "list", description = "Past and scheduled drills")
+    int list(
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
+                    String cluster) {
+        Session session = root.session();
+        return session.show(session.api().get(drills(cluster)), answer -> {
+            Words words = session.words();
+            Table table = session.table("time", "kind", "name", "result", "id");
+            for (JsonNode each : answer.path("schedules")) {
+                int days = each.path("everyDays").asInt();
+                table.row(
+                        View.instant(Json.string(each, "next")),
+                        words.of("drill." + Json.string(each, "kind")),
+                        Json.string(each, "target"),
+                        words.of(days == 0 ? "drill.once" : "drill.every", days),
+                        Json.string(each, "id"));
+            }
+            for (JsonNode each : answer.path("drills")) {
+                table.row(
+                        View.instant(Json.string(each, "began")),
+                        words.of("drill." + Json.string(each, "kind")),
+                        Json.string(each, "target"),
+                        words.of("drill." + Json.string(each, "result")),
+                        Json.string(each, "id"));
+            }
+            table.print(session.terminal(), words.of("drill.none"));
+        });
+    }
+
+    @Command(name = "show", description = "The report of one drill")
+    int show(
+            @Parameters(paramLabel = "ID") String id,
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
+                    String cluster) {
+        Session session = root.session();
+        JsonNode drill = find(session, cluster, id)
+                .orElseThrow(() -> root.wrong("there is no drill " + id + ": see holdfast drill list"));
+        return session.show(drill.toString(), report -> print(session, report));
+    }
+
+    @Command(name = "schedule", description = "Has a drill begin by itself")
+    int schedule(
+            @Parameters(index = "0", paramLabel = "KIND", description = "vm, host or management") String kind,
+            @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The VM or host") @Nullable
+                    String name,
+            @Option(
+                            names = "--at",
+                            required = true,
+                            paramLabel = "YYYY-MM-DDTHH:MM",
+                            description = "The first time, in this machine's time zone")
+                    String at,
+            @Option(names = "--every-days", paramLabel = "N", defaultValue = "0", description = "Repeat it") int days,
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
+                    String cluster) {
+        ObjectNode body = target(kind, name).put("everyDays", days);
+        try {
+            body.put(
+                    "first",
+                    LocalDateTime.parse(at)
+                            .atZone(ZoneId.systemDefault())
+                            .toInstant()
+                            .toString());
+        } catch (DateTimeException unreadable) {
+            throw root.wrong("--at: write " + at + " like 2027-03-07T02:00");
+        }
+        Session session = root.session();
+        return session.done(
+                session.api().post(ApiClient.path("clusters", cluster, "drill-schedules"), body), "drill.scheduled");
+    }
+
+    @Command(name = "unschedule", description = "Removes a schedule")
+    int unschedule(
+            @Parameters(paramLabel = "ID") String id,
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
+                    String cluster) {
+        Session session = root.session();
+        session.api().delete(ApiClient.path("clusters", cluster, "drill-schedules", id));
+        return session.removed("drill.unscheduled");
+    }
+
+    private static ObjectNode target(String kind, @Nullable String name) {
+        ObjectNode body = Json.object().put("kind", kind);
+        return name == null ? body : body.put("target", name);
+    }
+
+    private static String drills(String cluster) {
+        return ApiClient.path("clusters", cluster, "drills");
+    }
+
+    private static Optional<JsonNode> find(Session session, String cluster, String id) {
+        return session.api()
+                .read(drills(cluster))
+                .path("drills")
+                .valueStream()
+                .filter(drill -> Json.string(drill, "id").equals(id))
+                .findFirst();
+    }
+
+    private static void print(Session session, JsonNode drill) {
+        Words words = session.words();
+        session.details()
+                .add("id", Json.string(drill, "id"))
+                .add("what", words.of("drill." + Json.string(drill, "kind")) + " " + Json.string(drill, "target"))
+                .add("who", Json.string(drill, "actor"))
+                .add("started", View.instant(Json.string(drill, "began")))
+                .add("result", words.of("drill." + Json.string(drill, "result")))
+                .add("expected", side(drill, "expected"))
+                .add("actual", side(drill, "actual"))
+                .print();
+        session.terminal().line("");
+        Table table = session.table("vm", "from", "expected", "actual", "failover");
+        drill.path("vms")
+                .forEach(vm -> table.row(
+                        Json.string(vm, "name"),
+                        Json.string(vm, "from"),
+                        side(vm, "expected"),
+                        side(vm, "actual"),
+                        Json.string(vm, "failover")));
+        table.print(session.terminal(), "");
+        drill.path("differences").forEach(each -> session.terminal().line(words.text(each)));
+    }
+
+    private static String side(JsonNode parent, String side) {
+        return parent.has(side + "Millis")
+                ? (Json.string(parent, side + "Host") + " "
+                                + Elapsed.text(parent.path(side + "Millis").asLong()))
+                        .strip()
+                : "-";
+    }
+}

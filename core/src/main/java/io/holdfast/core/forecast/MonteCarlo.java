@@ -1,0 +1,90 @@
+package io.holdfast.core.forecast;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+
+/** Draws years at random: first the rates, which nobody knows exactly, and then the failures of that year. */
+public final class MonteCarlo {
+    private static final int YEARS = 10_000;
+
+    /** The downtime that 99.99 % allows. */
+    private static final double GOAL_MILLIS = FailureKind.YEAR_MILLIS / 10_000;
+
+    private MonteCarlo() {}
+
+    /**
+     * Failures that are equally likely.
+     *
+     * @param perYear how often any of them happens
+     * @param twoParts two parts must fail, so an error of the rate counts twice
+     * @param costs the downtime after each failure that was played, in milliseconds; not empty
+     * @param sampled some were not played
+     * @param tight VMs stay down for lack of room, which changes whenever VMs move
+     */
+    public record Risk(
+            FailureRate rate, double perYear, boolean twoParts, List<Double> costs, boolean sampled, boolean tight) {
+        /** The expected downtime in a year. */
+        public double downMillis() {
+            return perYear * costs.stream().mapToDouble(cost -> cost).average().orElseThrow();
+        }
+    }
+
+    /**
+     * What the drawn years show.
+     *
+     * @param lowMillis with {@code highMillis}, the 95 % interval of the expected downtime
+     * @param badYearMillis one year in a hundred is worse
+     * @param fourNines the share of years with at least 99.99 %, 0 to 1
+     */
+    public record Result(double lowMillis, double highMillis, double badYearMillis, double fourNines) {}
+
+    /** Draws the years with numbers from 0 to less than 1. */
+    public static Result run(List<Risk> risks, DoubleSupplier uniform) {
+        double[] expected = new double[YEARS];
+        double[] happened = new double[YEARS];
+        for (int year = 0; year < YEARS; year++) {
+            Map<FailureRate, Double> factors = new HashMap<>();
+            // Assumed: over time, the lack of room is anything from none to twice that of today.
+            double lack = 2 * uniform.getAsDouble();
+            for (Risk risk : risks) {
+                double factor = factors.computeIfAbsent(risk.rate(), rate -> rate.drawFactor(uniform));
+                double perYear =
+                        risk.perYear() * (risk.twoParts() ? factor * factor : factor) * (risk.tight() ? lack : 1);
+                expected[year] += perYear * meanCost(risk, uniform);
+                for (double at = pause(uniform); at < perYear; at += pause(uniform)) {
+                    happened[year] += anyCost(risk, uniform);
+                }
+            }
+        }
+        Arrays.sort(expected);
+        Arrays.sort(happened);
+        return new Result(
+                expected[YEARS / 40],
+                expected[YEARS - YEARS / 40],
+                happened[YEARS - YEARS / 100],
+                (double) Arrays.stream(happened)
+                                .filter(millis -> millis <= GOAL_MILLIS)
+                                .count()
+                        / YEARS);
+    }
+
+    /** A sample is drawn anew (bootstrap), so that its error widens the interval. */
+    private static double meanCost(Risk risk, DoubleSupplier uniform) {
+        double sum = 0;
+        for (double cost : risk.costs()) {
+            sum += risk.sampled() ? anyCost(risk, uniform) : cost;
+        }
+        return sum / risk.costs().size();
+    }
+
+    private static double anyCost(Risk risk, DoubleSupplier uniform) {
+        return risk.costs().get((int) (uniform.getAsDouble() * risk.costs().size()));
+    }
+
+    private static double pause(DoubleSupplier uniform) {
+        return -Math.log(1 - uniform.getAsDouble());
+    }
+}

@@ -1,0 +1,297 @@
+package io.holdfast.manager.drills;
+
+import io.holdfast.core.Alarm;
+import io.holdfast.core.Now;
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.decision.readiness.DrillPlan;
+import io.holdfast.core.decision.readiness.ReserveCheck;
+import io.holdfast.core.decision.request.DrillRequests;
+import io.holdfast.core.drill.Drill;
+import io.holdfast.core.drill.DrillReview;
+import io.holdfast.core.drill.DrillSchedule;
+import io.holdfast.core.drill.DrillTarget;
+import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.text.Phrase;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.manager.engine.Answer;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.engine.RejectedException;
+import io.holdfast.manager.engine.Submission;
+import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.power.BmcAccess;
+import io.holdfast.manager.power.PowerControl;
+import io.holdfast.manager.readiness.ReadinessDesk;
+import io.holdfast.manager.store.DeposedException;
+import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.store.SwitchOverRecord;
+import io.holdfast.manager.view.ProblemException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one drill at a time. Only the call that first stores a drill's report acts. A leader that finds a stored drill
+ * follows it to its end, and never acts for it. So a restart can cost a drill its act, but can't repeat the act.
+ */
+public final class DrillDesk {
+    private static final Logger LOG = LoggerFactory.getLogger(DrillDesk.class);
+    private static final long ASK_MILLIS = 15_000;
+    private static final int RECENT = 20;
+
+    /** Gives the leadership up, or throws {@link ProblemException} if the other node is not ready. */
+    public interface SwitchOver {
+        void begin() throws DeposedException;
+    }
+
+    /** What drills work with. No drill begins while there is one of the {@code storageAlarms}. */
+    public record Parts(
+            Clusters clusters,
+            Ledger ledger,
+            LeadershipView leadership,
+            ReadinessDesk readiness,
+            PowerControl power,
+            SwitchOver switchOver,
+            Supplier<List<Alarm>> storageAlarms,
+            BiConsumer<Alarm, Boolean> tell) {}
+
+    private final Parts parts;
+    private final DrillRecords records;
+    private final Semaphore looking = new Semaphore(1);
+    private List<Alarm> told = List.of();
+    private long poweredOnNanos;
+
+    public DrillDesk(Parts parts, DrillRecords records) {
+        this.parts = parts;
+        this.records = records;
+    }
+
+    /** Looks each second until the timers are shut down. */
+    public void start(ScheduledExecutorService timers) {
+        var _ = timers.scheduleWithFixedDelay(this::lookAside, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void lookAside() {
+        if (parts.leadership().leads() && looking.tryAcquire()) {
+            Thread.ofPlatform().name("drills").daemon().start(() -> {
+                try {
+                    look();
+                } catch (RuntimeException failure) {
+                    LOG.warn("Drills can't be followed now: {}", failure.toString());
+                } finally {
+                    looking.release();
+                }
+            });
+        }
+    }
+
+    private synchronized void look() {
+        if (!parts.clusters().states().stream().allMatch(State::leading)) {
+            return;
+        }
+        records.current().running().ifPresent(this::follow);
+        records.schedules().stream()
+                .filter(schedule -> schedule.nextWallMillis() <= wall())
+                .forEach(this::due);
+        List<Alarm> alarms = records.alarms(wall());
+        told.stream()
+                .filter(alarm -> !alarms.contains(alarm))
+                .forEach(alarm -> parts.tell().accept(alarm, false));
+        alarms.stream()
+                .filter(alarm -> !told.contains(alarm))
+                .forEach(alarm -> parts.tell().accept(alarm, true));
+        told = alarms;
+    }
+
+    /** Stores a schedule, or removes it for null. */
+    public synchronized void schedule(String id, @Nullable DrillSchedule schedule) {
+        records.put(id, schedule);
+    }
+
+    /** The report's id names the time, so each time acts once. The next look finds the report and moves on. */
+    private void due(DrillSchedule schedule) {
+        String id = schedule.id() + "-" + schedule.nextWallMillis() / 1000;
+        if (records.drill(id).isPresent()) {
+            records.put(schedule.id(), schedule.after(wall()));
+            return;
+        }
+        String why = schedule.missed(wall());
+        if (why == null) {
+            if (records.running().isPresent()) {
+                return;
+            }
+            try {
+                act(plan(schedule.target()), id, schedule.actor());
+                return;
+            } catch (RejectedException refused) {
+                why = reason(refused);
+            }
+        }
+        records.put(new Drill(id, schedule.target(), schedule.actor(), wall(), 0, "", 0, List.of(), null)
+                .refused(why, wall()));
+    }
+
+    /** What the drill would expect. Changes nothing. */
+    public synchronized Drill preview(DrillTarget target, String actor) throws RejectedException {
+        return plan(target).report("", actor, wall(), parts.leadership().node());
+    }
+
+    /** Begins a drill, unless there is one with this id. A refusal leaves no report. */
+    public synchronized Drill begin(String id, DrillTarget target, String actor) throws RejectedException {
+        Optional<Drill> earlier = records.current().drill(id);
+        return earlier.isPresent() ? earlier.get() : act(plan(target), id, actor);
+    }
+
+    private DrillPlan plan(DrillTarget target) throws RejectedException {
+        if (records.current().running().isPresent()
+                || parts.clusters().states().stream().anyMatch(ReserveCheck::failoverUnderWay)) {
+            throw new RejectedException(DrillRequests.refuse(Phrase.DRILL_BUSY));
+        }
+        List<Alarm> alarms = parts.storageAlarms().get();
+        if (!alarms.isEmpty()) {
+            throw new RejectedException(DrillRequests.refuse(
+                    Phrase.DRILL_ALARM,
+                    alarms.getFirst().message().asArgument(alarms.getFirst().arguments())));
+        }
+        State state = loop(target).state();
+        String guid = target.kind() == DrillTarget.Kind.HOST
+                ? Optional.ofNullable(state.hosts().get(new HostId(target.id())))
+                        .flatMap(this::access)
+                        .flatMap(parts.power()::systemGuid)
+                        .orElse("")
+                : "";
+        DrillPlan plan =
+                new DrillPlan(state, parts.readiness().now(), parts.readiness().facts(state), target, guid);
+        Rejected refusal = plan.refusal();
+        if (refusal != null) {
+            throw new RejectedException(refusal);
+        }
+        return plan;
+    }
+
+    private Drill act(DrillPlan plan, String id, String actor) throws RejectedException {
+        Now planned = parts.readiness().now();
+        Drill drill = records.put(
+                plan.report(id, actor, planned.wallMillis(), parts.leadership().node()));
+        try {
+            if (drill.target().kind() == DrillTarget.Kind.MANAGEMENT) {
+                parts.switchOver().begin();
+            } else {
+                ask(drill, key(drill), state -> {
+                    if (!plan.stillHolds(state)
+                            || parts.readiness().now().millisSince(planned.monotonicNanos()) > ASK_MILLIS) {
+                        throw new CompletionException(
+                                new RejectedException(DrillRequests.refuse(Phrase.DRILL_INTERRUPTED)));
+                    }
+                    return plan.requests();
+                });
+            }
+        } catch (ProblemException notReady) {
+            records.remove(drill);
+            throw new RejectedException(DrillRequests.refuse(Phrase.DRILL_NO_STANDBY));
+        } catch (CompletionException | DeposedException | StorageException failure) {
+            if (failure.getCause() instanceof RejectedException refused) {
+                records.remove(drill);
+                throw refused;
+            }
+            LOG.warn("Whether drill {} has begun is not known yet: {}", id, failure.toString());
+        }
+        return drill;
+    }
+
+    private void follow(Drill drill) {
+        State state = loop(drill.target()).state();
+        DrillReview review = new DrillReview(
+                drill, state, parts.ledger().failovers(state.cluster().id(), RECENT), wall());
+        if (drill.target().kind() == DrillTarget.Kind.MANAGEMENT) {
+            Optional<SwitchOverRecord> next = parts.ledger().switchOvers(RECENT).stream()
+                    .filter(each -> each.epoch() > drill.epoch())
+                    .min(Comparator.comparingLong(SwitchOverRecord::epoch));
+            review.endOfSwitchOver(
+                            next.map(SwitchOverRecord::to).orElse(drill.before()),
+                            next.map(SwitchOverRecord::durationMillis).orElse(-1L))
+                    .ifPresent(records::put);
+        } else if (parts.ledger().operation(key(drill)).isPresent()) {
+            if (review.powerOnDue()) {
+                review.heldHost().flatMap(this::access).ifPresent(this::powerOn);
+            }
+            review.end().ifPresent(ended -> {
+                review.heldHost()
+                        .ifPresent(host -> ask(
+                                drill,
+                                null,
+                                later -> List.of(new Request.SetAdminState(host.id(), AdminState.ENABLED))));
+                records.put(ended);
+            });
+        } else if (state.epoch() != drill.epoch() || wall() - drill.beganWallMillis() > DrillReview.ACT_MILLIS) {
+            records.put(drill.refused(Phrase.DRILL_INTERRUPTED.asArgument(), wall()));
+        }
+    }
+
+    /** Repeated while the host is silent: some BMCs ignore the command shortly after a power-off. */
+    private void powerOn(BmcAccess bmc) {
+        Now now = parts.readiness().now();
+        if (poweredOnNanos == 0 || now.millisSince(poweredOnNanos) > ASK_MILLIS) {
+            poweredOnNanos = now.monotonicNanos();
+            LOG.info(
+                    "Power-on after a drill, by the BMC {}: {}",
+                    bmc.address(),
+                    parts.power().powerOn(bmc).state());
+        }
+    }
+
+    /** Stored in one transaction with the act, so the database says whether there was one. */
+    private static String key(Drill drill) {
+        return "drill/" + drill.id();
+    }
+
+    private void ask(Drill drill, @Nullable String key, Function<State, List<Request>> requests) {
+        loop(drill.target())
+                .ask(new Submission(
+                        drill.actor(), "Drill", requests, Map.of(), after -> new Answer(204, ""), key, "", null))
+                .orTimeout(ASK_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private static String reason(RejectedException refused) {
+        return refused.rejected().message() == Refusal.REJECT_DRILL
+                ? refused.rejected().arguments().getFirst()
+                : Phrase.DRILL_INTERRUPTED.asArgument();
+    }
+
+    private Optional<BmcAccess> access(Host host) {
+        return Optional.ofNullable(host.bmc())
+                .map(bmc -> new BmcAccess(
+                        bmc.address(),
+                        bmc.port(),
+                        bmc.user(),
+                        parts.ledger().secret(bmc.passwordReference()).orElse("")));
+    }
+
+    private ClusterLoop loop(DrillTarget target) {
+        return parts.clusters().all().stream()
+                .filter(loop -> loop.cluster().equals(target.cluster()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private long wall() {
+        return parts.readiness().now().wallMillis();
+    }
+}

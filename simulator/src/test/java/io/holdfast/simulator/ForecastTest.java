@@ -1,0 +1,46 @@
+package io.holdfast.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.decision.readiness.Forecasting;
+import io.holdfast.core.forecast.FailureHistory;
+import io.holdfast.core.forecast.FailureKind;
+import io.holdfast.core.forecast.Forecast;
+import io.holdfast.simulator.world.Dice;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** The forecast agrees with a simulated century. {@code HOLDFAST_FORECAST_CLUSTERS} asks for more clusters. */
+class ForecastTest {
+    private static final int CLUSTERS =
+            Integer.parseInt(System.getenv().getOrDefault("HOLDFAST_FORECAST_CLUSTERS", "2"));
+
+    @Test
+    void aSimulatedCenturyLiesWithinTheInterval() {
+        int inside = 0;
+        int close = 0;
+        for (long seed = 1; seed <= CLUSTERS; seed++) {
+            FullCluster cluster = new FullCluster(seed);
+            Century simulation = new Century(cluster);
+            Forecast forecast = new Forecasting(
+                            cluster.state(), cluster.now(), FullCluster.PAIR, new SplittableRandom(seed)::nextDouble)
+                    .run(new FailureHistory(0), () -> true);
+            Map<FailureKind, Double> century = simulation.run(new Dice(~seed));
+            double simulated =
+                    century.values().stream().mapToDouble(each -> each).sum();
+            boolean agrees = simulated >= forecast.years().lowMillis()
+                    && simulated <= forecast.years().highMillis();
+            inside += agrees ? 1 : 0;
+            close += Math.abs(simulated - forecast.downMillis()) <= forecast.downMillis() / 4 ? 1 : 0;
+            System.out.println("Seed " + seed + (agrees ? " inside" : " OUTSIDE") + ": forecast "
+                    + forecast.causes().stream()
+                            .map(cause -> Math.round(cause.downMillis()))
+                            .toList() + ", simulated "
+                    + century.values().stream().map(Math::round).toList());
+        }
+        System.out.println(
+                "Of " + CLUSTERS + " clusters, " + inside + " lie in the interval, " + close + " within 25 %");
+        assertThat(100 * inside).isGreaterThanOrEqualTo(95 * CLUSTERS);
+    }
+}
