@@ -79,14 +79,61 @@ const answers = {
     })),
   },
   "/clusters/{cluster}": { ...cluster, reserve: { hosts: 1, rack: false, admission: "warn" } },
-"/clusters/{cluster}/drills": {
-schedules: [{ id: "s1", kind: "host", target: "host2", next: ago(-600), everyDays: 28 }],
-drills: [{ id: "d1", kind: "host", target: "host2", actor: "li.na", ended: ago(8.9), result: "passed", expectedMillis: 2900, actualMillis: 3400,
-vms: [{ name: "ledger", from: "host2", expectedHost: "host1", expectedMillis: 2900, actualHost: "host1", actualMillis: 3400, failover: "f1" }] }] },
-"/clusters/{cluster}/forecast": { played: 10, possible: 10, historyDays: 2,
-year: { percent: 99.9997, downMillis: 72_000, lowMillis: 9000, highMillis: 201_000, badYearMillis: 7_200_000, fourNines: 0.99 },
-causes: [{ failure: said("A whole datastore fails", "数据存储整体故障"), source: said("assumption", "假设值"), defaultPerYear: 0.01, perYear: 0.01, repairMillis: 7_200_000, downMillis: 72_000 }],
-improvements: [{ change: said("Put datastore nfs on redundant storage.", "请将数据存储 nfs 改用冗余存储。"), savedMillis: 64_800 }] },
+  "/clusters/{cluster}/drills": {
+    schedules: [{ id: "s1", kind: "host", target: "host2", next: ago(-600), everyDays: 28 }],
+    drills: [
+      {
+        id: "d1",
+        kind: "host",
+        target: "host2",
+        actor: "li.na",
+        ended: ago(8.9),
+        result: "passed",
+        expectedMillis: 2900,
+        actualMillis: 3400,
+        vms: [
+          {
+            name: "ledger",
+            from: "host2",
+            expectedHost: "host1",
+            expectedMillis: 2900,
+            actualHost: "host1",
+            actualMillis: 3400,
+            failover: "f1",
+          },
+        ],
+      },
+    ],
+  },
+  "/clusters/{cluster}/forecast": {
+    played: 10,
+    possible: 10,
+    historyDays: 2,
+    year: {
+      percent: 99.9997,
+      downMillis: 72_000,
+      lowMillis: 9000,
+      highMillis: 201_000,
+      badYearMillis: 7_200_000,
+      fourNines: 0.99,
+    },
+    causes: [
+      {
+        failure: said("A whole datastore fails", "数据存储整体故障"),
+        source: said("assumption", "假设值"),
+        defaultPerYear: 0.01,
+        perYear: 0.01,
+        repairMillis: 7_200_000,
+        downMillis: 72_000,
+      },
+    ],
+    improvements: [
+      {
+        change: said("Put datastore nfs on redundant storage.", "请将数据存储 nfs 改用冗余存储。"),
+        savedMillis: 64_800,
+      },
+    ],
+  },
   "/clusters/{cluster}/availability": {
     cluster,
     month: ago(0).slice(0, 7),

@@ -88,6 +88,7 @@ export const readinessEn = {
     expected: "Expected",
     actual: "Happened",
     by: "Ordered by",
+    from: "Host before",
     longest: "Longest interruption",
     same: "No differences from what was expected.",
     measured: "Times run until the process runs again. The boot of the guest comes on top.",

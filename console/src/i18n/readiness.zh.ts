@@ -88,6 +88,7 @@ export const readinessZh = {
     expected: "预期",
     actual: "实际",
     by: "发起人",
+    from: "原主机",
     longest: "最长中断时间",
     same: "与预期一致。",
     measured: "时间统计到进程恢复运行为止，不含客户机系统启动。",

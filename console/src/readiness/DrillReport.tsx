@@ -37,7 +37,7 @@ export function DrillReport({ drill }: { drill: Schemas["Drill"] }) {
           dataSource={drill.vms}
           columns={[
             { title: t("table.name"), dataIndex: "name" },
-            { title: t("whatIf.from"), dataIndex: "from" },
+            { title: t("drill.from"), dataIndex: "from" },
             { title: t("drill.expected"), render: (_, vm) => `${vm.expectedHost} · ${span(vm.expectedMillis)}` },
             {
               title: t("drill.actual"),

@@ -1,13 +1,13 @@
 package io.holdfast.manager;
 
-import io.holdfast.manager.power.BmcAccess;
-import io.holdfast.core.health.PowerState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.holdfast.core.health.PowerState;
 import io.holdfast.manager.leadership.SupervisorWatch;
+import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.DatabaseCopy;
 import java.nio.file.Path;
@@ -93,27 +93,36 @@ class DrillRoutesTest {
         }
     }
 
-@Test
-void aHostIsSwitchedOffAndOnAndTakesVmsAgain() {
-TestManager.Panel panel = new TestManager.Panel();
-try (TwinAgents agents = new TwinAgents(); TestManager manager = TestManager.start(directory, agents, panel)) {
-SmallCluster cluster = SmallCluster.build(manager, agents, panel, 3, 1);
-String name = cluster.hostOf("vm1");
-TwinHost host = cluster.host(name);
-BmcAccess bmc = new BmcAccess(cluster.bmc(name), 623, "", "");
-panel.guids.put(bmc.address(), host.id().replace("-", ""));
-panel.afterPowerOff = host::powerOff;
-manager.send("PATCH", "/vms/vm1", "{\"tags\": [\"allow-drill\"]}");
-String drill = "{\"kind\": \"host\", \"target\": \"" + name + "\"}";
-await().atMost(LONG).untilAsserted(() -> assertThat(manager.post(DRILLS, drill).body().toString()).contains("\"running\""));
-await().atMost(LONG).until(() -> !host.powered() && panel.read(bmc).state() == PowerState.ON);
-host.powerOn();
-JsonNode report = ended(manager, 1).at("/drills/0");
-assertThat(report.path("result").asText()).as("%s", report).isEqualTo("passed");
-assertThat(cluster.hostOf("vm1")).isNotEqualTo(name);
-assertThat(cluster.hostState(name)).contains("\"maintenance\":false");
-assertThat(manager.get("/clusters/default/forecast").body().at("/causes/0/seen").asInt(-1)).isZero();
-} }
+    @Test
+    void aHostIsSwitchedOffAndOnAndTakesVmsAgain() {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 3, 1);
+            String name = cluster.hostOf("vm1");
+            TwinHost host = cluster.host(name);
+            BmcAccess bmc = new BmcAccess(cluster.bmc(name), 623, "", "");
+            panel.guids.put(bmc.address(), host.id().replace("-", ""));
+            panel.afterPowerOff = host::powerOff;
+            manager.send("PATCH", "/vms/vm1", "{\"tags\": [\"allow-drill\"]}");
+            String drill = "{\"kind\": \"host\", \"target\": \"" + name + "\"}";
+            await().atMost(LONG)
+                    .untilAsserted(
+                            () -> assertThat(manager.post(DRILLS, drill).body().toString())
+                                    .contains("\"running\""));
+            await().atMost(LONG).until(() -> !host.powered() && panel.read(bmc).state() == PowerState.ON);
+            host.powerOn();
+            JsonNode report = ended(manager, 1).at("/drills/0");
+            assertThat(report.path("result").asText()).as("%s", report).isEqualTo("passed");
+            assertThat(cluster.hostOf("vm1")).isNotEqualTo(name);
+            assertThat(cluster.hostState(name)).contains("\"maintenance\":false");
+            assertThat(manager.get("/clusters/default/forecast")
+                            .body()
+                            .at("/causes/0/seen")
+                            .asInt(-1))
+                    .isZero();
+        }
+    }
 
     private static int schedule(RestClient manager, int seconds) {
         return manager.post(

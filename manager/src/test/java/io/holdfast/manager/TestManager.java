@@ -32,8 +32,8 @@ final class TestManager extends RestClient {
 
     /** A BMC panel: what each address answers. */
     static final class Panel implements PowerControl, PowerPanel {
-volatile Runnable afterPowerOff = () -> {};
-final Map<String, String> guids = new ConcurrentHashMap<>();
+        volatile Runnable afterPowerOff = () -> {};
+        final Map<String, String> guids = new ConcurrentHashMap<>();
         private final Map<String, PowerState> states = new ConcurrentHashMap<>();
 
         @Override
@@ -67,7 +67,8 @@ final Map<String, String> guids = new ConcurrentHashMap<>();
         public PowerReading powerOff(BmcAccess bmc) {
             PowerState state = states.getOrDefault(bmc.address(), PowerState.UNREACHABLE);
             if (state == PowerState.ON) {
-                states.put(bmc.address(), PowerState.OFF);afterPowerOff.run();
+                states.put(bmc.address(), PowerState.OFF);
+                afterPowerOff.run();
             }
             return read(bmc);
         }
