@@ -3,7 +3,7 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { openBrowser } from "./browser.mjs";
-import { playFailover } from "./pages.mjs";
+import { inspectPages, playFailover } from "./pages.mjs";
 import { withMock } from "./with-mock.mjs";
 
 const here = `${import.meta.dirname}/`;
@@ -88,6 +88,15 @@ async function managementSwitchOver(base) {
   check("the history has each change of the lead", rows === 3, String(rows));
 }
 
+/** One look at each page. console/screenshots.sh has the whole matrix. */
+async function everyPage(base) {
+  await playFailover(base);
+  const look = { locale: "zh", theme: "dark", widths: [1280], geometry: false };
+  for await (const { name, faults } of inspectPages(page, base, look)) {
+    check(`${name} opens, has labels, and works by keyboard`, faults.length === 0, faults.join("; "));
+  }
+}
+
 async function printedFailover(base) {
   await playFailover(base);
   await page.goto(`${base}/failovers/f1`);
@@ -109,6 +118,7 @@ try {
   await withMock(preferencesStay);
   await withMock(managementSwitchOver);
   await withMock(printedFailover);
+  await withMock(everyPage);
 } finally {
   await close();
 }
