@@ -44,6 +44,9 @@ final class FakeHost {
     boolean agent = true;
     boolean managementCut;
     boolean storageCut;
+    /** Peers reach it in spite of {@link #managementCut}. */
+    boolean peersReach;
+
     /** Its lease on {@link #SECOND} goes with the one on {@link #STORE} until that datastore is lost. */
     boolean usesSecond;
 

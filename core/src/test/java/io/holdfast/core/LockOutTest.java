@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HaMode;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
@@ -158,5 +159,86 @@ class LockOutTest {
         Script script = new Script(true);
         script.feed(new Event.LockOutDone(script.now(), Script.H1, Script.A, new OperationId(5, 1), true, "late"));
         assertThat(script.proven()).isFalse();
+    }
+
+    @Test
+    void answerThatComesAfterTheNextQuestionCounts() {
+        storage(true, false);
+        world.lockOutMillis = 9_000;
+        host.bmcDead = true;
+        host.powerOff();
+        world.until(20_000, this::restarted);
+    }
+
+    private void cephWithLongLease() {
+        world.request(new Request.ChangeDatastore(new Datastore(
+                FakeHost.STORE,
+                "store",
+                new Datastore.Location.Iscsi("10.77.2.2:3260", "iqn.store", 0),
+                Datastore.CEPH_DRIVER,
+                false)));
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withLease(LeaseProfile.ARRAY)));
+        world.hosts.values().forEach(each -> each.lease = LeaseProfile.ARRAY);
+        world.run(3_000);
+    }
+
+    @Test
+    void onCephAHostThatFallsSilentAloneIsLockedOutWithinFiveSecondsButKeepsItsPower() {
+        cephWithLongLease();
+        host.managementCut = true;
+        host.storageCut = true;
+        assertThat(world.until(5_000, this::restarted)).isGreaterThan(2_500L);
+        assertThat(world.sent(Command.PowerOff.class)).isEmpty();
+    }
+
+    @Test
+    void hostThatReturnsFromAnEarlyLockOutEndsItsOldRunAndIsLetIn() {
+        cephWithLongLease();
+        host.managementCut = true;
+        host.storageCut = true;
+        world.until(5_000, this::restarted);
+        host.managementCut = false;
+        host.storageCut = false;
+        world.until(5_000, () -> !host.runs(World.vm(1)));
+        world.until(60_000, () -> !host.lockedOut);
+    }
+
+    private void poolPauses() {
+        world.hosts.values().forEach(each -> each.storageCut = true);
+        world.run(10_000);
+        world.hosts.values().forEach(each -> each.storageCut = each.id.equals(first));
+    }
+
+    @Test
+    void partitionedHostThatIsTheLastToRenewAfterAPauseOfCephKeepsItsVms() {
+        cephWithLongLease();
+        host.managementCut = true;
+        poolPauses();
+        world.run(6_000);
+        host.storageCut = false;
+        world.run(60_000);
+        assertThat(world.sent(Command.LockOut.class)).isEmpty();
+    }
+
+    @Test
+    void deadHostThatMadeCephPauseIsLockedOutBeforeItsLeaseIsLost() {
+        cephWithLongLease();
+        host.bmcDead = true;
+        host.powerOff();
+        poolPauses();
+        world.until(11_000, this::restarted);
+    }
+
+    @Test
+    void hostThatAnswersItsPeersIsLockedOutOnlyWhenItsLeaseIsLost() {
+        cephWithLongLease();
+        host.managementCut = true;
+        host.peersReach = true;
+        host.storageCut = true;
+        world.run(38_000);
+        assertThat(world.sent(Command.LockOut.class)).isEmpty();
+        world.until(6_000, this::restarted);
+        assertThat(world.sent(Command.PowerOff.class)).isEmpty();
     }
 }

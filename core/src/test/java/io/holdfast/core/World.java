@@ -447,12 +447,11 @@ final class World {
 
     private void probe(FakeHost prober, Command.ProbePeer probe) {
         FakeHost target = Objects.requireNonNull(hosts.get(probe.target()));
-        boolean silent = !target.power || target.managementCut;
+        boolean silent = !target.power || (target.managementCut && !target.peersReach);
         after(silent ? 500 : 20, () -> {
             if (reaches(prober)) {
-                PeerAnswer answer = !target.power || target.managementCut
-                        ? PeerAnswer.SILENT
-                        : target.agent ? PeerAnswer.AGENT_ANSWERS : PeerAnswer.REFUSED;
+                PeerAnswer answer =
+                        silent ? PeerAnswer.SILENT : target.agent ? PeerAnswer.AGENT_ANSWERS : PeerAnswer.REFUSED;
                 feed(new Event.PeerProbed(now(), prober.id, target.id, probe.operation(), answer));
             }
         });

@@ -18,6 +18,7 @@ import org.pcollections.TreePVector;
  * @param announced it has been told to people: as many reports missed as the cluster allows, or a failover opened
  * @param lockOuts lock-outs sent, by datastore
  * @param leaseAliveNanos when its lease slot was last seen to change, at the latest; 0: not since the suspicion began
+ * @param poolPausedNanos when a Ceph pool of its VMs was last not seen to serve the other hosts; 0: never
  * @param evidence at most {@link #EVIDENCE_LIMIT}
  */
 public record Suspicion(
@@ -31,6 +32,7 @@ public record Suspicion(
         PeerSurvey peers,
         PSortedMap<DatastoreId, LockOutTry> lockOuts,
         long leaseAliveNanos,
+        long poolPausedNanos,
         PVector<Evidence> evidence) {
     /** More evidence is not kept, so that people can still read the story. */
     public static final int EVIDENCE_LIMIT = 60;
@@ -47,6 +49,7 @@ public record Suspicion(
                 PowerLadder.NEW,
                 PeerSurvey.NEW,
                 TreePMap.empty(),
+                0,
                 0,
                 TreePVector.empty());
     }
@@ -69,6 +72,7 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 leaseAliveNanos,
+                poolPausedNanos,
                 evidence);
     }
 
@@ -85,6 +89,7 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 leaseAliveNanos,
+                poolPausedNanos,
                 evidence);
     }
 
@@ -101,6 +106,7 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 leaseAliveNanos,
+                poolPausedNanos,
                 evidence);
     }
 
@@ -117,6 +123,7 @@ public record Suspicion(
                 other,
                 lockOuts,
                 leaseAliveNanos,
+                poolPausedNanos,
                 evidence);
     }
 
@@ -133,6 +140,7 @@ public record Suspicion(
                 peers,
                 lockOuts.plus(datastore, other),
                 leaseAliveNanos,
+                poolPausedNanos,
                 evidence);
     }
 
@@ -149,6 +157,7 @@ public record Suspicion(
                 PeerSurvey.NEW,
                 TreePMap.empty(),
                 leaseAliveNanos,
+                poolPausedNanos,
                 evidence);
     }
 
@@ -164,6 +173,24 @@ public record Suspicion(
                 power,
                 peers,
                 lockOuts,
+                nanos,
+                poolPausedNanos,
+                evidence);
+    }
+
+    /** A Ceph pool of its VMs is not seen to serve the other hosts at this instant. */
+    public Suspicion withPoolPaused(long nanos) {
+        return new Suspicion(
+                sinceNanos,
+                sinceWallMillis,
+                cause,
+                causeArguments,
+                verdict,
+                announced,
+                power,
+                peers,
+                lockOuts,
+                leaseAliveNanos,
                 nanos,
                 evidence);
     }
@@ -183,6 +210,7 @@ public record Suspicion(
                         peers,
                         lockOuts,
                         leaseAliveNanos,
+                        poolPausedNanos,
                         evidence.plus(more));
     }
 }

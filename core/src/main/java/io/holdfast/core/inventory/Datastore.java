@@ -23,6 +23,9 @@ public record Datastore(
     /** Ten minutes: more is surely a typing error. */
     public static final int MOST_IN_FLIGHT_MILLIS = 600_000;
 
+    /** The lock-out driver that uses Ceph's blocklist. */
+    public static final String CEPH_DRIVER = "ceph";
+
     /** Storage that needs no wait after a proof. */
     public Datastore(
             DatastoreId id, String name, Location location, @Nullable String lockOutDriver, boolean expiryProves) {
@@ -35,7 +38,7 @@ public record Datastore(
                 id,
                 name,
                 location,
-                location instanceof Location.Ceph ? "ceph" : null,
+                location instanceof Location.Ceph ? CEPH_DRIVER : null,
                 !(location instanceof Location.Ceph));
     }
 

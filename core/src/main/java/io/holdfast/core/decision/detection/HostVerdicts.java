@@ -3,6 +3,7 @@ package io.holdfast.core.decision.detection;
 import io.holdfast.core.About;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.isolation.CephLockOutTiming;
 import io.holdfast.core.decision.isolation.Mailbox;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.placement.LeaseInForce;
@@ -50,6 +51,8 @@ final class HostVerdicts {
         }
         if (verdict == Verdict.DEAD) {
             affectAll(turn, host, Verdict.DEAD);
+        } else if (verdict != null && CephLockOutTiming.answersWithoutLease(turn, host, leases)) {
+            affectAll(turn, host, verdict);
         } else if (verdict == Verdict.PARTITIONED) {
             affectPartitioned(turn, host, leases);
         }
@@ -71,7 +74,7 @@ final class HostVerdicts {
             return Verdict.AGENT_DOWN;
         }
         Verdict before = suspicion.verdict() == Verdict.MANAGER_SIDE ? null : suspicion.verdict();
-        if (leases.stale(lease.lossMillis())) {
+        if (leases.stale(lease.lossMillis()) || CephLockOutTiming.silentAlone(turn, host, leases)) {
             // A new leader finds a lease that is long stale before it has heard a single peer.
             return suspicion.peers().heard(turn.nanos(), HEARD_NANOS) ? Verdict.DEAD : before;
         }

@@ -4,6 +4,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.isolation.CephLockOutTiming;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.SignsOfLife;
@@ -61,6 +62,7 @@ public final class SuspectProbing {
         contradict(turn, host);
         SignsOfLife.tellContradictions(turn, host, leases);
         askPeers(turn, host);
+        CephLockOutTiming.watchPools(turn, host, leases);
         HostVerdicts.judge(turn, host, leases);
         IsolationProofs.seek(turn, host, leases);
         PowerFencing.consider(turn, host, leases);

@@ -26,7 +26,8 @@ import java.util.Objects;
  * Power-off and lock-out by force (safety argument, section 5). The only things in here that can hurt a living host, so
  * the list of conditions is long: the host is held for dead because there is no sign of it on any plane, its leases
  * have been seen unchanged for F or longer, something is to be recovered, HA acts, and the brake is off; for power-off
- * besides, its BMC says that the power is on. Both are sought side by side.
+ * besides, its BMC says that the power is on. Both are sought side by side. {@link CephLockOutTiming} names two more
+ * cases for a lock-out.
  */
 public final class PowerFencing {
     private static final long AGAIN_NANOS = 6_000_000_000L;
@@ -35,14 +36,18 @@ public final class PowerFencing {
 
     public static void consider(StepDraft turn, HostId host, LeaseView leases) {
         Suspicion suspicion = turn.health(host).suspicion();
-        if (suspicion == null || suspicion.verdict() != Verdict.DEAD) {
+        if (suspicion == null) {
             return;
         }
-        boolean noSign = leases.stale(LeaseInForce.of(turn, host).lossMillis());
-        if (!noSign || turn.haPaused() || !somethingToRecover(turn, host)) {
+        boolean dead = suspicion.verdict() == Verdict.DEAD;
+        boolean noSign = dead && leases.stale(LeaseInForce.of(turn, host).lossMillis());
+        boolean onCeph = dead
+                ? CephLockOutTiming.silentAlone(turn, host, leases)
+                : CephLockOutTiming.answersWithoutLease(turn, host, leases);
+        if (!(noSign || onCeph) || turn.haPaused() || !somethingToRecover(turn, host)) {
             return;
         }
-        boolean powerOff = powerOffDue(turn, host, suspicion);
+        boolean powerOff = noSign && powerOffDue(turn, host, suspicion);
         List<Datastore> lockOuts = StorageFencing.due(turn, host, suspicion);
         if (!powerOff && lockOuts.isEmpty()) {
             return;

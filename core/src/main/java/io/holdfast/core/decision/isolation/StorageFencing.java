@@ -68,7 +68,9 @@ public final class StorageFencing {
         Suspicion suspicion = Objects.requireNonNull(turn.health(host).suspicion());
         OperationId operation = turn.nextOperation();
         remember(turn, host, datastore.id(), leases);
-        turn.put(host, suspicion.withLockOut(datastore.id(), new LockOutTry(operation, turn.nanos(), false, "")));
+        LockOutTry before = suspicion.lockOuts().get(datastore.id());
+        OperationId first = before == null ? operation : before.first();
+        turn.put(host, suspicion.withLockOut(datastore.id(), new LockOutTry(first, turn.nanos(), false, "")));
         turn.commands.add(new Command.LockOut(operation, host, datastore));
         turn.letIns = turn.letIns.minus(key(host, datastore.id()));
         FailoverStory.rung(
@@ -105,7 +107,10 @@ public final class StorageFencing {
         return host.value() + "/" + datastore.value();
     }
 
-    /** The storage has answered. Only an answer to the present suspicion's last question counts; true: it did. */
+    /**
+     * The storage has answered. An answer to any question of the present suspicion counts, because a suspect is never
+     * let in. True: it counted.
+     */
     public static boolean done(StepDraft turn, Event.LockOutDone event) {
         HostHealth health = turn.health.get(event.host());
         Suspicion suspicion = health == null ? null : health.suspicion();
@@ -113,14 +118,16 @@ public final class StorageFencing {
         if (!turn.leading
                 || suspicion == null
                 || sent == null
-                || !sent.operation().equals(event.operation())) {
+                || sent.confirmed()
+                || event.operation().epoch() != sent.first().epoch()
+                || event.operation().counter() < sent.first().counter()) {
             return false;
         }
         turn.put(
                 event.host(),
                 suspicion.withLockOut(
                         event.datastore(),
-                        new LockOutTry(sent.operation(), sent.sentNanos(), event.confirmed(), event.detail())));
+                        new LockOutTry(sent.first(), sent.sentNanos(), event.confirmed(), event.detail())));
         if (!event.confirmed()) {
             String datastore = turn.name(event.datastore());
             FailoverStory.rung(
