@@ -25,9 +25,12 @@ ms_bind_msgr1 = false
 auth_allow_insecure_global_id_reclaim = false
 osd_pool_default_pg_autoscale_mode = off
 paxos_propose_interval = 0.05
-# These two outrank the short times that the monitor tells its clients: a busy test machine must not lose an OSD.
+# These outrank the short times that the monitor tells its clients: a busy test machine must not lose an OSD.
 osd_heartbeat_grace = 60
 mon_lease = 5
+mon_election_timeout = 5
+osd_mon_report_interval = 1
+mon_client_ping_timeout = 30
 [mon]
 mon_data = $dir/\$name
 mon_data_avail_warn = 1
@@ -37,6 +40,7 @@ public_addr = $address
 osd_data = $dir/\$name
 osd_objectstore = memstore
 osd_op_queue = wpq
+osd_client_watch_timeout = 300
 osd_op_num_shards = 1
 osd_crush_update_on_start = false
 osd_class_update_on_start = false
@@ -59,6 +63,10 @@ ceph-mon -i a </dev/null >mon.out 2>&1
   echo 'osd pool create pair 1 1 replicated --size 2'
   echo 'config set global osd_heartbeat_grace 1'
   echo 'config set global mon_lease 0.25'
+  echo 'config set mon mon_election_timeout 0.5'
+  echo 'config set mon paxos_propose_interval 0'
+  echo 'config set osd osd_mon_report_interval 0'
+  echo 'config set osd mon_client_ping_timeout 3'
 } | timeout 120 ceph
 for n in 0 1 2; do
   ceph-osd -i $n --mkfs --osd-uuid 1000000$n-0000-0000-0000-000000000000 --no-mon-config

@@ -32,6 +32,7 @@ import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.MakeSeed;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Peer;
+import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.SendVolume;
 import io.holdfast.protocol.agent.SharedPath;
@@ -135,6 +136,7 @@ class CephTest {
     private TestNetwork network;
     private Side one;
     private Side two;
+    private Path abandoned;
 
     @BeforeAll
     void start() throws Exception {
@@ -143,6 +145,8 @@ class CephTest {
         network = new TestNetwork(directory.resolve("net"), "guest.bin");
         started.add(network);
         network.run(RESOURCES.resolve("ceph.sh") + " 10.99.2.2");
+        abandoned = Files.createTempFile(
+                Files.createDirectories(Path.of("/var/lib/holdfast/uploads")), ".holdfast-new-", "");
         one = side(1, authority);
         two = side(2, authority);
         one.manager().awaitReport("linked", SOON, r -> r.getLeasesCount() == 1);
@@ -241,7 +245,8 @@ class CephTest {
         CephStatus status = result.getCephStatus();
         assertThat(status.getReplicas()).as(result.getMessage()).isEqualTo(3);
         assertThat(status.getFailureDomain()).isEqualTo("host");
-        assertThat(status.getPauseMillis()).isEqualTo(1500);
+        assertThat(status.getPauseMillis()).as("the grace and the peering").isEqualTo(3000);
+        assertThat(status.getStorageHostIdsList()).isEmpty();
         assertThat(status.getOsdsList()).extracting(CephOsd::getHost).containsExactly("store0", "store1", "store2");
         assertThat(status(POOL.toBuilder().setUser("weak")).getMessage()).contains("osd blocklist", "lacks the right");
         assertThat(status(POOL.toBuilder().setKey(POOL.getKey().replace('d', 'e')))
@@ -288,6 +293,7 @@ class CephTest {
                         .hasSize(Long.BYTES + 2880 * 1024)
                         .contains("hello"));
         one.done(delete("model"));
+        await("the upload of a crashed agent is removed").atMost(SOON).until(() -> !Files.exists(abandoned));
         assertThat(ceph("rbd ls vms").lines()).containsExactly("empty", "seed", "web");
         assertThat(one.done(Command.newBuilder()
                                 .setInspectDisk(InspectDisk.newBuilder()
@@ -383,6 +389,42 @@ class CephTest {
 
     @Test
     @Order(7)
+    void silentStrangerStopsADeletionButIsShutOutWhenItsImageIsPlugged() throws Exception {
+        two.done(copy(STORE, "seed", "web"));
+        two.done(Command.newBuilder().setStartVm(two.vm(5)));
+        ceph("""
+        sleep 600 2>&- | rbd watch vms/empty >/dev/null 2>&1 &
+        until rbd status vms/empty | grep -q watcher=; do sleep 0.1; done
+        kill -STOP $!
+        """);
+        assertThat(two.ask(delete("empty")).getMessage()).contains("in use by 10.99.2.2:");
+        assertThat(ceph("ceph osd blocklist ls")).doesNotContain("10.99.2.2:");
+        two.done(Command.newBuilder()
+                .setPlugDevice(PlugDevice.newBuilder()
+                        .setVmId(VM)
+                        .setRun(5)
+                        .setDisk(DISK.toBuilder().setDiskId("disk1").setVolume("empty"))));
+        assertThat(ceph("ceph osd blocklist ls")).contains("10.99.2.2:");
+        two.kill(5);
+    }
+
+    /** A removal begins with a move to the trash. The seventh byte of the entry says why; 3 means "removing". */
+    @Test
+    @Order(8)
+    void deletionThatBrokeOffInTheTrashIsFinished() throws Exception {
+        assertThat(ceph("""
+        cd /run/ceph-test; rbd create vms/half --size 1; rbd trash mv vms/half
+        key=$(rados -p vms listomapkeys rbd_trash)
+        rados -p vms getomapval rbd_trash $key entry
+        printf '\\003' | dd of=entry bs=1 seek=6 conv=notrunc
+        rados -p vms setomapval rbd_trash $key <entry; rados -p vms listomapkeys rbd_trash
+        """)).contains("id_");
+        two.done(delete("half"));
+        assertThat(ceph("rados -p vms listomapkeys rbd_trash")).isEmpty();
+    }
+
+    @Test
+    @Order(9)
     void lockOutIsNotConfirmedForAnUnknownHostOrWhileALiveOsdIsSilent() throws Exception {
         assertThat(two.ask(request(CephRequest.newBuilder().setLockOutHostId("host-9")))
                         .getMessage())

@@ -9,10 +9,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Reads what the monitors know of a pool and its cluster. The manager judges it. */
 public final class CephState {
     private static final int REPLICATED = 1;
+    private static final double PEERING_SECONDS = 2;
+    private static final List<String> REDUNDANCY_CHECKS = List.of("OSD_DOWN", "MON_DOWN", "MGR_DOWN");
 
     /** Bytes as guests see them, without the replicas. Both are 0 while no ceph-mgr has counted. */
     public record Room(long stored, long free) {}
@@ -37,6 +40,7 @@ public final class CephState {
                 .setFailureDomain(failureDomain(rados, pool))
                 .setPauseMillis(pauseMillis(rados))
                 .addAllOsds(osds(rados))
+                .setRedundancyReduced(redundancyReduced(health, groups))
                 .setDegradedShare(number(groups, "degraded_ratio"))
                 .setRecoveryBytesPerSecond((long) number(groups, "recovering_bytes_per_sec"));
         for (var check : health.getAsJsonObject("checks").entrySet()) {
@@ -47,14 +51,16 @@ public final class CephState {
                     .getAsString());
         }
         try {
-            HostAddresses.users(rados, hostIds).forEach((address, hosts) -> {
+            Map<String, Set<String>> users = HostAddresses.users(rados, hostIds);
+            result.addAllStorageHostIds(storageHosts(rados, users));
+            users.forEach((address, hosts) -> {
                 if (hosts.size() > 1) {
                     result.addSharedAddresses(address);
                 }
             });
         } catch (IOException e) {
             // People need the monitors' answer most when the pool itself gives none.
-            result.setHealth("HEALTH_ERR").addReasons(String.valueOf(e.getMessage()));
+            result.setHealth("HEALTH_ERR").setRedundancyReduced(true).addReasons(String.valueOf(e.getMessage()));
         }
         return result.build();
     }
@@ -87,13 +93,43 @@ public final class CephState {
         return domain;
     }
 
-    /** OSDs wait for the grace before they report a dead peer. Monitors miss a dead leader after two leases. */
+    /** An estimate that covers each pause in the table of docs/decisions/ceph.md. */
     private static long pauseMillis(Rados rados) throws IOException {
-        double grace = rados.ask("config get", Map.of("who", "osd", "key", "osd_heartbeat_grace"))
-                .getAsDouble();
-        double lease = rados.ask("config get", Map.of("who", "mon", "key", "mon_lease"))
-                .getAsDouble();
-        return Math.round(1000 * (grace + 2 * lease));
+        double grace = seconds(rados, "osd", "osd_heartbeat_grace");
+        double leaderMissed = 2 * seconds(rados, "mon", "mon_lease");
+        // OSDs wait for the grace while the monitors elect. The report, the new map and the peering follow.
+        double steps = Math.max(grace, leaderMissed + seconds(rados, "mon", "mon_election_timeout"))
+                + seconds(rados, "osd", "osd_mon_report_interval")
+                + seconds(rados, "mon", "paxos_propose_interval")
+                + PEERING_SECONDS;
+        // An OSD whose monitor has died too reports to nobody for this long.
+        double monitorMissed = seconds(rados, "osd", "mon_client_ping_timeout");
+        return Math.round(1000 * Math.max(steps, Math.max(grace + leaderMissed, monitorMissed)));
+    }
+
+    private static double seconds(Rados rados, String daemon, String setting) throws IOException {
+        return rados.ask("config get", Map.of("who", daemon, "key", setting)).getAsDouble();
+    }
+
+    /** Ceph raises its health checks late, so the states of the placement groups count too. */
+    private static boolean redundancyReduced(JsonObject health, JsonObject groups) {
+        return REDUNDANCY_CHECKS.stream().anyMatch(health.getAsJsonObject("checks")::has)
+                || objects(groups.get("pgs_by_state")).stream()
+                        .map(each -> each.get("state_name").getAsString())
+                        .anyMatch(
+                                state -> !state.contains("active") || state.matches(".*(degraded|undersized|stale).*"));
+    }
+
+    /** The hosts that reach Ceph from the address of a running OSD. */
+    private static Set<String> storageHosts(Rados rados, Map<String, Set<String>> users) throws IOException {
+        Set<String> hosts = new TreeSet<>();
+        for (JsonObject osd : objects(rados.ask("osd dump").getAsJsonObject().get("osds"))) {
+            if (osd.get("up").getAsInt() == 1) {
+                hosts.addAll(users.getOrDefault(
+                        Rados.addressOf(osd.get("public_addr").getAsString()), Set.of()));
+            }
+        }
+        return hosts;
     }
 
     private static List<CephOsd> osds(Rados rados) throws IOException {

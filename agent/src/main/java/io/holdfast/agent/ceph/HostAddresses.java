@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The addresses from which each host reaches Ceph. Nobody types them: a monitor tells a host what it sees, and the host
@@ -44,11 +45,15 @@ public final class HostAddresses {
 
     /** The hosts that use each address, among these hosts. Records of removed hosts stay in the pool. */
     static Map<String, Set<String>> users(Rados rados, Set<String> hostIds) throws IOException {
+        return users(rados, hostIds::contains);
+    }
+
+    private static Map<String, Set<String>> users(Rados rados, Predicate<String> counts) throws IOException {
         byte[] all = rados.read(OBJECT, 0, LeaseAreaLayout.SLOTS * RECORD_BYTES);
         Map<String, Set<String>> users = new TreeMap<>();
         for (int at = 0; at < all.length; at += RECORD_BYTES) {
             List<String> words = List.of(text(all, at).strip().split(" ", -1));
-            if (hostIds.contains(words.getFirst())) {
+            if (counts.test(words.getFirst())) {
                 words.stream()
                         .skip(2)
                         .forEach(address -> users.computeIfAbsent(address, key -> new TreeSet<>())
@@ -56,6 +61,11 @@ public final class HostAddresses {
             }
         }
         return users;
+    }
+
+    /** The addresses of all hosts that have held a lease in the pool. */
+    static Set<String> all(Rados rados) throws IOException {
+        return users(rados, _ -> true).keySet();
     }
 
     private static String text(byte[] bytes, int at) {

@@ -23,7 +23,7 @@ final class MapBarrier {
     private static final int GOLDEN_RATIO = 0x9e3779b9;
     private static final int[][] SHIFTS = {{13, 8, 13}, {12, 16, 5}, {3, 10, 15}};
 
-    /** The core asks again after 6 s and then ignores this answer, so a large pool must not be read group by group. */
+    /** A failover waits for this, so a large pool must not be read group by group. */
     private static final int SIDE_BY_SIDE = 32;
 
     private MapBarrier() {}

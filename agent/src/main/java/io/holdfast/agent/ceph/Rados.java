@@ -134,8 +134,13 @@ public final class Rados implements AutoCloseable {
             MemorySegment pointer = arena.allocate(ValueLayout.ADDRESS);
             check("read the own address", LibCeph.call("rados_getaddrs", cluster, pointer));
             String client = taken(pointer, Foreign.string(pointer.get(ValueLayout.ADDRESS, 0)));
-            return client.substring(0, client.lastIndexOf(':')).replaceFirst("^(v1|v2|any):", "");
+            return addressOf(client);
         }
+    }
+
+    /** The IP address in Ceph's address:port/nonce. */
+    static String addressOf(String endpoint) {
+        return endpoint.replaceFirst(":[^:]*$", "").replaceFirst("^(v1|v2|any):", "");
     }
 
     /** Lets writes and deletions pass while the pool is full, so that a full pool costs no lease and can be emptied. */

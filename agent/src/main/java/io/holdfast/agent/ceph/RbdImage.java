@@ -91,6 +91,7 @@ public final class RbdImage implements AutoCloseable {
                 if (image.clientAnswers()) {
                     throw new IOException("image " + name + " is in use");
                 }
+                image.checkNoStranger();
                 image.evictClients();
             }
             try (RbdImage image = new RbdImage(rados, name, "rbd_open")) {
@@ -100,6 +101,20 @@ public final class RbdImage implements AutoCloseable {
         int result = LibCeph.call("rbd_remove", rados.io(), name);
         if (result != Rados.NOT_FOUND) {
             rados.check("remove image " + name, result);
+        }
+    }
+
+    /**
+     * A silent client on a host is a killed QEMU, because the manager deletes no volume that a run uses. A client
+     * elsewhere may only be slow, and an eviction would cost it all its other images too.
+     */
+    private void checkNoStranger() throws IOException {
+        Set<String> hosts = HostAddresses.all(rados);
+        for (String watcher : watchers()) {
+            if (!hosts.contains(Rados.addressOf(watcher))) {
+                throw new IOException(
+                        "image " + name + " is in use by " + watcher + "; end that client, and try again after 30 s");
+            }
         }
     }
 

@@ -10,7 +10,10 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Welcome;
+import java.io.File;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -31,6 +34,7 @@ public final class CephCommands implements Runnable {
     private final Supplier<Welcome> welcome;
     private final Predicate<String> vmsAlive;
     private final Predicate<String> wantsLease;
+    private final List<File> abandonedUploads = new ArrayList<>(RbdVolumes.spooled());
 
     /**
      * @param vmsAlive a VM with a disk on this datastore lives here, or may live
@@ -85,6 +89,9 @@ public final class CephCommands implements Runnable {
         try {
             while (true) {
                 Thread.sleep(LOOK_MILLIS);
+                if (welcome.get().getDatastoresList().stream().anyMatch(Datastore::hasCeph)) {
+                    abandonedUploads.removeIf(upload -> upload.delete() || !upload.exists());
+                }
                 welcome.get().getDatastoresList().stream()
                         .filter(datastore -> datastore.hasCeph() && wantsLease.test(datastore.getDatastoreId()))
                         .forEach(datastore -> tryToReturn(datastore.getCeph()));

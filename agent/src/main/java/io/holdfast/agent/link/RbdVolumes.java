@@ -7,6 +7,7 @@ import io.holdfast.agent.vm.RbdDisks;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.DiskFormat;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,6 +25,12 @@ record RbdVolumes(Datastore datastore) implements VolumeStore {
     private static final long SPARE_BYTES = 1L << 30;
     private static final long IMPORT_SECONDS = 24 * 3600;
     private static final long SECTOR = 512;
+
+    /** The uploads that wait on this host. Before an agent takes commands, they are what a crash has left. */
+    static List<File> spooled() {
+        File[] drafts = SPOOL.directory().toFile().listFiles((_, name) -> name.startsWith(DRAFT));
+        return drafts == null ? List.of() : List.of(drafts);
+    }
 
     @Override
     public boolean has(String name) throws IOException {

@@ -3,8 +3,6 @@ package io.holdfast.agent.vm;
 import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -94,17 +92,16 @@ public final class StorageLogin {
 
     /** Starts a tool of QEMU with the logins of these datastores, of which at most one is an iSCSI target. */
     public static Process start(ProcessBuilder tool, Datastore... datastores) throws IOException {
-        List<Path> keys = new ArrayList<>();
-        Runnable forget = () -> keys.forEach(key -> key.toFile().delete());
+        List<UnnamedFile> keys = new ArrayList<>();
+        Runnable forget = () -> keys.forEach(UnnamedFile::close);
         try {
             for (Datastore datastore : Arrays.stream(datastores)
                     .filter(Datastore::hasCeph)
                     .distinct()
                     .toList()) {
-                // In memory, and for root alone. Standard input could carry only one of a copy's two keys.
-                keys.add(Files.createTempFile(Path.of("/dev/shm"), "holdfast-key", ""));
-                Files.write(keys.getLast(), key(datastore));
-                addSecret(tool, keyId(datastore), keys.getLast().toString());
+                // Standard input could carry only one of a copy's two keys.
+                keys.add(UnnamedFile.of(key(datastore)));
+                addSecret(tool, keyId(datastore), keys.getLast().path().toString());
             }
             Process process = startWithChap(
                     tool,
