@@ -53,7 +53,7 @@ final class HostUpgrade {
         boolean ours = isOurs(host);
         if (drain && !ours && !host.path("maintenance").asBoolean()) {
             shell.run("mkdir -p /var/lib/holdfast && touch " + mark);
-            maintenance(true);
+            awaitMaintenance(step);
             ours = true;
         }
         if (drain) {
@@ -64,6 +64,9 @@ final class HostUpgrade {
             packages.installOn(shell);
         }
         if (drain && !shell.isHere() && shell.holds("test -e /run/reboot-required")) {
+            if (shell.holds("test -e /etc/ceph/ceph.conf")) {
+                awaitMaintenance(step); // Ceph may have lost replicas since the maintenance began.
+            }
             String boot = Json.string(look(), "agent", "bootId");
             shell.holds("systemctl reboot"); // The connection may break before it answers.
             await(
@@ -94,6 +97,23 @@ final class HostUpgrade {
 
     private JsonNode look() {
         return session.api().read(ApiClient.path("hosts", name));
+    }
+
+    /** The manager refuses while Ceph still copies what the previous host has missed. */
+    private void awaitMaintenance(Progress.Step step) {
+        long until = System.nanoTime() + DRAIN_LIMIT.toNanos();
+        while (true) {
+            try {
+                maintenance(true);
+                return;
+            } catch (ApiException refused) {
+                if (!refused.problem().code().equals("ceph-needs-host") || System.nanoTime() > until) {
+                    throw refused;
+                }
+                step.detail(refused.problem().detail());
+                UpgradeCommand.pause();
+            }
+        }
     }
 
     private void maintenance(boolean on) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +72,7 @@ class UpgradeCommandTest {
     private String host(int number) {
         boolean done = Files.exists(folder.resolve("203.0.113." + number));
         return "{\"name\":\"host" + number + "\",\"address\":\"203.0.113." + number
-                + "\",\"state\":\"ok\",\"maintenance\":false,\"vmCount\":1,\"work\":null,\"agent\":{\"version\":\""
+                + "\",\"state\":\"ok\",\"maintenance\":false,\"vmCount\":0,\"work\":null,\"agent\":{\"version\":\""
                 + (done ? "2.0" : "1.0") + "\",\"bootId\":\"b\"}}";
     }
 
@@ -142,5 +143,20 @@ class UpgradeCommandTest {
     void packagesOfTwoVersionsAreRefused() throws IOException {
         Files.createFile(folder.resolve("packages/holdfast-cli_3.0_amd64.deb"));
         assertThat(upgrade().err()).contains("of one version, but holds");
+    }
+
+    @Test
+    void hostIsDrainedOnlyWhenCephCanSpareIt() {
+        AtomicInteger asked = new AtomicInteger();
+        server.http().createContext("/api/v1/hosts/host2/actions/maintenance", exchange -> {
+            exchange.sendResponseHeaders(asked.incrementAndGet() == 1 ? 409 : 200, 0);
+            exchange.getResponseBody().write("{\"code\":\"ceph-needs-host\"}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+
+        Run run = upgrade("--drain");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(asked).as("refused, begun, ended").hasValue(3);
     }
 }

@@ -245,7 +245,7 @@ final class ManagerRoutes {
                         parts.monitor(),
                         parts.link(),
                         parts.arbiter())
-                .routes());
+                .routes(ceph));
         routes.addAll(new AuthorityRoutes(parts.renewal()).routes());
         routes.addAll(new EnrolmentRoutes(
                         directory, writes, parts.authority(), new HostCertificates(parts.ledger()), advertised)

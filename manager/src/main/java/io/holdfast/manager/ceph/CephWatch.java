@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.State;
+import io.holdfast.core.ceph.PoolRules;
+import io.holdfast.core.ceph.StorageHosts;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.CephRequests;
@@ -37,6 +41,7 @@ public final class CephWatch {
     private final LongSupplier wallMillis;
     private final BiConsumer<Alarm, Boolean> told;
     private final Map<DatastoreId, Sight> sights = new ConcurrentHashMap<>();
+    private final Map<DatastoreId, Set<HostId>> lastServing = new ConcurrentHashMap<>();
 
     /** @param told hears of each alarm that begins (true) or ends */
     public CephWatch(
@@ -65,6 +70,7 @@ public final class CephWatch {
             }
         }
         for (DatastoreId id : gone) {
+            lastServing.remove(id);
             Sight last = sights.remove(id);
             if (last != null) {
                 last.alarms().forEach(alarm -> told.accept(alarm, false));
@@ -78,8 +84,11 @@ public final class CephWatch {
         CephStatus status =
                 answer instanceof DatastoreProbe.Work.Done done ? done.result().getCephStatus() : null;
         if (status != null) {
+            noteServing(state, datastore.id(), status);
             found.addAll(PoolRules.breaches(
-                    datastore.name(), status, state.cluster().settings().lease()));
+                    datastore.name(),
+                    CephRequests.facts(status),
+                    state.cluster().settings().lease()));
             if (!health(status).equals("ok")) {
                 found.add(new PoolRules.Breach(
                         Message.ALARM_CEPH_HEALTH,
@@ -91,6 +100,31 @@ public final class CephWatch {
                     Message.ALARM_CEPH_UNKNOWN, List.of(datastore.name(), CephRequests.detail(answer))));
         }
         store(datastore.id(), status, found);
+    }
+
+    /** Asks Ceph now, and waits. Without an answer, the hosts that served last count as needed. */
+    public StorageHosts storageHosts(State state, Datastore datastore) {
+        boolean redundant = false;
+        if (requests.status(state, datastore) instanceof DatastoreProbe.Work.Done done) {
+            CephStatus status = done.result().getCephStatus();
+            noteServing(state, datastore.id(), status);
+            // An agent that awaits its upgrade sends only the share.
+            redundant = !status.getRedundancyReduced() && status.getDegradedShare() == 0;
+        }
+        return new StorageHosts(lastServing.getOrDefault(datastore.id(), Set.of()), redundant);
+    }
+
+    /** Names count besides addresses, because a pool that stands still tells no addresses. */
+    private void noteServing(State state, DatastoreId id, CephStatus status) {
+        Set<HostId> serving = new HashSet<>();
+        for (Host host : state.hosts().values()) {
+            if (status.getStorageHostIdsList().contains(host.id().value())
+                    || status.getOsdsList().stream()
+                            .anyMatch(osd -> osd.getUp() && osd.getHost().equals(host.name()))) {
+                serving.add(host.id());
+            }
+        }
+        lastServing.put(id, serving);
     }
 
     /** Only an answer ends an alarm. */

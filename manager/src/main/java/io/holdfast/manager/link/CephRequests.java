@@ -1,6 +1,7 @@
 package io.holdfast.manager.link;
 
 import io.holdfast.core.State;
+import io.holdfast.core.ceph.PoolFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.inventory.Datastore;
@@ -8,6 +9,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.protocol.agent.CephRequest;
+import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.Command;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -80,5 +82,15 @@ public record CephRequests(DatastoreProbe probe) {
             case DatastoreProbe.Work.Failed failed -> failed.host() + ": " + failed.reason();
             case DatastoreProbe.Work.NoHost none -> "no connected host reaches Ceph";
         };
+    }
+
+    /** A host's answer, as the core judges it. */
+    public static PoolFacts facts(CephStatus status) {
+        return new PoolFacts(
+                status.getReplicas(),
+                status.getMinReplicas(),
+                status.getFailureDomain(),
+                status.getPauseMillis(),
+                status.getSharedAddressesList());
     }
 }

@@ -1,11 +1,11 @@
 package io.holdfast.manager.rest;
 
 import io.holdfast.core.State;
+import io.holdfast.core.ceph.PoolRules;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Sentence;
-import io.holdfast.manager.ceph.PoolRules;
 import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.store.SecretBox;
@@ -84,7 +84,9 @@ final class CephFields {
         }
         CephStatus status = status(state, datastore, probe);
         List<PoolRules.Breach> breaches = PoolRules.breaches(
-                datastore.name(), status, state.cluster().settings().lease());
+                datastore.name(),
+                CephRequests.facts(status),
+                state.cluster().settings().lease());
         if (!breaches.isEmpty()) {
             PoolRules.Breach first = breaches.getFirst();
             throw ProblemException.about(
@@ -104,8 +106,8 @@ final class CephFields {
         }
         for (Datastore datastore : state.datastores().values()) {
             if (datastore.location() instanceof Datastore.Location.Ceph) {
-                for (PoolRules.Breach breach :
-                        PoolRules.breaches(datastore.name(), status(state, datastore, probe), next)) {
+                for (PoolRules.Breach breach : PoolRules.breaches(
+                        datastore.name(), CephRequests.facts(status(state, datastore, probe)), next)) {
                     if (breach.message() == Message.ALARM_CEPH_PAUSE) {
                         throw ProblemException.about(
                                 "lease",

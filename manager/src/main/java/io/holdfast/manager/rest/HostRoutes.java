@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.recovery.Failover;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
+import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
@@ -73,15 +74,15 @@ public final class HostRoutes {
     }
 
     /** Its operations. */
-    public List<Route> routes() {
+    public List<Route> routes(CephWatch ceph) {
         return List.of(
                 Route.get("/hosts", this::list),
                 Route.post("/hosts", this::create),
                 Route.get("/hosts/{host}", this::show),
                 Route.patch("/hosts/{host}", this::change),
                 Route.delete("/hosts/{host}", this::remove),
-                Route.post("/hosts/{host}/actions/maintenance", this::maintenance),
-                Route.post("/hosts/{host}/actions/shutdown", this::shutdown),
+                Route.post("/hosts/{host}/actions/maintenance", context -> maintenance(context, ceph)),
+                Route.post("/hosts/{host}/actions/shutdown", context -> shutdown(context, ceph)),
                 Route.post("/hosts/{host}/actions/lift-hold", this::liftHold),
                 Route.post("/hosts/{host}/confirm-isolation", this::confirmIsolation));
     }
@@ -228,7 +229,7 @@ public final class HostRoutes {
         link.drop(id.value());
     }
 
-    private void maintenance(Context context) {
+    private void maintenance(Context context, CephWatch ceph) {
         var found = directory.host(context.pathParam("host"));
         HostId id = found.thing().id();
         Fields fields = Fields.of(context.body());
@@ -236,27 +237,37 @@ public final class HostRoutes {
         boolean drain = fields.flag("drain", true);
         fields.end();
         AdminState admin = !enabled ? AdminState.ENABLED : drain ? AdminState.MAINTENANCE : AdminState.DISABLED;
+        StorageHostGuard guard = admin == AdminState.MAINTENANCE
+                ? StorageHostGuard.ask(ceph, found.loop().state())
+                : StorageHostGuard.NONE;
         writes.submit(
                 context,
                 found.loop(),
                 WriteRequest.of(
                         "SetAdminState",
-                        state -> List.of(new Request.SetAdminState(id, admin)),
+                        state -> {
+                            guard.check(state, found.thing());
+                            return List.of(new Request.SetAdminState(id, admin));
+                        },
                         state -> answer(state, id, 200)));
     }
 
-    private void shutdown(Context context) {
+    private void shutdown(Context context, CephWatch ceph) {
         var found = directory.host(context.pathParam("host"));
         HostId id = found.thing().id();
         Fields fields = Fields.of(context.body());
         boolean reboot = fields.flag("reboot", false);
         fields.end();
+        StorageHostGuard guard = StorageHostGuard.ask(ceph, found.loop().state());
         writes.submit(
                 context,
                 found.loop(),
                 WriteRequest.of(
                         "ShutDownHost",
-                        state -> List.of(new Request.ShutDownHost(id, reboot)),
+                        state -> {
+                            guard.check(state, found.thing());
+                            return List.of(new Request.ShutDownHost(id, reboot));
+                        },
                         state -> answer(state, id, 200)));
     }
 

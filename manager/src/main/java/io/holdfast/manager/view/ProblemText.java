@@ -246,6 +246,14 @@ public enum ProblemText {
             422,
             "Ceph can't be used for datastore {0}: {1}. Check the monitors, the key and the user's rights. Nothing was changed.",
             "数据存储 {0} 无法使用 Ceph：{1}。请检查监视器、密钥和用户权限。未做任何更改。"),
+    CEPH_NEEDS_HOST(
+            409,
+            "Host {0} stores datastore {1}, which lacks replicas or daemons. Wait until Ceph has recovered.",
+            "主机 {0} 承载的数据存储 {1} 目前缺少副本或守护进程。请等待 Ceph 恢复。"),
+    CEPH_HOST_AWAY(
+            409,
+            "Host {0} stores datastore {1}, which can spare only one host. Finish the work on {2} first.",
+            "主机 {0} 承载数据存储 {1}，同一时间只能维护一台存储主机。请先结束 {2} 的维护。"),
     CEPH_UNFIT(422, "{0} Nothing was changed.", "{0}未做任何更改。"),
     CHAP_NEEDS_ISCSI(
             422,

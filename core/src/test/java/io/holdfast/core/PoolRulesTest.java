@@ -1,0 +1,63 @@
+package io.holdfast.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.ceph.PoolFacts;
+import io.holdfast.core.ceph.PoolRules;
+import io.holdfast.core.ceph.StorageHosts;
+import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.LeaseProfile;
+import io.holdfast.core.text.Message;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PoolRulesTest {
+    private static PoolFacts pool(int replicas, int least, String domain, String... shared) {
+        return new PoolFacts(replicas, least, domain, 30_000, List.of(shared));
+    }
+
+    private static List<Message> breaches(PoolFacts pool, LeaseProfile lease) {
+        return PoolRules.breaches("fast", pool, lease).stream()
+                .map(PoolRules.Breach::message)
+                .toList();
+    }
+
+    @Test
+    void defaultsOfCephNeedTheLongLease() {
+        assertThat(breaches(pool(3, 2, "host"), LeaseProfile.ARRAY)).isEmpty();
+        assertThat(breaches(pool(3, 2, "host"), LeaseProfile.STANDARD)).containsExactly(Message.ALARM_CEPH_PAUSE);
+    }
+
+    @Test
+    void poolThatOneDeadHostWouldStopOrEndangerIsRefused() {
+        for (var pool : List.of(
+                pool(2, 2, "host"), pool(0, 2, "host"), pool(3, 1, "host"), pool(3, 3, "host"), pool(3, 2, "osd"))) {
+            assertThat(breaches(pool, LeaseProfile.ARRAY)).containsExactly(Message.ALARM_CEPH_REPLICAS);
+        }
+    }
+
+    @Test
+    void hostsBehindOneAddressAreAnAlarm() {
+        assertThat(breaches(pool(3, 2, "host", "10.0.0.1"), LeaseProfile.ARRAY))
+                .containsExactly(Message.ALARM_CEPH_ADDRESS);
+    }
+
+    @Test
+    void storageHostsLeaveOneAtATimeAndOnlyWithAllReplicas() {
+        World world = new World(4).withVms(1);
+        var whole = new StorageHosts(Set.of(World.host(1), World.host(2), World.host(3)), true);
+        var degraded = new StorageHosts(whole.serving(), false);
+        assertThat(degraded.canSpare(world.state, World.host(1))).isFalse();
+        assertThat(degraded.canSpare(world.state, World.host(4))).isTrue();
+
+        world.request(new Request.SetAdminState(World.host(4), AdminState.MAINTENANCE));
+        world.request(new Request.SetAdminState(World.host(1), AdminState.MAINTENANCE));
+        world.run(10_000);
+        assertThat(whole.canSpare(world.state, World.host(1))).isTrue();
+        assertThat(whole.canSpare(world.state, World.host(2))).isFalse();
+
+        world.request(new Request.SetAdminState(World.host(1), AdminState.ENABLED));
+        assertThat(whole.canSpare(world.state, World.host(2))).isTrue();
+    }
+}
