@@ -7,7 +7,7 @@ address=$1
 dir=/run/ceph-test
 key=AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ==
 fsid=11111111-2222-3333-4444-555555555555
-mkdir -p $dir/mon.a $dir/osd.{0,1,2}
+mkdir -p $dir/mon.a $dir/no-modules $dir/osd.{0,1,2}
 cd $dir
 export CEPH_CONF=$dir/ceph.conf
 cat >ceph.conf <<X
@@ -33,6 +33,7 @@ osd_mon_report_interval = 1
 mon_client_ping_timeout = 30
 [mon]
 mon_data = $dir/\$name
+mon_tick_interval = 1
 mon_data_avail_warn = 1
 mon_data_avail_crit = 0
 [osd]
@@ -47,7 +48,7 @@ osd_class_update_on_start = false
 X
 user() { printf '[%s]\nkey = %s\ncaps mon = "%s"\ncaps osd = "%s"\n' "$1" $key "$2" "$3"; }
 {
-  for name in mon. client.admin osd.{0,1,2}; do user "$name" 'allow *' 'allow *'; done
+  for name in mon. mgr.a client.admin osd.{0,1,2}; do user "$name" 'allow *' 'allow *'; done
   user client.holdfast "profile rbd, allow r, allow command 'osd blocklist'" 'profile rbd pool=vms'
   user client.weak 'profile rbd, allow r' 'profile rbd pool=vms'
 } >keyring
@@ -69,8 +70,10 @@ ceph-mon -i a </dev/null >mon.out 2>&1
   echo 'config set osd mon_client_ping_timeout 3'
 } | timeout 120 ceph
 for n in 0 1 2; do
-  ceph-osd -i $n --mkfs --osd-uuid 1000000$n-0000-0000-0000-000000000000 --no-mon-config
-  ceph-osd -i $n --no-mon-config </dev/null >osd.out 2>&1
+  ceph-osd -i $n --mkfs --osd-uuid 1000000$n-0000-0000-0000-000000000000 --no-mon-config &&
+    ceph-osd -i $n --no-mon-config </dev/null >osd.$n.out 2>&1 &
+  starts+=($!)
 done
+for start in "${starts[@]}"; do wait "$start"; done
 # A listing asks every placement group, so it ends when all of them serve.
 timeout 120 rados -p vms ls

@@ -67,6 +67,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CephTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String VM = "6f9619ff-8b86-4d01-b42d-00c04fc964ff";
+    private static final String UPLOADS = "/var/lib/holdfast/uploads/";
     private static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();
     private static final CephPool POOL = CephPool.newBuilder()
             .setFsid("11111111-2222-3333-4444-555555555555")
@@ -136,7 +137,6 @@ class CephTest {
     private TestNetwork network;
     private Side one;
     private Side two;
-    private Path abandoned;
 
     @BeforeAll
     void start() throws Exception {
@@ -145,8 +145,7 @@ class CephTest {
         network = new TestNetwork(directory.resolve("net"), "guest.bin");
         started.add(network);
         network.run(RESOURCES.resolve("ceph.sh") + " 10.99.2.2");
-        abandoned = Files.createTempFile(
-                Files.createDirectories(Path.of("/var/lib/holdfast/uploads")), ".holdfast-new-", "");
+
         one = side(1, authority);
         two = side(2, authority);
         one.manager().awaitReport("linked", SOON, r -> r.getLeasesCount() == 1);
@@ -184,6 +183,7 @@ class CephTest {
                     .with("tls.key", authority.file("host-2.key").toString());
         }
         started.addAll(List.of(manager, host, agent));
+        host.run("install", "-D", "/dev/null", UPLOADS + ".holdfast-new-abandoned");
         return new Side(manager, host, agent.start());
     }
 
@@ -293,7 +293,9 @@ class CephTest {
                         .hasSize(Long.BYTES + 2880 * 1024)
                         .contains("hello"));
         one.done(delete("model"));
-        await("the upload of a crashed agent is removed").atMost(SOON).until(() -> !Files.exists(abandoned));
+        await("the upload of a crashed agent is removed")
+                .atMost(SOON)
+                .until(() -> !one.host().run("ls", "-A", UPLOADS).contains("abandoned"));
         assertThat(ceph("rbd ls vms").lines()).containsExactly("empty", "seed", "web");
         assertThat(one.done(Command.newBuilder()
                                 .setInspectDisk(InspectDisk.newBuilder()
@@ -390,7 +392,7 @@ class CephTest {
     @Test
     @Order(7)
     void silentStrangerStopsADeletionButIsShutOutWhenItsImageIsPlugged() throws Exception {
-        two.done(copy(STORE, "seed", "web"));
+        ceph("rbd import " + RESOURCES.resolve("guest.bin") + " vms/web && rbd resize vms/web --size 1");
         two.done(Command.newBuilder().setStartVm(two.vm(5)));
         ceph("""
         sleep 600 2>&- | rbd watch vms/empty >/dev/null 2>&1 &

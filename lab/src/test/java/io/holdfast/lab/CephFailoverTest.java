@@ -29,8 +29,9 @@ final class CephFailoverTest {
     @BeforeEach
     void startCeph() {
         ceph(RESOURCES.resolve("ceph.sh") + " " + MONITOR);
-        ceph("ceph auth get-or-create mgr.a mon 'allow *' osd 'allow *' >>/run/ceph-test/keyring");
-        ceph("nice ceph-mgr -i a --keyring /run/ceph-test/keyring >/dev/null 2>&1");
+        // Counting needs none of the Python modules, and loading them is most of the cost.
+        ceph(
+                "ceph-mgr -i a --mgr-module-path /run/ceph-test/no-modules --keyring /run/ceph-test/keyring >/dev/null 2>&1");
     }
 
     @AfterEach

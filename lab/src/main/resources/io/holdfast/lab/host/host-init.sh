@@ -17,8 +17,7 @@ else
   mount -t overlay overlay -o "lowerdir=/var,upperdir=$H/var,workdir=$H/var.work" /var
 fi
 
-mkdir -p /etc/libvirt /var/lib/libvirt /var/cache/libvirt /var/log/libvirt /var/lib/holdfast/uploads /etc/holdfast
-mount -t tmpfs tmpfs /var/lib/holdfast/uploads
+mkdir -p /etc/libvirt /var/lib/libvirt /var/cache/libvirt /var/log/libvirt /var/lib/holdfast /etc/holdfast
 mount --bind "$H/libvirt/etc" /etc/libvirt
 mount --bind "$H/libvirt/lib" /var/lib/libvirt
 mount --bind "$H/libvirt/cache" /var/cache/libvirt
