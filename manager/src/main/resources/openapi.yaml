@@ -938,7 +938,7 @@ paths:
       x-role: operator
       x-scope: cluster
       summary: Put a host into maintenance, or let it back in
-      description: Its VMs are moved away live, a few at a time; see `work` of the host. They come back when it ends. With `drain` false they stay, and only no others come.
+      description: Its VMs are moved away live, a few at a time; see `work` of the host. They come back when it ends. A host that a Ceph pool cannot spare is refused. With `drain` false they stay, and only no others come.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -965,7 +965,7 @@ paths:
       description: |
         Its VMs are treated by the cluster's `shutdownPolicy`: failover stops them and starts them elsewhere, freeze stops them until the host is back, migrate moves them away live and back
         afterwards; conditional is freeze for a reboot and failover for a shutdown. The host takes no VMs until it has booted anew, or maintenance is set to off. It may be switched off when `work.empty` is
-        true; nothing here switches it off.
+        true; nothing here switches it off. A host that a Ceph pool cannot spare is refused.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: false

@@ -2,6 +2,7 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +31,7 @@ final class DatastoreCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with datastores: list, show, add, set or remove");
+        throw root.wrong("say what to do with datastores: list, show, add, create, expand, shrink, set or remove");
     }
 
     @Command(name = "list", description = "All datastores")
@@ -119,6 +121,30 @@ final class DatastoreCommands implements Runnable {
         }
         Session session = root.session();
         return session.done(session.api().post("/datastores", body), "datastore.added", name);
+    }
+
+    @Command(
+            name = "create",
+            description = "Builds a Ceph datastore from empty disks of three or more hosts",
+            footer = CephCreate.FOOTER)
+    int create(@Mixin CephCreate asked) throws IOException {
+        return asked.run(root);
+    }
+
+    @Command(
+            name = "expand",
+            description = "Adds disks or hosts to a Ceph datastore that Holdfast has built",
+            footer = CephCreate.FOOTER)
+    int expand(@Mixin CephExpand asked) throws IOException {
+        return asked.run(root);
+    }
+
+    @Command(
+            name = "shrink",
+            description = "Takes a disk or a host out of a Ceph datastore, after its data has moved",
+            footer = CephCreate.FOOTER)
+    int shrink(@Mixin CephShrink asked) throws IOException {
+        return asked.run(root);
     }
 
     @Command(name = "set", description = "Changes the login, or how long a restart waits for writes in flight")

@@ -1,0 +1,36 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast datastore expand}. */
+final class CephExpand {
+
+    @Parameters(paramLabel = "NAME", description = "Name or id")
+    String name = "";
+
+    @Mixin
+    CephDisks disks = new CephDisks();
+
+    @Mixin
+    CephPlan.Consent consent = new CephPlan.Consent();
+
+    int run(Holdfast root) throws IOException {
+        Session session = root.session();
+        CephPlan plan = new CephPlan(session);
+        List<JsonNode> views = disks.views(root, session);
+        JsonNode datastore = session.api().read(ApiClient.path("datastores", name));
+        CephCluster ceph = new CephCluster(session, root::environment, plan, Json.string(datastore, "name"));
+        ceph.lookAtMembers(datastore);
+        if (!plan.refused()) {
+            disks.check(views, Json.string(datastore, "cluster", "id"), ceph, plan);
+            CephDisks.planHosts(ceph, plan, ceph.seed().found("network"));
+            CephDisks.planDisks(ceph, plan);
+            plan.add(step -> ceph.updateDatastore(datastore, step), "ceph.step.update", name);
+        }
+        return plan.offer(consent, name);
+    }
+}

@@ -1,0 +1,297 @@
+# shellcheck shell=sh
+# What CephHost does on one host, as root. It appends one call. Every function can be repeated after an interruption.
+# The steps are those of Ceph's "Manual Deployment"; docs/decisions/ceph.md says where they differ.
+set -eu
+umask 077
+export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
+conf=/etc/ceph/ceph.conf
+admin=/etc/ceph/ceph.client.admin.keyring
+mark=/etc/ceph/holdfast-member
+lib=/var/lib/ceph
+pool=holdfast
+
+# Only these lines are answers; ssh and Ceph print others.
+say() { printf '\n= %s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')"; }
+fail() { echo "$*" >&2; exit 1; }
+ceph() { timeout 120 ceph --connect-timeout 60 "$@"; }
+ask() { topic=$1; shift; answer=$("$@"); say "$topic" "$answer"; }
+alone() { exec 9>/run/holdfast-ceph.lock; flock -w 600 9 || fail "another command is changing Ceph on this host"; }
+
+put() { # FILE MODE, from standard input
+  cat >"$1.new"; chmod "$2" "$1.new"; sync "$1.new"; mv "$1.new" "$1"; sync "${1%/*}"
+}
+
+publish() { # DRAFT FOLDER: a daemon's folder gets its name when it is whole
+  chown -hR ceph:ceph "$1"; sync -f "$1"; mv -T "$1" "$2"; sync -f "$2"
+}
+
+start() { # KIND NAME TEST...
+  unit=ceph-$1@$2.service
+  systemctl enable --quiet ceph.target "ceph-$1.target" "$unit"
+  sync -f /etc/systemd
+  systemctl reset-failed "$unit" 2>/dev/null || true
+  systemctl start "$unit"
+  shift 2
+  limit=$(($(date +%s) + 300))
+  until "$@"; do
+    [ "$(date +%s)" -lt $limit ] || fail "$unit has not joined Ceph in 5 minutes; check the firewall and /var/log/ceph"
+    sleep 1
+  done
+}
+
+# ---- Looking
+
+# A BlueStore label begins with a line of 23 bytes and the OSD's UUID. So does the claim that add_disk writes.
+uuid_on() { head -c 59 "$1" | tail -c 36 | tr -dc 0-9a-f- | grep -xE '.{36}' || echo none; }
+folder_of() { grep -lsxF "$1" $lib/osd/ceph-*/fsid | sed 's,/fsid$,,'; }
+
+disk_state() { # DISK
+  [ -b "$1" ] || { echo missing; return; }
+  device=$(readlink -f "$1")
+  uuid=$(uuid_on "$device")
+  size=$(blockdev --getsize64 "$device")
+  edge=16777216
+  if [ -n "$(folder_of "$uuid")" ]; then echo ours
+  elif ! lsblk -dnro TYPE "$device" | grep -qxE 'disk|loop' || lsblk -dnro TRAN "$device" | grep -qE 'iscsi|fc'; then
+    echo unfit
+  elif [ "$size" -lt 5368709120 ] || [ "$(blockdev --getro "$device")" != 0 ]; then echo unfit
+  # The kernel refuses O_EXCL while it uses the disk: mounts, swap, LVM, RAID, multipath. QEMU opens without it.
+  elif ! perl -MFcntl -e 'sysopen(F, $ARGV[0], O_RDONLY | O_EXCL) or exit 1' "$device" ||
+    [ -n "$(find /proc/[0-9]*/fd -lname "$device" 2>/dev/null)" ]; then echo busy
+  elif [ -e "$lib/tmp/osd-$uuid.json" ]; then echo empty
+  elif signatures=$(wipefs --no-act "$device") && [ -z "$signatures" ] && cmp -sn $edge "$device" /dev/zero &&
+    cmp -sn $edge -i $((size - edge)):0 "$device" /dev/zero; then echo empty
+  else echo data
+  fi
+}
+
+survey() { # DISK...
+  if command -v ceph-mon && command -v ceph-osd && command -v ceph-mgr; then
+    say release "$(ceph-mon --version | sed 's/^ceph version \([0-9]*\).*/\1/')"
+  fi
+  if [ -e $mark ] && [ -e $conf ]; then
+    ask member cat $mark
+    ask fsid ceph-conf --lookup fsid
+    ask network ceph-conf --lookup public_network
+  elif [ -e $conf ] || { [ -e $admin ] && [ ! -e $mark ]; } ||
+    [ -n "$(find $lib/mon $lib/osd $lib/*-*-*-*-* -mindepth 1 -maxdepth 1 2>/dev/null)" ]; then
+    say member foreign
+  fi
+  for disk; do
+    ask "$disk" disk_state "$disk"
+    say "$disk#model" "$(lsblk -dno SIZE,MODEL,SERIAL "$disk" 2>/dev/null | tr -s ' ')"
+  done
+}
+
+address_in() { # NETWORK. The virtual IP of a management pair is a secondary address, or has a prefix of 32.
+  say address "$(ip -o -4 addr show to "$1" primary | awk '$4 !~ /\/32$/ { print $4; exit }')"
+}
+
+monitors() { ask monitors ceph mon dump -f json; }
+usage() { ask usage ceph osd df tree -f json; }
+admin_key() { ask key ceph-authtool $admin --print-key; }
+
+# ---- Building
+
+begin() { # MEMBER
+  echo "$1" | put $mark 644
+  if ufw status 2>/dev/null | grep -q 'Status: active'; then
+    ufw allow 3300,6789,6800:7568/tcp comment ceph
+  elif firewall-cmd --state >/dev/null 2>&1; then
+    for lasting in --permanent -q; do
+      firewall-cmd $lasting --add-port=3300/tcp --add-port=6789/tcp --add-port=6800-7568/tcp
+    done
+  fi
+}
+
+write_conf() { # HOST ADDRESS NETWORK FSID MONITORS
+  put $conf 644 <<X
+# Holdfast keeps mon_host up to date, and changes nothing else here. More settings: ceph config dump
+[global]
+fsid = $4
+mon_host = $5
+public_network = $3
+[mon]
+public_addr = $2
+[mgr]
+public_addr = $2
+[osd]
+public_addr = $2
+cluster_addr = $2
+crush_location = root=default host=$1
+X
+}
+
+set_monitors() { alone; text=$(sed "s/^mon_host = .*/mon_host = $1/" $conf); printf '%s\n' "$text" | put $conf 644; }
+in_quorum() { ceph daemon "mon.$1" mon_status 2>/dev/null | grep -qE '"state": "(leader|peon)"'; }
+
+found() { # DATASTORE HOST ADDRESS NETWORK: makes the first monitor, unless this host belongs to a cluster
+  alone
+  draft=$lib/tmp/first-monitor
+  if [ ! -e $conf ]; then
+    begin "$1 $2"
+    fsid=$(cat /proc/sys/kernel/random/uuid)
+    rm -rf $draft $draft.*
+    ceph-authtool -C $admin -g -n client.admin --cap mon 'allow *' --cap osd 'allow *' --cap mgr 'allow *'
+    ceph-authtool -C $draft.keys -g -n mon. --cap mon 'allow *' --import-keyring $admin
+    monmaptool --create --fsid "$fsid" --enable-all-features --addv "$2" "[v2:$3:3300,v1:$3:6789]" $draft.map
+    ceph-mon -c /dev/null --mkfs -i "$2" --mon-data $draft --monmap $draft.map --keyring $draft.keys --log-file=/dev/null
+    rm $draft.*
+    sync -f $draft $admin
+    write_conf "$2" "$3" "$4" "$fsid" "$3"
+  fi
+  [ ! -d $draft ] || publish $draft "$lib/mon/ceph-$2"
+  [ ! -d "$lib/mon/ceph-$2" ] || start mon "$2" true
+}
+
+enrol() { # DATASTORE HOST ADDRESS NETWORK FSID MONITORS KEY
+  alone
+  [ ! -e $conf ] || return 0
+  begin "$1 $2"
+  rm -rf $lib/tmp/first-monitor
+  printf '[client.admin]\nkey = %s\n' "$7" | put $admin 600
+  write_conf "$2" "$3" "$4" "$5" "$6"
+}
+
+add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
+  alone
+  draft=$lib/tmp/daemon
+  rm -rf $draft $draft.*
+  if [ ! -d "$lib/mon/ceph-$1" ]; then
+    ceph auth get mon. -o $draft.keys
+    ceph mon getmap -o $draft.map
+    ceph-mon --mkfs -i "$1" --mon-data $draft --monmap $draft.map --keyring $draft.keys --log-file=/dev/null
+    rm $draft.*
+    publish $draft "$lib/mon/ceph-$1"
+  fi
+  start mon "$1" in_quorum "$1"
+  if [ ! -d "$lib/mgr/ceph-$1" ]; then
+    mkdir $draft
+    ceph auth get-or-create "mgr.$1" mon 'allow profile mgr' osd 'allow *' mds 'allow *' -o $draft/keyring
+    publish $draft "$lib/mgr/ceph-$1"
+  fi
+  start mgr "$1" true
+}
+
+tune() { # A setting that a person has made stays as it is.
+  ceph config assimilate-conf -i /dev/stdin <<X
+[global]
+auth_allow_insecure_global_id_reclaim = false
+osd_heartbeat_interval = 1
+osd_heartbeat_grace = 2
+osd_mon_report_interval = 1
+mon_osd_adjust_heartbeat_grace = false
+mon_osd_adjust_down_out_interval = false
+mon_lease = 1
+mon_lease_renew_interval_factor = 0.5
+mon_election_timeout = 1
+mon_tick_interval = 1
+mon_client_hunt_interval = 1
+mon_client_ping_interval = 1
+mon_client_ping_timeout = 3
+objecter_tick_interval = 1
+objecter_timeout = 2
+paxos_propose_interval = 0.1
+X
+}
+
+install_disk_finder() {
+  put /etc/ceph/find-osd-disk 755 <<'X'
+#!/bin/sh
+# find-osd-disk ID: finds an OSD's disk by its label, because a disk's name can change at each boot.
+# The OSD gets a device node of its own, because udev would give the usual node back to root.
+set -eu
+folder=/var/lib/ceph/osd/ceph-$1
+uuid=$(cat "$folder/fsid")
+node=/dev/ceph-osd-$uuid
+[ "$(readlink "$folder/block")" = "$node" ] || exit 0
+for _ in $(seq 60); do
+  set -- $(lsblk -dnrpo NAME,MAJ:MIN | while read -r disk numbers; do
+    if timeout 5 head -c 60 "$disk" 2>/dev/null | grep -qaxF "$uuid"; then echo "$numbers"; fi
+  done)
+  [ $# = 0 ] || break
+  sleep 1
+done
+[ $# = 1 ] || { echo "$# disks bear the label $uuid; exactly one must" >&2; exit 1; }
+rm -f "$node"
+mknod -m 600 "$node" b "${1%:*}" "${1#*:}"
+chown ceph:ceph "$node"
+X
+  install -dm 755 /etc/systemd/system/ceph-osd@.service.d
+  printf '[Service]\nExecStartPre=+/etc/ceph/find-osd-disk %%i\n' |
+    put /etc/systemd/system/ceph-osd@.service.d/find-disk.conf 644
+  systemctl daemon-reload
+}
+
+osd_is_up() { ceph osd dump | grep -q "^osd\.$1 up"; }
+
+format_disk() { # DISK
+  uuid=$(uuid_on "$1")
+  if [ ! -e "$lib/tmp/osd-$uuid.json" ]; then
+    uuid=$(cat /proc/sys/kernel/random/uuid)
+    key=$(ceph-authtool --gen-print-key)
+    printf '{"cephx_secret": "%s"}\n' "$key" | put "$lib/tmp/osd-$uuid.json" 600
+  fi
+  draft=$lib/tmp/osd-$uuid
+  # By this claim a second try tells its own half-made OSD from somebody's data.
+  printf 'holdfast new ceph disk\n%s\n' "$uuid" | dd of="$1" bs=1M iflag=fullblock conv=sync,fsync,nocreat status=none
+  id=$(ceph osd new "$uuid" -i "$draft.json")
+  rm -rf "$draft"
+  mkdir "$draft"
+  printf '[osd.%s]\nkey = %s\n' "$id" "$(cut -d'"' -f4 "$draft.json")" >"$draft/keyring"
+  ln -s "$1" "$draft/block"
+  ceph-osd --mkfs -i "$id" --osd-uuid "$uuid" --osd-data "$draft" --osd-objectstore bluestore --no-mon-config \
+    --log-file=/dev/null
+  ln -sfn "/dev/ceph-osd-$uuid" "$draft/block"
+  publish "$draft" "$lib/osd/ceph-$id"
+}
+
+add_disk() { # DISK. It looks again, because a person may have thought about the preview for long.
+  alone
+  state=$(disk_state "$1")
+  case $state in
+    empty) format_disk "$1" ;;
+    ours) ;;
+    *) fail "$1 is no longer free ($state), and was left alone" ;;
+  esac
+  uuid=$(uuid_on "$1")
+  rm -f "$lib/tmp/osd-$uuid.json"
+  folder=$(folder_of "$uuid")
+  install_disk_finder
+  start osd "${folder##*-}" osd_is_up "${folder##*-}"
+}
+
+make_pool() {
+  # Ceph's defaults are three replicas on different hosts, and min_size 2. The manager checks that.
+  ceph osd pool create $pool
+  timeout 300 rbd pool init $pool
+  # A listing asks every placement group, so it ends when all of them serve.
+  timeout 300 rados -p $pool ls >/dev/null
+  ask key ceph auth get-or-create-key client.holdfast osd "profile rbd pool=$pool" \
+    mon "profile rbd, allow r, allow command 'osd blocklist'"
+}
+
+# ---- Removing
+
+drain() { for id; do ceph osd crush reweight "osd.$id" 0 || [ $? = 2 ]; done; ceph osd out "$@"; }
+drained() { if ceph osd safe-to-destroy "$@"; then say safe yes; else ask left ceph pg stat; fi; }
+purge_osd() { ceph osd down "$1"; ceph osd purge "$1" --yes-i-really-mean-it; }
+
+stop() { # KIND NAME
+  systemctl disable --quiet --now "ceph-$1@$2.service"
+  rm -rf "${lib:?}/$1/ceph-$2"
+}
+
+forget_host() { # HOST
+  ceph mon ok-to-rm "$1"
+  ceph mon rm "$1"
+  ceph auth rm "mgr.$1"
+  ceph osd crush rm "$1"
+}
+
+leave() { # HOST
+  alone
+  stop mgr "$1"
+  stop mon "$1"
+  rm -f $admin $conf $mark
+}
