@@ -2,6 +2,7 @@ package io.holdfast.manager;
 
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentListener;
+import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.SnapshotWork;
 import io.holdfast.protocol.agent.UsageSample;
@@ -25,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 final class TwinAgents implements AutoCloseable {
     /** False: a live move stays under way for ever. */
     volatile boolean movesEnd;
+
+    volatile CephStatus ceph = CephStatus.getDefaultInstance();
 
     private final Map<String, TwinHost> hosts = new LinkedHashMap<>();
     /** Volumes that hosts have made. */

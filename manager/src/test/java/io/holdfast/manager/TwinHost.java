@@ -279,6 +279,7 @@ final class TwinHost {
             case ACKNOWLEDGE_ENDED -> ended.remove(command.getAcknowledgeEnded().getVmId());
             case OPEN_SCREEN -> result.setOutcome(Outcome.REFUSED).setMessage("a twin has no screen");
             case PROBE_PEER -> result.setPeerAnswer(PeerAnswer.PEER_SILENT);
+            case CEPH -> result.setCephStatus(world.ceph);
             case PROBE_DATASTORE -> {
                 var probe = command.getProbeDatastore();
                 String place = probe.getDatastore().getSharedPath().getPath();

@@ -1,0 +1,49 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.agent.CephOsd;
+import io.holdfast.protocol.agent.CephStatus;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StorageHostTest {
+    @Test
+    void secondStorageHostIsNotTakenAway(@TempDir Path directory) {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 3, 0);
+            CephStatus.Builder ceph = CephStatus.newBuilder()
+                    .setFsid("11111111-2222-3333-4444-555555555555")
+                    .setReplicas(3)
+                    .setMinReplicas(2)
+                    .setFailureDomain("host")
+                    .addOsds(CephOsd.newBuilder().setHost("host1").setUp(true))
+                    .addStorageHostIds(
+                            manager.get("/hosts/host2").body().path("id").asText());
+            agents.ceph = ceph.setRedundancyReduced(true).build();
+            var added = manager.post("/datastores", """
+        {"name": "fast", "ceph": {"monitors": ["10.0.2.1"], "pool": "vms", "username": "holdfast",
+         "key": "AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ=="}}""");
+            assertThat(added.status()).as("%s", added.body()).isEqualTo(201);
+            assertThat(refusal(manager, "host1")).isEqualTo("ceph-needs-host");
+
+            agents.ceph = ceph.setRedundancyReduced(false).build();
+            assertThat(refusal(manager, "host1")).isEmpty();
+            assertThat(refusal(manager, "host2")).isEqualTo("ceph-host-away");
+            assertThat(manager.post("/hosts/host2/actions/shutdown", "{}")
+                            .body()
+                            .toString())
+                    .contains("ceph-host-away");
+        }
+    }
+
+    private static String refusal(TestManager manager, String host) {
+        return manager.post("/hosts/" + host + "/actions/maintenance", "{\"enabled\": true}")
+                .body()
+                .path("code")
+                .asText();
+    }
+}
