@@ -294,6 +294,12 @@ class VmBackupRoutesTest {
         DOCUMENT.check("RecoveryPlan", manager.get("/recovery-plans").items().get(0), wrong);
         DOCUMENT.check("SiteBackup", found.get(0), wrong);
         assertThat(wrong).isEmpty();
+        assertThat(text("/audit")).as("the download of the manager's backup").contains("/content");
+
+        manager.post("/vms/web/actions/stop", "{\"force\": true}");
+        until(() -> manager.get("/vms/web").body().path("state").asText().equals("stopped"));
+        assertThat(job(shop + "/actions/recover", "{'confirm': 'shop'}", "failed"))
+                .contains("web is left from an earlier recovery");
     }
 
     /** Nothing is left of the first site but a copy of the repository, its password and the signing key. */

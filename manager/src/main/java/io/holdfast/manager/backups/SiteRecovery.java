@@ -55,8 +55,15 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
         try {
             note(job, plan, INTERRUPTED, Map.of());
             Map<String, VmId> vms = drill(job) ? addCopies(job, loop, plan) : addVms(job, loop, plan);
+            List<String> failures = new ArrayList<>();
             for (List<String> group : plan.groups()) {
-                startGroup(job, loop, plan, group.stream().map(vms::get).toList());
+                List<VmId> started =
+                        forEach(job, group.stream().map(vms::get).toList(), failures, id -> start(job, loop, id));
+                long begun = System.nanoTime();
+                forEach(job, started, failures, id -> awaitGuest(job, loop, plan, id, begun));
+            }
+            if (!failures.isEmpty()) {
+                throw new IOException(String.join("; ", failures));
             }
             note(job, plan, "", Map.of());
         } catch (IOException | ProblemException failure) {
@@ -88,6 +95,16 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             throws IOException, InterruptedException {
         Map<String, VmId> vms = recovered(plan);
         vms.values().retainAll(allVms().map(Vm::id).collect(Collectors.toSet()));
+        for (VmId id : vms.values()) {
+            Vm vm = vm(loop.state(), id);
+            // The first site may have worked on since, and this copy would be months old.
+            if (vm.requested() != RequestedState.STARTED
+                    && loop.state().placements().containsKey(id)) {
+                throw new IOException(
+                        vm.name()
+                                + " is left from an earlier recovery; delete it to get its latest backup, or start it to keep its disks");
+            }
+        }
         List<Request> requests = new ArrayList<>();
         for (var entry : latest(
                         job,
@@ -229,37 +246,58 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
                 });
     }
 
-    private void startGroup(BackupJob job, ClusterLoop loop, RecoveryPlan plan, List<VmId> group)
+    private interface Step {
+        void take(VmId vm) throws IOException, InterruptedException;
+    }
+
+    /** Gives the VMs for which the step has worked. One bad VM must not keep the rest of the site down. */
+    private static List<VmId> forEach(BackupJob job, List<VmId> vms, List<String> failures, Step step)
             throws IOException, InterruptedException {
-        for (VmId id : group) {
-            List<String> files =
-                    vm(loop.state(), id).disks().stream().map(Disk::volume).toList();
-            for (Volume volume : loop.state().volumes().values()) {
-                if (files.contains(volume.file())) {
-                    steps.awaitVolume(job, loop, volume.id());
-                }
-            }
-            job.check();
-            if (vm(loop.state(), id).requested() != RequestedState.STARTED) {
-                steps.start(loop, id);
+        List<VmId> well = new ArrayList<>();
+        for (VmId id : vms) {
+            try {
+                step.take(id);
+                well.add(id);
+            } catch (IOException failure) {
+                job.check();
+                failures.add(String.valueOf(failure.getMessage()));
             }
         }
-        long begun = System.nanoTime();
-        for (VmId id : group) {
-            while (!runs(loop.state(), id) || !steps.answers(loop.state(), id)) {
-                job.check();
-                boolean runs = runs(loop.state(), id);
-                int limit = runs ? plan.waitSeconds() : Math.max(plan.waitSeconds(), START_SECONDS);
-                if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(limit)) {
-                    if (runs && !drill(job)) {
-                        break; // A guest without an agent must not keep the rest of the site down.
-                    }
-                    throw new IOException(vm(loop.state(), id).name()
-                            + (runs ? " runs, but its guest agent has not answered" : " has not started") + " within "
-                            + limit + " s");
-                }
-                Thread.sleep(RestoreSteps.LOOK_MILLIS);
+        return well;
+    }
+
+    private void start(BackupJob job, ClusterLoop loop, VmId id) throws IOException, InterruptedException {
+        List<String> files =
+                vm(loop.state(), id).disks().stream().map(Disk::volume).toList();
+        for (Volume volume : loop.state().volumes().values()) {
+            if (files.contains(volume.file())) {
+                steps.awaitVolume(job, loop, volume.id());
             }
+        }
+        job.check();
+        if (drill(job)) {
+            steps.start(loop, id);
+        } else if (vm(loop.state(), id).requested() != RequestedState.STARTED) {
+            // A disaster is what the reserve is for.
+            RestoreSteps.store(loop, List.of(new Request.StartVm(id)));
+        }
+    }
+
+    private void awaitGuest(BackupJob job, ClusterLoop loop, RecoveryPlan plan, VmId id, long begun)
+            throws IOException, InterruptedException {
+        while (!runs(loop.state(), id) || !steps.answers(loop.state(), id)) {
+            job.check();
+            boolean runs = runs(loop.state(), id);
+            int limit = runs ? plan.waitSeconds() : Math.max(plan.waitSeconds(), START_SECONDS);
+            if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(limit)) {
+                if (runs && !drill(job)) {
+                    break; // A guest without an agent must not keep the rest of the site down.
+                }
+                throw new IOException(vm(loop.state(), id).name()
+                        + (runs ? " runs, but its guest agent has not answered" : " has not started") + " within "
+                        + limit + " s");
+            }
+            Thread.sleep(RestoreSteps.LOOK_MILLIS);
         }
     }
 
