@@ -67,9 +67,9 @@ public final class Doorkeeper {
     Handler before(String operation, Handler handler) {
         Role needed = Permissions.of(operation).orElse(null);
         // The way to the OpenID provider stores nothing. Strangers ask for it, and could fill the audit with it.
-        // A download changes nothing, but takes a whole disk out of the house.
-        boolean changes = (!operation.startsWith("GET ") || operation.equals("GET /volumes/{volume}/content"))
-                && !operation.endsWith("/preview")
+        // A download changes nothing, but takes data out of the house. A look at vSphere signs in there.
+        boolean changes = (!operation.startsWith("GET ") || operation.endsWith("/content"))
+                && (!operation.endsWith("/preview") || operation.contains("/vsphere/"))
                 && !operation.equals("POST /session/openid");
         return context -> {
             try {
@@ -158,7 +158,7 @@ public final class Doorkeeper {
                 roles(context).stream().map(words::word).toList(),
                 RootSocket.carried(context) ? RootSocket.ORIGIN : context.req().getRemoteAddr(),
                 operation,
-                context.path(),
+                context.path() + (operation.endsWith("/disks/{disk}/content") ? "?" + context.queryString() : ""),
                 // Some type their password where the name belongs. What a volume is to hold has been read piece by
                 // piece.
                 operation.equals(SIGN_IN) || FrontDoor.isContent(context) ? new byte[0] : context.bodyAsBytes(),
