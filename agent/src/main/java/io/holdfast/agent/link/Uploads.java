@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * Volumes that take a while: received from a manager, sent to one, or copied. One that isn't made whole leaves nothing.
  */
 public final class Uploads {
+    /** An upload looks at the free space each time it has stored so much. */
+    private static final long LOOK_BYTES = 256L << 20;
+
+    /** Eight uploads at once cannot use this up between two looks. */
+    private static final long SPARE_BYTES = 16 * LOOK_BYTES;
+
     private final VolumeFiles volumes;
     private final EpochMemory epochs;
     private final ExecutorService workers;
@@ -92,6 +98,7 @@ public final class Uploads {
         private final FileChannel file;
         private final MessageDigest digest;
         private long received;
+        private long stored;
         private boolean answered;
         private @Nullable ClientCallStreamObserver<Carried> manager;
 
@@ -152,9 +159,21 @@ public final class Uploads {
                     file.position(file.position() + part.remaining());
                     continue;
                 }
+                requireRoom(part.remaining());
                 while (part.hasRemaining()) {
                     file.write(part);
                 }
+            }
+        }
+
+        /** A full datastore pauses every guest there. The conversion needs as much room again as the upload. */
+        private void requireRoom(int more) throws IOException {
+            long before = stored;
+            stored += more;
+            if (stored / LOOK_BYTES != before / LOOK_BYTES
+                    && draft.path().toFile().getUsableSpace() < stored + SPARE_BYTES) {
+                throw new IOException(
+                        "the storage is nearly full, and an upload needs twice its data; make room there");
             }
         }
 
