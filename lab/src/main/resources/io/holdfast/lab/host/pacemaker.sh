@@ -39,7 +39,7 @@ cat >/run/peer.xml <<X
 </domain>
 X
 mount -t tmpfs -o mode=750,uid="$(id -u hacluster)",gid="$(id -g hacluster)" tmpfs /var/lib/pacemaker/cib
-install -o hacluster -g haclient -m 600 /dev/stdin /var/lib/pacemaker/cib/cib.xml <<X
+install -o hacluster -g haclient -m 600 /dev/fd/0 /var/lib/pacemaker/cib/cib.xml <<X
 <cib validate-with='pacemaker-3.0' admin_epoch='0' epoch='1' num_updates='0'><configuration>
   <crm_config><cluster_property_set id='cib-bootstrap-options'>
     <nvpair id='action' name='stonith-action' value='off'/>
