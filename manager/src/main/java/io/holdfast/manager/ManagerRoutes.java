@@ -351,7 +351,7 @@ final class ManagerRoutes {
                             management.requireReadyPeer();
                             parts.handOver().give(null);
                         },
-                        ceph::alarms,
+                        ceph::alarmsNow,
                         (alarm, active) -> tell(parts, alarm, active)),
                 records);
         desk.start(parts.timers());

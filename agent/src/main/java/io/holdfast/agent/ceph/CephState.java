@@ -40,7 +40,8 @@ public final class CephState {
                 .setFailureDomain(failureDomain(rados, pool))
                 .setPauseMillis(pauseMillis(rados))
                 .addAllOsds(osds(rados))
-                .setRedundancyReduced(redundancyReduced(health, groups))
+                .setRedundancyReduced(
+                        redundancyReduced(health, groups) || monitors(rados).size() == 2)
                 .setDegradedShare(number(groups, "degraded_ratio"))
                 .setRecoveryBytesPerSecond((long) number(groups, "recovering_bytes_per_sec"));
         for (var check : health.getAsJsonObject("checks").entrySet()) {
@@ -120,9 +121,12 @@ public final class CephState {
                                 state -> !state.contains("active") || state.matches(".*(degraded|undersized|stale).*"));
     }
 
-    /** The hosts that reach Ceph from the address of a running OSD. */
+    /** The hosts that reach Ceph from the address of a running OSD or monitor. */
     private static Set<String> storageHosts(Rados rados, Map<String, Set<String>> users) throws IOException {
         Set<String> hosts = new TreeSet<>();
+        for (String monitor : monitors(rados)) {
+            hosts.addAll(users.getOrDefault(monitor, Set.of()));
+        }
         for (JsonObject osd : objects(rados.ask("osd dump").getAsJsonObject().get("osds"))) {
             if (osd.get("up").getAsInt() == 1) {
                 hosts.addAll(users.getOrDefault(
@@ -130,6 +134,15 @@ public final class CephState {
             }
         }
         return hosts;
+    }
+
+    /** The addresses of the monitors in the quorum. Of two monitors, none can be spared. */
+    private static List<String> monitors(Rados rados) throws IOException {
+        JsonObject map = rados.ask("mon dump").getAsJsonObject();
+        return objects(map.get("mons")).stream()
+                .filter(monitor -> map.getAsJsonArray("quorum").contains(monitor.get("rank")))
+                .map(monitor -> Rados.addressOf(monitor.get("public_addr").getAsString()))
+                .toList();
     }
 
     private static List<CephOsd> osds(Rados rados) throws IOException {

@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * The hosts that store a Ceph pool. They leave one at a time: with a second host away, the pool would stop.
  *
- * @param serving hosts on which an OSD runs
+ * @param serving hosts on which an OSD or a monitor runs
  * @param redundant Ceph has just said that no replica, OSD or monitor is missing
  */
 public record StorageHosts(Set<HostId> serving, boolean redundant) {

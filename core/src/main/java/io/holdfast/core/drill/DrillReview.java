@@ -92,12 +92,11 @@ public final class DrillReview {
 
     /** The host's VMs have left it, or wait for a proof that its new boot will give. */
     public boolean powerOnDue() {
-        return age < LIMIT_MILLIS
-                && heldHost()
-                        .filter(host -> !reports(host)
-                                && !rebooted(host)
-                                && (state.liveOn(host.id()).isEmpty() || age > ACT_MILLIS))
-                        .isPresent();
+        return heldHost()
+                .filter(host -> !reports(host)
+                        && !rebooted(host)
+                        && (state.liveOn(host.id()).isEmpty() || age > ACT_MILLIS))
+                .isPresent();
     }
 
     private boolean reports(Host host) {

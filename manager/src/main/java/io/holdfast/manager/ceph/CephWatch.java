@@ -102,7 +102,27 @@ public final class CephWatch {
         store(datastore.id(), status, found);
     }
 
-    /** Asks Ceph now, and waits. Without an answer, the hosts that served last count as needed. */
+    /**
+     * The alarms, and one for each pool that does not confirm its replicas now. A new leader has no alarms yet. Waits.
+     */
+    public List<Alarm> alarmsNow() {
+        List<Alarm> all = new ArrayList<>(alarms());
+        for (State state : clusters.states()) {
+            for (Datastore datastore : state.datastores().values()) {
+                if (datastore.location() instanceof Datastore.Location.Ceph
+                        && !storageHosts(state, datastore).redundant()) {
+                    all.add(new Alarm(
+                            Message.ALARM_CEPH_HEALTH,
+                            datastore.id().value(),
+                            List.of(datastore.name(), "degraded"),
+                            wallMillis.getAsLong()));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Asks Ceph now, and waits. Without an answer, the hosts that served last count as needed, or else all. */
     public StorageHosts storageHosts(State state, Datastore datastore) {
         boolean redundant = false;
         if (requests.status(state, datastore) instanceof DatastoreProbe.Work.Done done) {
@@ -111,7 +131,8 @@ public final class CephWatch {
             // An agent that awaits its upgrade sends only the share.
             redundant = !status.getRedundancyReduced() && status.getDegradedShare() == 0;
         }
-        return new StorageHosts(lastServing.getOrDefault(datastore.id(), Set.of()), redundant);
+        return new StorageHosts(
+                lastServing.getOrDefault(datastore.id(), state.hosts().keySet()), redundant);
     }
 
     /** Names count besides addresses, because a pool that stands still tells no addresses. */
