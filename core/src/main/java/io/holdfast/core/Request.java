@@ -162,8 +162,10 @@ public sealed interface Request {
     /** Requested state STARTED, and a new try if it waits. */
     record StartVm(VmId vm) implements Request {}
 
-    /** Starts a VM or shuts it down, if a time of its schedule has come. */
-    record FollowSchedule(VmId vm) implements Request {}
+    /**
+     * Starts a VM or shuts it down, if a time of its schedule has come. A time that is not admitted counts as missed.
+     */
+    record FollowSchedule(VmId vm, boolean admitted) implements Request {}
 
     /** Requested state STOPPED. */
     record StopVm(VmId vm, boolean force, int graceMillis) implements Request {}

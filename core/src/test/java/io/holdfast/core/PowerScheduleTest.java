@@ -37,7 +37,7 @@ class PowerScheduleTest {
     }
 
     private RequestedState followed() {
-        assertThat(world.request(new Request.FollowSchedule(VM))).isNull();
+        assertThat(world.request(new Request.FollowSchedule(VM, true))).isNull();
         return vm().requested();
     }
 

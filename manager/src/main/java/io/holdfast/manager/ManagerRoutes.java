@@ -274,7 +274,9 @@ final class ManagerRoutes {
         routes.addAll(new BackupSettingsRoutes(backups.tasks(), backups.scheduler(), parts.box(), second).routes());
         VolumeWorks works = new VolumeWorks(writes, parts.probe(), new Reception(parts.sessions()));
         routes.addAll(new VolumeRoutes(parts.clusters(), directory, writes, works, volumes).routes());
-        PowerScheduleTimer.start(parts.clusters(), parts.identity().wallMillis(), parts.timers());
+        AdmissionControl admission = new AdmissionControl(parts.readiness());
+        PowerScheduleTimer.start(
+                parts.clusters(), admission::judge, parts.identity().wallMillis(), parts.timers());
         DiskLook look = new DiskLook(parts.probe());
         routes.addAll(new VmRoutes(
                         parts.clusters(),
@@ -284,7 +286,7 @@ final class ManagerRoutes {
                         look,
                         works,
                         parts.readiness()::cpus,
-                        new AdmissionControl(parts.readiness()))
+                        admission)
                 .routes());
         routes.addAll(new DeviceRoutes(directory, writes, parts.views().vms(), look, works, parts.probe()).routes());
         routes.addAll(new PerformanceRoutes(

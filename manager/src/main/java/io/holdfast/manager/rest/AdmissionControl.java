@@ -58,6 +58,11 @@ public final class AdmissionControl {
         }
     }
 
+    /** The same for a start by a schedule, where no person waits for the answer. */
+    public synchronized void judge(ClusterLoop loop, Request request, Consumer<Boolean> store) {
+        store.accept(desk.objection(loop.state(), request) == null);
+    }
+
     /** An objection names hosts and other people's VMs, which a role on a group must not see. */
     private @Nullable Sentence objection(State state, Request request) {
         Sentence why = desk.objection(state, request);

@@ -38,7 +38,7 @@ final class PowerSchedules {
         return schedule == null ? vm : vm.withSchedule(schedule.doneUntil(turn.wall()));
     }
 
-    static @Nullable Rejected follow(StepDraft turn, VmId id) {
+    static @Nullable Rejected follow(StepDraft turn, VmId id, boolean admitted) {
         Vm vm = turn.vms().get(id);
         if (vm == null) {
             return Rejected.unknown(id);
@@ -47,7 +47,7 @@ final class PowerSchedules {
         if (schedule != null) {
             schedule.due(turn.wall()).ifPresent(due -> {
                 turn.put(vm.withSchedule(schedule.doneUntil(turn.wall())));
-                if (carryOut(turn, vm, due)) {
+                if (admitted && carryOut(turn, vm, due)) {
                     turn.clear(Message.ALARM_SCHEDULE, id.value());
                 } else {
                     turn.raise(

@@ -91,7 +91,7 @@ public final class Requests {
             case Request.UnplugNic unplug -> DeviceRequests.unplug(turn, unplug);
             case Request.RemoveVm remove -> VmRequests.remove(turn, remove.vm());
             case Request.StartVm start -> VmRequests.start(turn, start.vm());
-            case Request.FollowSchedule follow -> PowerSchedules.follow(turn, follow.vm());
+            case Request.FollowSchedule follow -> PowerSchedules.follow(turn, follow.vm(), follow.admitted());
             case Request.StopVm stop -> VmRequests.stop(turn, stop);
             case Request.SetRequestedState set -> VmRequests.setRequested(turn, set);
             case Request.MoveVm move -> MoveRequests.move(turn, move);
