@@ -58,7 +58,7 @@ public enum Phrase implements Wording {
     FAILURE_STORAGE_PATH("A host loses its storage", "主机存储链路中断"),
     FAILURE_UPLINK("An uplink fails", "上行链路故障"),
     FAILURE_DATASTORE("A whole datastore fails", "数据存储整体故障"),
-    RATE_OF_STUDY("Vishwanath and Nagappan, SoCC 2010", "Vishwanath 与 Nagappan，SoCC 2010"),
+    RATE_OF_STUDY("Vishwanath and Nagappan, 2010", "Vishwanath 与 Nagappan，2010 年"),
     RATE_ASSUMED("assumption", "假设值"),
     IMPROVE_STORAGE_PATH("Give host {0} a second path to the storage, if it has only one.", "若主机 {0} 只有一条存储链路，请再增加一条。"),
     IMPROVE_UPLINK("Give host {0} a second uplink for network {1}.", "为主机 {0} 的网络 {1} 增加一条上行链路。"),
