@@ -37,7 +37,7 @@ final class SnapshotTest {
         Waiting.until(() -> vm().path("host").isNull(), 200, 60_000, () -> VM + " does not stop");
     }
 
-    /** As its guest would, by its own QEMU. */
+    /** As its guest would, by its own QEMU. With a flush, because a SCSI disk has a write cache. */
     private static void write(int pattern) {
         SharedLab.lab()
                 .host(host())
@@ -46,7 +46,7 @@ final class SnapshotTest {
                         "qemu-monitor-command",
                         VM,
                         "--hmp",
-                        "qemu-io -d scsi0-0-0-0 \"write -P " + pattern + " 0 1M\"");
+                        "qemu-io -d scsi0-0-0-0 \"write -f -P " + pattern + " 0 1M\"");
     }
 
     @AfterEach
