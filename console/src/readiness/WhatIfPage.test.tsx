@@ -2,6 +2,7 @@ import { screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { show } from "../testing/render";
 import { reference, text } from "../testing/samples";
+import { requestOf } from "./WhatIfChanges";
 import { PredictionView } from "./WhatIfPage";
 
 it("a prediction says which virtual machine comes back when, and which does not", async () => {
@@ -14,4 +15,12 @@ it("a prediction says which virtual machine comes back when, and which does not"
   expect(screen.getByText("1 virtual machine would stay down.")).toBeTruthy();
   expect(screen.getByText("Stays down: no room")).toBeTruthy();
   expect(screen.getByText("2.35 s")).toBeTruthy();
+});
+
+it("a change is sent as the server takes it, and a cleared field is not sent", () => {
+  expect(requestOf({ apart: [], withoutRules: [], reserve: null, overcommit: null })).toEqual({});
+  expect(requestOf({ policy: "ok-ok-fault=keep", reserve: 0, overcommit: 1.5 })).toEqual({
+    policy: { actions: { "ok-ok-fault": "keep" } },
+    settings: { reserve: { hosts: 0 }, memoryOvercommit: 1.5 },
+  });
 });

@@ -6,8 +6,9 @@ import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { PageOfCluster } from "./PageOfCluster";
+import { type Changes, requestOf, WhatIfChanges } from "./WhatIfChanges";
 
-type Question = Schemas["WhatIf"];
+type Question = Schemas["WhatIf"] & { tryChanges?: boolean; changes?: Changes };
 
 const planes = ["power", "management", "storage", "business"];
 const choices = (names: (string | undefined)[]) =>
@@ -38,10 +39,13 @@ function Play({ cluster }: { cluster: string }) {
     }),
   });
   const play = useMutation({
-    mutationFn: async (body: Question) =>
+    mutationFn: async ({ tryChanges: _, changes, ...failure }: Question) =>
       unwrap(
         "what-if",
-        await client.POST("/clusters/{cluster}/what-if/preview", { params: { path: { cluster } }, body }),
+        await client.POST("/clusters/{cluster}/what-if/preview", {
+          params: { path: { cluster } },
+          body: { ...failure, ...requestOf(changes) },
+        }),
       ),
   });
   const { hosts = [], datastores = [], switches = [] } = parts.data ?? {};
@@ -51,12 +55,13 @@ function Play({ cluster }: { cluster: string }) {
       <Select allowClear style={{ width: 180 }} options={choices(names)} />
     </Form.Item>
   );
-  const flag = (name: "leader" | "bmcSurvives") => (
+  const flag = (name: "leader" | "bmcSurvives" | "tryChanges") => (
     <Form.Item name={name} valuePropName="checked" noStyle>
       <Checkbox>{words.t(`whatIf.${name}`)}</Checkbox>
     </Form.Item>
   );
-  const isEmpty = plane === "power" && !asked?.hosts?.length && !asked?.rack && !asked?.leader;
+  const hasChanges = asked?.tryChanges && Object.keys(requestOf(asked.changes)).length > 0;
+  const isEmpty = !hasChanges && plane === "power" && !asked?.hosts?.length && !asked?.rack && !asked?.leader;
   return (
     <>
       <section className="ready-card">
@@ -108,12 +113,14 @@ function Play({ cluster }: { cluster: string }) {
                 )
               : null}
           </Space>
+          {asked?.tryChanges ? <WhatIfChanges cluster={cluster} /> : null}
           <Space wrap size={16}>
             <Button type="primary" htmlType="submit" disabled={isEmpty} loading={play.isPending}>
               {words.t("whatIf.play")}
             </Button>
             {flag("leader")}
             {plane === "power" ? flag("bmcSurvives") : null}
+            {flag("tryChanges")}
           </Space>
         </Form>
       </section>
@@ -137,6 +144,14 @@ export function PredictionView({ prediction }: { prediction: Schemas["Prediction
         <strong>{down > 0 ? words.t("whatIf.down", { count: down }) : well}</strong>
         <span>{words.t(prediction.complete ? "whatIf.estimate" : "whatIf.unfinished")}</span>
       </p>
+      {prediction.reserve ? (
+        <Alert
+          showIcon
+          style={{ marginBottom: 16 }}
+          type={prediction.reserve.state === "ok" ? "success" : "warning"}
+          message={formats.text(prediction.reserve.text)}
+        />
+      ) : null}
       <div className="ready-subjects">
         <section className="ready-card">
           <h2>{words.t("page.vms")}</h2>
