@@ -20,7 +20,8 @@ class ForecastTest {
     void aSimulatedCenturyLiesWithinTheInterval() {
         int inside = 0;
         int close = 0;
-        for (long seed = 1; seed <= CLUSTERS; seed++) {
+        // Seeds up to 100 shaped the interval, so they prove nothing.
+        for (long seed = 101; seed <= 100 + CLUSTERS; seed++) {
             FullCluster cluster = new FullCluster(seed);
             Century simulation = new Century(cluster);
             Forecast forecast = new Forecasting(
