@@ -36,7 +36,7 @@ final class HostUpgrade {
 
     /** Nothing is left to do there. */
     boolean isDone(JsonNode host) {
-        return hasVersion(host) && !isOurs(host);
+        return hasVersion(host) && !isOurs(host) && !getsReboot();
     }
 
     private boolean hasVersion(JsonNode host) {
@@ -47,23 +47,23 @@ final class HostUpgrade {
         return host.path("maintenance").asBoolean() && shell.holds("test -e " + mark);
     }
 
-    /** @param drain its virtual machines leave first, and it is booted if its packages ask for that */
+    /** Debian asks for a reboot there. The machine that runs this command gets none. */
+    boolean getsReboot() {
+        return !shell.isHere() && shell.holds("test -e /run/reboot-required");
+    }
+
+    /** @param drain its virtual machines leave first, also if it needs no reboot */
     void run(boolean drain, Progress.Step step) throws IOException {
-        JsonNode host = look();
-        boolean ours = isOurs(host);
-        if (drain && !ours && !host.path("maintenance").asBoolean()) {
-            shell.run("mkdir -p /var/lib/holdfast && touch " + mark);
-            awaitMaintenance(step);
-            ours = true;
-        }
+        boolean ours = isOurs(look());
         if (drain) {
-            await(step, "upgrade.leaving", DRAIN_LIMIT, HostUpgrade::isEmpty);
+            ours |= empty(step);
         }
         if (!hasVersion(look())) {
             step.detail(session.words().of("upgrade.installing"));
             packages.installOn(shell);
         }
-        if (drain && !shell.isHere() && shell.holds("test -e /run/reboot-required")) {
+        if (getsReboot()) {
+            ours |= empty(step);
             if (shell.holds("test -e /etc/ceph/ceph.conf")) {
                 awaitMaintenance(step); // Ceph may have lost replicas since the maintenance began.
             }
@@ -89,6 +89,17 @@ final class HostUpgrade {
                     DRAIN_LIMIT,
                     now -> now.path("work").isNull());
         }
+    }
+
+    /** Waits until no virtual machine is left. True: this call has begun the maintenance. */
+    private boolean empty(Progress.Step step) throws IOException {
+        boolean begins = !look().path("maintenance").asBoolean();
+        if (begins) {
+            shell.run("mkdir -p /var/lib/holdfast && touch " + mark);
+            awaitMaintenance(step);
+        }
+        await(step, "upgrade.leaving", DRAIN_LIMIT, HostUpgrade::isEmpty);
+        return begins;
     }
 
     private static boolean isEmpty(JsonNode host) {

@@ -46,8 +46,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
     @Option(
             names = "--drain",
-            description =
-                    "Virtual machines leave each host first and come back afterwards; a host that asks for a reboot gets it")
+            description = "Virtual machines leave every host first, and not only those that ask for a reboot")
     private boolean drain;
 
     @Option(
@@ -74,7 +73,7 @@ final class UpgradeCommand implements Callable<Integer> {
     private int machines(Session session, UpgradePackages packages, boolean managerToo) throws IOException {
         List<JsonNode> hosts = due(session, packages);
         if (preview) {
-            return preview(session, packages.version(), managerToo, hosts);
+            return preview(session, packages, managerToo, hosts);
         }
         Terminal terminal = session.json()
                 ? Terminal.plain(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8))
@@ -142,19 +141,21 @@ final class UpgradeCommand implements Callable<Integer> {
         return result;
     }
 
-    private int preview(Session session, String version, boolean managerToo, List<JsonNode> hosts) {
+    private int preview(Session session, UpgradePackages packages, boolean managerToo, List<JsonNode> hosts)
+            throws IOException {
         Words words = session.words();
         if (managerToo) {
             session.terminal().line("  " + words.of("upgrade.manager"));
         }
         for (JsonNode host : hosts) {
+            boolean reboot = new HostUpgrade(session, packages, host, root::environment).getsReboot();
             session.terminal()
                     .line("  "
                             + words.of(
-                                    drain ? "upgrade.hostDrained" : "upgrade.host",
+                                    reboot ? "upgrade.hostRebooted" : drain ? "upgrade.hostDrained" : "upgrade.host",
                                     Json.string(host, "name"),
                                     Json.string(host, "agent", "version"),
-                                    version,
+                                    packages.version(),
                                     Json.string(host, "vmCount")));
         }
         List<String> problems = problems(session);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +40,8 @@ class UpgradeCommandTest {
                 case $script in
                   *systemd-run*) [ ! -e "$0.broken" ] || { echo "dpkg: no space left"; exit 1; }
                     touch "${0%/*}/$address"; echo "install $address" >>"${0%/*}/typed" ;;
+                  *reboot-required*) test -e "${0%/*}/$address.reboot" ;;
+                  *"systemctl reboot"*) rm "${0%/*}/$address.reboot"; echo "reboot $address" >>"${0%/*}/typed" ;;
                   test*) exit 1 ;;
                 esac
                 """);
@@ -71,9 +74,10 @@ class UpgradeCommandTest {
 
     private String host(int number) {
         boolean done = Files.exists(folder.resolve("203.0.113." + number));
+        boolean booted = Files.notExists(folder.resolve("203.0.113." + number + ".reboot"));
         return "{\"name\":\"host" + number + "\",\"address\":\"203.0.113." + number
                 + "\",\"state\":\"ok\",\"maintenance\":false,\"vmCount\":0,\"work\":null,\"agent\":{\"version\":\""
-                + (done ? "2.0" : "1.0") + "\",\"bootId\":\"b\"}}";
+                + (done ? "2.0" : "1.0") + "\",\"bootId\":\"" + booted + "\"}}";
     }
 
     private static void answer(HttpExchange exchange, String body) throws IOException {
@@ -143,6 +147,30 @@ class UpgradeCommandTest {
     void packagesOfTwoVersionsAreRefused() throws IOException {
         Files.createFile(folder.resolve("packages/holdfast-cli_3.0_amd64.deb"));
         assertThat(upgrade().err()).contains("of one version, but holds");
+    }
+
+    @Test
+    void onlyAHostThatAsksForARebootIsEmptiedAndBooted() throws IOException {
+        Files.createFile(folder.resolve("203.0.113.2.reboot"));
+        server.http().createContext("/api/v1/hosts/host2/actions/maintenance", exchange -> {
+            boolean on = Json.parse(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))
+                    .path("enabled")
+                    .asBoolean();
+            Files.writeString(typed, "maintenance " + on + "\n", StandardOpenOption.APPEND);
+            answer(exchange, "{}");
+        });
+        assertThat(upgrade("--preview").out()).containsOnlyOnce("asks for a reboot");
+
+        Run run = upgrade();
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(Files.readAllLines(typed))
+                .containsExactly(
+                        "install 203.0.113.1",
+                        "install 203.0.113.2",
+                        "maintenance true",
+                        "reboot 203.0.113.2",
+                        "maintenance false");
     }
 
     @Test
