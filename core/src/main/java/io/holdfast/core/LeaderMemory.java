@@ -25,7 +25,7 @@ import org.pcollections.TreePSet;
  * @param cameBack hosts that came back, and when: VMs that prefer them follow
  * @param stops stops under way
  * @param notBefore a VM is not started before this: after a failed start or repeated crashes
- * @param inFlightUntil writes of a VM's former run may land until this
+ * @param inFlightUntil writes of former runs may land until this, by datastore/volume or by whole datastore
  * @param crashes when a VM's process last died, and how often in a row
  * @param readyNanos a VM that others wait for counts as ready from this instant on
  * @param missing live placements that the host's complete report does not name, and since when
@@ -52,7 +52,7 @@ public record LeaderMemory(
         PSortedMap<HostId, Long> cameBack,
         PSortedMap<RunKey, Stop> stops,
         PSortedMap<VmId, Long> notBefore,
-        PSortedMap<VmId, Long> inFlightUntil,
+        PSortedMap<String, Long> inFlightUntil,
         PSortedMap<VmId, Crash> crashes,
         PSortedMap<VmId, Long> readyNanos,
         PSortedMap<VmId, Long> missing,

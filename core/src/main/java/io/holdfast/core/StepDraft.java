@@ -69,7 +69,7 @@ public final class StepDraft {
     public PSortedMap<HostId, Long> cameBack;
     public PSortedMap<RunKey, LeaderMemory.Stop> stops;
     public PSortedMap<VmId, Long> notBefore;
-    public PSortedMap<VmId, Long> inFlightUntil;
+    public PSortedMap<String, Long> inFlightUntil;
     public PSortedMap<VmId, LeaderMemory.Crash> crashes;
     public PSortedMap<VmId, Long> readyNanos;
     public PSortedMap<VmId, Long> missing;

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a datastore that holds writes for 20 s, no proof starts the next run sooner. */
 class WritesInFlightTest {
@@ -65,6 +68,23 @@ class WritesInFlightTest {
         awaitProof();
         world.restartManager();
         assertThat(millisUntilNextRun()).isGreaterThanOrEqualTo(X);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anotherVmThatGetsTheDiskWaitsToo(boolean newLeader) {
+        Vm former = world.state.vms().get(vm);
+        world.request(new Request.StopVm(vm, true, 0));
+        awaitProof();
+        assertThat(world.request(new Request.RemoveVm(vm))).isNull();
+        if (newLeader) {
+            world.restartManager();
+            world.run(1000);
+        }
+        Vm heir = World.machine(9).withDisks(former.disks());
+        assertThat(world.request(new Request.AddVm(heir))).isNull();
+
+        assertThat(world.until(2 * X, () -> world.runningOn(heir.id()) != null)).isGreaterThan(X - 2000);
     }
 
     @Test

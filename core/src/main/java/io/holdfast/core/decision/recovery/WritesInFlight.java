@@ -3,9 +3,11 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Datastore;
-import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.inventory.VolumeIdentity;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,23 +29,36 @@ public final class WritesInFlight {
         if (vm == null || (cause != null && ORDERLY.contains(cause))) {
             return;
         }
-        long millis = 0;
-        for (DatastoreId each : vm.writableDatastores()) {
-            Datastore datastore = turn.datastores().get(each);
-            millis = Math.max(millis, datastore == null ? 0 : datastore.inFlightMillis());
-        }
-        if (millis > 0) {
-            long nanos = millis * (1_000_000L + turn.settings().lease().clockRateErrorPpm());
-            turn.inFlightUntil = turn.inFlightUntil.plus(id, turn.nanos() + nanos);
+        for (Disk disk : vm.disks()) {
+            Datastore datastore = turn.datastores().get(disk.datastore());
+            if (datastore != null && !disk.readOnly()) {
+                begin(turn, datastore, key(datastore, disk));
+            }
         }
     }
 
     /**
-     * A new leader does not know by its own clock when runs have ended, so every wait begins anew. That includes live
-     * placements: the source of a live move may just have died.
+     * A new leader does not know by its own clock when runs have ended, nor which disks a deleted VM had. So the wait
+     * begins anew for whole datastores.
      */
     static void resume(StepDraft turn) {
-        turn.placements().keySet().forEach(vm -> ended(turn, vm, null));
+        turn.datastores()
+                .values()
+                .forEach(datastore -> begin(turn, datastore, datastore.id().value()));
+    }
+
+    private static void begin(StepDraft turn, Datastore datastore, String key) {
+        long nanos = datastore.inFlightMillis()
+                * (1_000_000L + turn.settings().lease().clockRateErrorPpm());
+        if (nanos > 0) {
+            turn.inFlightUntil = turn.inFlightUntil.plus(key, turn.nanos() + nanos);
+        }
+    }
+
+    /** The wait belongs to the volume, under any of its names: another VM may get the disk. */
+    private static String key(Datastore datastore, Disk disk) {
+        VolumeIdentity identity = VolumeIdentity.of(datastore.location(), disk.volume());
+        return datastore.id().value() + "/" + (identity == null ? disk.volume() : identity.volume());
     }
 
     /** Ends the waits that are over. */
@@ -56,8 +71,18 @@ public final class WritesInFlight {
         }
     }
 
-    /** Writes of a former run may still land. */
-    static boolean possible(StepDraft turn, VmId vm) {
-        return turn.inFlightUntil.containsKey(vm);
+    /** Writes of a former run, also of another VM, may still land on a disk that this VM writes. */
+    public static boolean possible(StepDraft turn, VmId id) {
+        Vm vm = turn.vms().get(id);
+        for (Disk disk : vm == null ? List.<Disk>of() : vm.disks()) {
+            Datastore datastore = turn.datastores().get(disk.datastore());
+            if (datastore != null
+                    && !disk.readOnly()
+                    && (turn.inFlightUntil.containsKey(datastore.id().value())
+                            || turn.inFlightUntil.containsKey(key(datastore, disk)))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -5,6 +5,7 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.SharedVolumes;
+import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.Volume;
@@ -41,7 +42,7 @@ final class DiskMoves {
                     vm.name(),
                     move.copy().volume());
         }
-        if (VmRequests.live(turn, vm.id()) != null || turn.inFlightUntil.containsKey(vm.id())) {
+        if (VmRequests.live(turn, vm.id()) != null || WritesInFlight.possible(turn, vm.id())) {
             return reject(Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_DISK_MOVE_RUNS, vm.name());
         }
         if (vm.hardware().firmware().uefi() && disk.equals(vm.disks().getFirst())) {
