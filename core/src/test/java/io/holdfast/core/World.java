@@ -50,6 +50,7 @@ final class World {
     State state;
     Database database;
     long nanos = 1_000 * MILLI;
+    long wallStepMillis;
     int incarnation;
     boolean managerUp = true;
     long startDelayMillis = 50;
@@ -194,7 +195,7 @@ final class World {
     }
 
     Now now() {
-        return new Now(nanos, 1_700_000_000_000L + nanos / MILLI);
+        return new Now(nanos, 1_700_000_000_000L + wallStepMillis + nanos / MILLI);
     }
 
     @Nullable
