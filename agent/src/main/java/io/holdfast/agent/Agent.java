@@ -28,6 +28,7 @@ import io.holdfast.agent.link.ReportContent;
 import io.holdfast.agent.link.Reporter;
 import io.holdfast.agent.link.Screens;
 import io.holdfast.agent.link.SlotReports;
+import io.holdfast.agent.link.StateDisk;
 import io.holdfast.agent.link.Uploads;
 import io.holdfast.agent.link.VmCopies;
 import io.holdfast.agent.link.VolumeFiles;
@@ -149,6 +150,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final Screens screens;
     private final VolumeFiles volumes;
     private final DatastoreSpace space;
+    private final StateDisk stateDisk;
     private final Uploads uploads;
     private final ArbiterKeeper arbiter;
     private final CommandDesk desk;
@@ -232,6 +234,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         volumes = new VolumeFiles(disks, () -> welcomes.last().getDatastoresList());
         slots = new SlotReports(welcomes::last);
         space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), Workers.bounded("space", 4));
+        stateDisk = new StateDisk(configuration.stateDirectory(), Workers.bounded("state-disk", 1));
         uploads = new Uploads(
                 volumes,
                 epochs,
@@ -555,7 +558,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         uplinks = List.copyOf(report.getUplinksList());
         tellKeeper();
         vms.addHardware(report);
-        ReportContent.addDisk(report, configuration.stateDirectory());
+        stateDisk.addTo(report);
         ReportContent.addLeases(report, leases, space, slots);
         ReportContent.addVms(report, localRuns, journal, heartbeats, ioErrors);
         try {

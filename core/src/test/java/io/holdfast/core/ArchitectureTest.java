@@ -166,6 +166,7 @@ class ArchitectureTest {
                 "ALARM_PERFORMANCE_HISTORY",
                 "ALARM_SITE_BACKUP",
                 "ALARM_DISK_FULL",
+                "ALARM_DISK_READ_ONLY",
                 "ALARM_TPM_UNSAVED",
                 "ALARM_CEPH_HEALTH",
                 "ALARM_CEPH_UNKNOWN",

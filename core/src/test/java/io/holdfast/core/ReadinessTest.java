@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** A line is green only when somebody has measured that it is, and so is a VM. */
 class ReadinessTest {
-    private static final DiskSpace ROOMY = new DiskSpace(50L << 30, 100L << 30);
+    private static final DiskSpace ROOMY = new DiskSpace(50L << 30, 100L << 30, false);
 
     private final World world = new World(3).withVms(3);
     private final Map<HostId, ManagerFacts.OfHost> known = new TreeMap<>();
@@ -69,6 +69,13 @@ class ReadinessTest {
 
     private int hostOf(int vm) {
         return Integer.parseInt(world.runningOn(World.vm(vm)).value().substring("host".length()));
+    }
+
+    @Test
+    void aDiskThatTakesNoWritesIsAProblemHoweverEmpty() {
+        DiskSpace readOnly = new DiskSpace(50L << 30, 100L << 30, true);
+        known.put(World.host(1), new ManagerFacts.OfHost(null, 3L, 1800L, readOnly));
+        is(World.host(1), Topic.DISK, Mark.PROBLEM, Finding.DISK_READ_ONLY);
     }
 
     @Test

@@ -97,6 +97,24 @@ final class TrustTest {
     }
 
     @Test
+    void readOnlyStateDirectoryRaisesAnAlarmAndCostsNoVm() {
+        LabHost host = SharedLab.busiest();
+        List<Integer> boots = SharedLab.boots();
+        host.run("mount", "--bind", "-o", "ro", "/var/lib/holdfast", "/var/lib/holdfast");
+        try {
+            Waiting.until(
+                    () -> SharedLab.lab().client().get("/alarms").toString().contains("alarm-disk-read-only"),
+                    500,
+                    LIMIT_MILLIS,
+                    () -> "no alarm tells of the read-only disk of " + host.name());
+            awaitWriting();
+            assertThat(SharedLab.boots()).isEqualTo(boots);
+        } finally {
+            host.run("umount", "--lazy", "/var/lib/holdfast");
+        }
+    }
+
+    @Test
     void vmWhoseStartMeetsAHungLibvirtdComesBack() {
         LabHost host = SharedLab.busiest();
         int boots = allBoots();

@@ -4,6 +4,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.core.Event;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.manager.arbiter.ArbiterSights;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
@@ -130,7 +131,7 @@ final class AgentRouter implements AgentListener {
         if (report.hasCpu()) {
             hosts.cpu(id, report.getCpu().getModelsList(), report.getCpu().getFeaturesList());
         }
-        hosts.disk(id, report.getDiskFreeBytes(), report.getDiskTotalBytes());
+        hosts.disk(id, new DiskSpace(report.getDiskFreeBytes(), report.getDiskTotalBytes(), report.getDiskReadOnly()));
         clusters.of(id).ifPresent(loop -> {
             SlotKeys.Checked checked = configurations.slotKeys().check(loop.state(), id, report);
             var translated = AgentReports.report(checked.report());

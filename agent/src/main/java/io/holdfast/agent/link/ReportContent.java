@@ -20,10 +20,6 @@ import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.PlaneView;
-import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +29,6 @@ import java.util.TreeMap;
 public final class ReportContent {
 
     private ReportContent() {}
-
-    /** Room for the agent's memory; left out where it can't be read. */
-    public static void addDisk(Report.Builder report, Path stateDirectory) {
-        try {
-            FileStore store = Files.getFileStore(stateDirectory);
-            report.setDiskFreeBytes(store.getUsableSpace()).setDiskTotalBytes(store.getTotalSpace());
-        } catch (IOException unreadable) {
-            report.clearDiskTotalBytes();
-        }
-    }
 
     public static void addLeases(Report.Builder report, Leases leases, DatastoreSpace space, SlotReports slots) {
         space.look();

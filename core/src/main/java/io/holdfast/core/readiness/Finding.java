@@ -145,6 +145,9 @@ public enum Finding {
     DISK_FULL(
             "The disk with Holdfast's data is nearly full: {0} MiB are free. Make room, or enlarge it.",
             "存放 Holdfast 数据的磁盘即将写满：仅剩 {0} MiB。请清理或扩容。"),
+    DISK_READ_ONLY(
+            "The disk with Holdfast's data takes no writes. Check the disk and its file system.",
+            "存放 Holdfast 数据的磁盘无法写入。请检查磁盘及其文件系统。"),
     DISK_UNKNOWN(
             "Nobody has measured the disk with Holdfast's data. Update the host.", "尚未测得存放 Holdfast 数据的磁盘空间。请更新该主机。"),
     CLOCK_RIGHT("The clock agrees with the manager's.", "时钟与管理节点一致。"),

@@ -391,6 +391,10 @@ public enum Message implements Wording {
             WARNING,
             "The disk with Holdfast's data on {0} is nearly full: {1} MiB are free. Make room, or enlarge it: on a full disk nothing can be stored.",
             "{0} 上存放 Holdfast 数据的磁盘即将写满：仅剩 {1} MiB。请清理或扩容，磁盘写满后将无法保存任何数据。"),
+    ALARM_DISK_READ_ONLY(
+            ERROR,
+            "The disk with Holdfast's data on {0} takes no writes. Virtual machines run on. Check the disk and its file system.",
+            "{0} 上存放 Holdfast 数据的磁盘无法写入。虚拟机照常运行。请检查磁盘及其文件系统。"),
     ALARM_CEPH_HEALTH(
             WARNING,
             "Ceph is not healthy under datastore {0}: {1}. Look at ceph health detail.",

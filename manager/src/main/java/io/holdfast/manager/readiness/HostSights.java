@@ -41,10 +41,10 @@ public final class HostSights {
         return switches;
     }
 
-    /** Room on the disk with the agent's state; a total of 0: it does not tell. */
-    public void disk(HostId host, long freeBytes, long totalBytes) {
-        if (totalBytes > 0) {
-            disks.put(host, new DiskSpace(freeBytes, totalBytes));
+    /** The disk with the agent's state; a total of 0: the agent does not tell. */
+    public void disk(HostId host, DiskSpace disk) {
+        if (disk.totalBytes() > 0) {
+            disks.put(host, disk);
         }
     }
 

@@ -95,6 +95,8 @@ final class MachineAlarms {
     private void disk(List<Alarm> found, String subject, String name, @Nullable DiskSpace disk, long wallMillis) {
         if (disk != null && disk.nearlyFull()) {
             add(found, Message.ALARM_DISK_FULL, subject, List.of(name, disk.freeMebibytes()), wallMillis);
+        } else if (disk != null && disk.readOnly()) {
+            add(found, Message.ALARM_DISK_READ_ONLY, subject, List.of(name), wallMillis);
         }
     }
 

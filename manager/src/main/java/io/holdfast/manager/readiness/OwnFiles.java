@@ -76,7 +76,7 @@ public final class OwnFiles {
     DiskSpace disk() {
         try {
             FileStore store = Files.getFileStore(state);
-            return new DiskSpace(store.getUsableSpace(), store.getTotalSpace());
+            return new DiskSpace(store.getUsableSpace(), store.getTotalSpace(), !Files.isWritable(state));
         } catch (IOException unreadable) {
             return null;
         }

@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.pki.DatabaseAuthority;
@@ -37,13 +38,13 @@ class MachineAlarmsTest {
     @Test
     void fullDiskAndWrongClockAreToldSinceTheyBeganUntilTheyEnd() {
         MachineAlarms alarms = new MachineAlarms(hosts, new OwnFiles(state.resolve("missing")), null);
-        hosts.disk(HOST, 30 * GIB, 1000 * GIB);
+        hosts.disk(HOST, new DiskSpace(30 * GIB, 1000 * GIB, false));
         hosts.clock(HOST, 1_002_000);
         assertThat(alarms.alarms(states, 5000))
                 .as("3 % of a large disk are enough")
                 .isEmpty();
 
-        hosts.disk(HOST, 400L << 20, 20 * GIB);
+        hosts.disk(HOST, new DiskSpace(400L << 20, 20 * GIB, true));
         hosts.clock(HOST, 940_000);
         hosts.certificate(HOST, 86_400_000);
         alarms.alarms(states, 6000);
@@ -54,9 +55,13 @@ class MachineAlarmsTest {
                         new Alarm(Message.ALARM_CLOCK, "h1", List.of("host1", "60"), 6000));
 
         hosts.certificate(HOST, 365 * 86_400_000L);
-        hosts.disk(HOST, 10 * GIB, 20 * GIB);
+        hosts.disk(HOST, new DiskSpace(10 * GIB, 20 * GIB, false));
         hosts.clock(HOST, 1_000_000);
         assertThat(alarms.alarms(states, 9500)).isEmpty();
+
+        hosts.disk(HOST, new DiskSpace(10 * GIB, 20 * GIB, true));
+        assertThat(alarms.alarms(states, 9900))
+                .containsExactly(new Alarm(Message.ALARM_DISK_READ_ONLY, "h1", List.of("host1"), 9900));
     }
 
     @Test

@@ -78,6 +78,9 @@ final class ClusterChecks {
         if (disk == null) {
             return new Check(Topic.DISK, host, Mark.UNKNOWN, Finding.DISK_UNKNOWN, List.of());
         }
+        if (disk.readOnly() && !disk.nearlyFull()) {
+            return new Check(Topic.DISK, host, Mark.PROBLEM, Finding.DISK_READ_ONLY, List.of());
+        }
         return new Check(
                 Topic.DISK,
                 host,
