@@ -931,6 +931,22 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Enrolment'}
         default: {$ref: '#/components/responses/Problem'}
+  /hosts/{host}/actions/replace:
+    parameters: [{$ref: '#/components/parameters/Host'}]
+    post:
+      operationId: replaceHost
+      x-role: administrator
+      summary: New hardware takes over the host's identity, lease slot and settings
+      description: Refused while the former machine answers, renews a lease, or may still run a VM. The body names what differs on the new machine. Without `bmc`, the host has none. Enrol the host afterwards.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/HostChange'}
+      responses:
+        '200': {description: Host, content: {application/json: {schema: {$ref: '#/components/schemas/Host'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /hosts/{host}/actions/maintenance:
     parameters: [{$ref: '#/components/parameters/Host'}]
     post:

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,7 +25,7 @@ final class HostCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with hosts: list, show, add, set, enrol, maintenance, shutdown, reboot, lift-hold, confirm-isolation or remove");
+                "say what to do with hosts: list, show, add, set, enrol, replace, maintenance, shutdown, reboot, lift-hold, confirm-isolation or remove");
     }
 
     @Command(name = "list", description = "All hosts")
@@ -60,11 +61,7 @@ final class HostCommands implements Runnable {
                             description = "Management address; address:port if the agent's probe port is not 7420")
                     String address,
             @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster,
-            @Option(names = "--bmc-address", paramLabel = "ADDRESS", description = "IPMI over LAN") @Nullable
-                    String bmcAddress,
-            @Option(names = "--bmc-port", paramLabel = "PORT", description = "623") @Nullable Integer bmcPort,
-            @Option(names = "--bmc-username", paramLabel = "NAME") @Nullable String bmcUsername,
-            @Option(names = "--bmc-password", paramLabel = "PASSWORD") @Nullable String bmcPassword,
+            @Mixin BmcOptions bmc,
             @Option(
                             names = "--network",
                             paramLabel = "NAME=BRIDGE[:UPLINK,…]",
@@ -83,7 +80,7 @@ final class HostCommands implements Runnable {
             body.put("cluster", cluster);
         }
         HostFields fields = new HostFields(root);
-        fields.putBmc(body, bmcAddress, bmcPort, bmcUsername, bmcPassword);
+        fields.putBmc(body, bmc);
         for (String network : networks == null ? List.<String>of() : networks) {
             fields.putNetwork(body, network);
         }
@@ -102,7 +99,7 @@ final class HostCommands implements Runnable {
 
     @Command(
             name = "set",
-            description = "Changes the address, BMC, rack or networks of a host; what is not given stays",
+            description = "Changes the name, address, BMC, rack or networks of a host; what is not given stays",
             footer = {
                 "",
                 "The networks given replace all that it had.",
@@ -110,13 +107,10 @@ final class HostCommands implements Runnable {
             })
     int set(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Option(names = "--name", paramLabel = "NAME", description = "Its new name") @Nullable String newName,
             @Option(names = "--address", paramLabel = "ADDRESS", description = "Management address") @Nullable
                     String address,
-            @Option(names = "--bmc-address", paramLabel = "ADDRESS", description = "IPMI over LAN") @Nullable
-                    String bmcAddress,
-            @Option(names = "--bmc-port", paramLabel = "PORT", description = "623") @Nullable Integer bmcPort,
-            @Option(names = "--bmc-username", paramLabel = "NAME") @Nullable String bmcUsername,
-            @Option(names = "--bmc-password", paramLabel = "PASSWORD") @Nullable String bmcPassword,
+            @Mixin BmcOptions bmc,
             @Option(names = "--rack", paramLabel = "NAME", description = "Its rack; \"\" for none") @Nullable
                     String rack,
             @Option(names = "--no-bmc", description = "It has no BMC any more") boolean noBmc,
@@ -124,12 +118,15 @@ final class HostCommands implements Runnable {
                     @Nullable
                     List<String> networks) {
         ObjectNode body = Json.object();
+        if (newName != null) {
+            body.put("name", newName);
+        }
         if (address != null) {
             body.put("address", address);
         }
         HostFields fields = new HostFields(root);
-        fields.putBmc(body, bmcAddress, bmcPort, bmcUsername, bmcPassword);
-        if (noBmc && bmcAddress != null) {
+        fields.putBmc(body, bmc);
+        if (noBmc && bmc.address != null) {
             throw root.wrong("--no-bmc and --bmc-address contradict each other");
         }
         if (rack != null) {
@@ -179,6 +176,43 @@ final class HostCommands implements Runnable {
                         .equals("connected")) {
             throw root.wrong(session.words().of("host.enrolConnected", name));
         }
+        return enrolInto(folder, out, name);
+    }
+
+    @Command(
+            name = "replace",
+            description = {
+                "Gives a host's identity, lease slot and settings to new hardware, and enrols the new machine.",
+                "It is refused while the former machine shows a sign of life, or may still run a VM.",
+                "Without --bmc-address the host has no BMC afterwards. 'holdfast join --replace' on the new",
+                "machine does all this, and sets the machine up too."
+            })
+    int replace(
+            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Option(
+                            names = "--out",
+                            paramLabel = "FOLDER",
+                            required = true,
+                            description = "Where the files for /etc/holdfast of the new machine go")
+                    Path folder,
+            @Option(names = "--address", paramLabel = "ADDRESS", description = "Management address, if it differs")
+                    @Nullable
+                    String address,
+            @Mixin BmcOptions bmc)
+            throws IOException {
+        ObjectNode body = Json.object();
+        if (address != null) {
+            body.put("address", address);
+        }
+        new HostFields(root).putBmc(body, bmc);
+        EnrolmentFolder out = new EnrolmentFolder(folder);
+        out.checkEmpty();
+        root.session().api().post(ApiClient.path("hosts", name) + "/actions/replace", body);
+        return enrolInto(folder, out, name);
+    }
+
+    private int enrolInto(Path folder, EnrolmentFolder out, String name) throws IOException {
+        Session session = root.session();
         String answer = session.api().post(ApiClient.path("hosts", name) + "/enrolment", null);
         out.write(Json.parse(answer));
         return session.done(

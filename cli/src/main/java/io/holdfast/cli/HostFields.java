@@ -14,6 +14,10 @@ final class HostFields {
         this.root = root;
     }
 
+    void putBmc(ObjectNode body, BmcOptions bmc) {
+        putBmc(body, bmc.address, bmc.port, bmc.username, bmc.password);
+    }
+
     void putBmc(
             ObjectNode body,
             @Nullable String address,

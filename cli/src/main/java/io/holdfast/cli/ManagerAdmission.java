@@ -29,16 +29,16 @@ final class ManagerAdmission implements Admission {
         ObjectNode wanted = host.deepCopy();
         boolean replaces = wanted.path(REPLACES).asBoolean();
         wanted.remove(REPLACES);
-        JsonNode former = null;
+        boolean known = false;
         for (JsonNode other : api.read("/hosts").path("items")) {
             if (Json.string(other, "name").equals(name)) {
-                former = other;
+                known = true;
             } else {
                 requireOwnBmc(wanted, other);
             }
         }
-        if (former != null) {
-            return replace(wanted, former, replaces);
+        if (known) {
+            return replace(wanted, replaces);
         }
         api.post("/hosts", wanted);
         try {
@@ -53,7 +53,7 @@ final class ManagerAdmission implements Admission {
      * The host keeps its place in rules and datastores. What is left of its former machine is refused from then on, for
      * the manager knows machines by more than their certificate.
      */
-    private JsonNode replace(ObjectNode host, JsonNode former, boolean wanted) {
+    private JsonNode replace(ObjectNode host, boolean wanted) {
         String name = Json.string(host, "name");
         String path = ApiClient.path("hosts", name);
         if (!wanted) {
@@ -62,23 +62,8 @@ final class ManagerAdmission implements Admission {
                     "name",
                     "Does this server take its place? Then add --replace. Else give this one another --name.");
         }
-        if (Json.string(former, "agent", "state").equals("connected")) {
-            throw refused(
-                    "host " + name + " is not lost: its agent is connected",
-                    "name",
-                    "Only a host that is off can be replaced. Is this another server? Then give it another --name.");
-        }
-        if (former.path("vmCount").asInt() > 0) {
-            throw refused(
-                    "virtual machines of host " + name + " have not been started elsewhere yet",
-                    "name",
-                    "See what they wait for: holdfast failover show. Then try again.");
-        }
-        if (!host.has("bmc")) {
-            host.putNull("bmc"); // That of the former machine would say nothing about this one.
-        }
         host.remove("name");
-        api.patch(path, host);
+        api.post(path + "/actions/replace", host);
         replaced.add(name);
         return Json.parse(api.post(path + "/enrolment", null));
     }

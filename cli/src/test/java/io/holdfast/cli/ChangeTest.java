@@ -191,6 +191,28 @@ class ChangeTest {
     }
 
     @Test
+    void enrolsNewHardwareOnlyAfterTheManagerHasAgreed(@TempDir Path out) {
+        server.on("POST /hosts/host1/enrolment", 201, "enrolment");
+        server.text("POST /hosts/host1/actions/replace", 409, "{\"title\": \"it still renews its lease\"}");
+        assertThat(Run.of(server, "host replace host1 --out " + out).err()).contains("it still renews its lease");
+        assertThat(out).isEmptyDirectory();
+
+        server.on("POST /hosts/host1/actions/replace", 200, "host");
+        Run run = Run.of(server, "host replace host1 --address 192.0.2.12 --out " + out);
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(server.requests().get(1).body()).isEqualTo("{\"address\":\"192.0.2.12\"}");
+        assertThat(out.resolve("key.pem")).hasContent("KEY PEM\n");
+    }
+
+    @Test
+    void renamesAHost() {
+        server.on("PATCH /hosts/host1", 200, "host");
+        assertThat(Run.of(server, "host set host1 --name rack2-a").exitCode()).isZero();
+        assertThat(server.requests().getLast().body()).isEqualTo("{\"name\":\"rack2-a\"}");
+    }
+
+    @Test
     void bringsAnEnrolmentToANewHostBySshWithTheKeyLast(@TempDir Path folder) throws IOException {
         server.on("POST /hosts", 201, "host");
         server.on("POST /hosts/host1/enrolment", 201, "enrolment");

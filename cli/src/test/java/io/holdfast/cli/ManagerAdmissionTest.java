@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ManagerAdmissionTest {
     private final RecordedServer server = new RecordedServer()
             .on("POST /hosts/server2/enrolment", 201, "enrolment")
-            .text("PATCH /hosts/server2", 200, "{}");
+            .text("POST /hosts/server2/actions/replace", 200, "{}");
     private final ManagerAdmission manager = new ManagerAdmission(new ApiClient(URI.create(server.url()), "en"));
 
     @AfterEach
@@ -20,12 +20,8 @@ class ManagerAdmissionTest {
         server.close();
     }
 
-    private void known(String agent, int virtualMachines) {
-        server.text(
-                "GET /hosts",
-                200,
-                "{\"items\":[{\"name\":\"server2\",\"address\":\"10.0.0.2\",\"vmCount\":" + virtualMachines
-                        + ",\"agent\":{\"state\":\"" + agent + "\"}}]}");
+    private void known() {
+        server.text("GET /hosts", 200, "{\"items\":[{\"name\":\"server2\",\"address\":\"10.0.0.2\"}]}");
     }
 
     private static ObjectNode host(boolean replaces) {
@@ -39,14 +35,13 @@ class ManagerAdmissionTest {
 
     @Test
     void takesThePlaceOfALostOneWhenSomebodySaysSo() {
-        known("silent", 0);
+        known();
 
         manager.admit(host(true));
 
-        // The BMC of the lost machine would say nothing about the new one.
         assertThat(server.requests().get(1))
-                .returns("PATCH /hosts/server2", RecordedServer.Request::what)
-                .returns("{\"address\":\"10.0.0.9\",\"bmc\":null}", RecordedServer.Request::body);
+                .returns("POST /hosts/server2/actions/replace", RecordedServer.Request::what)
+                .returns("{\"address\":\"10.0.0.9\"}", RecordedServer.Request::body);
         assertThat(server.requests().getLast().what()).isEqualTo("POST /hosts/server2/enrolment");
         manager.withdraw("server2");
         assertThat(server.requests()).as("the host stays known").hasSize(3);
@@ -54,20 +49,19 @@ class ManagerAdmissionTest {
 
     @Test
     void isRefusedWhenNobodySaysSo() {
-        known("silent", 0);
+        known();
 
         assertThatThrownBy(() -> manager.admit(host(false))).hasMessageContaining("there is a host server2 already");
         nothingWasChanged();
     }
 
     @Test
-    void neverTakesThePlaceOfAHostThatLivesOrMayStillWrite() {
-        known("connected", 0);
-        assertThatThrownBy(() -> manager.admit(host(true))).hasMessageContaining("its agent is connected");
+    void getsNoCertificateWhenTheManagerRefusesTheReplacement() {
+        known();
+        server.text("POST /hosts/server2/actions/replace", 409, "{\"title\": \"its agent still answers\"}");
 
-        known("silent", 1);
-        assertThatThrownBy(() -> manager.admit(host(true))).hasMessageContaining("have not been started elsewhere yet");
+        assertThatThrownBy(() -> manager.admit(host(true))).hasMessageContaining("its agent still answers");
 
-        nothingWasChanged();
+        assertThat(server.requests()).noneMatch(request -> request.what().endsWith("/enrolment"));
     }
 }

@@ -215,6 +215,12 @@ public sealed interface Request {
     record EnrolHost(HostId host) implements Request {}
 
     /**
+     * New hardware takes the host's place: the next machine to connect is this host. Refused while the former machine
+     * shows a sign of life, or may still run a VM.
+     */
+    record ReplaceHost(HostId host) implements Request {}
+
+    /**
      * The database is older than the cluster: the VMs that hosts report become what it says, the others count as
      * stopped. HA stays paused. Every host must report, but those of which a person states that they are powered off.
      *

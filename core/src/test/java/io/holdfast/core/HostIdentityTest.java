@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Refusal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -177,6 +179,49 @@ class HostIdentityTest {
         world.run(5000);
         assertThat(world.state.health().get(host(1)).reporting()).isTrue();
         assertThat(world.state.facts().get(host(1)).machine()).isEqualTo("spare");
+    }
+
+    private Refusal whyNotReplaced() {
+        return world.request(new Request.ReplaceHost(host(1))).message();
+    }
+
+    @Test
+    void hardwareIsReplacedOnlyWhenTheFormerMachineShowsNoSignOfLife() {
+        assertThat(whyNotReplaced()).isEqualTo(Refusal.REJECT_REPLACE_REPORTS);
+        partition();
+        assertThat(whyNotReplaced()).isEqualTo(Refusal.REJECT_REPLACE_RENEWS);
+        world.at(1).powerOff();
+        world.run(3000);
+        assertThat(whyNotReplaced()).as("the lease has not expired").isEqualTo(Refusal.REJECT_REPLACE_RUNS);
+        world.run(20_000);
+        assertThat(world.admitted(host(1), hello("spare"))).isFalse();
+
+        assertThat(world.request(new Request.ReplaceHost(host(1)))).isNull();
+
+        assertThat(world.admitted(host(1), hello("spare"))).isTrue();
+    }
+
+    @Test
+    void agentThatAnswersItsPeersIsNotReplacedButABareMachineAtItsAddressIsNoObstacle() {
+        world.at(1).powerOff();
+        world.run(20_000);
+        peersFind(PeerAnswer.AGENT_ANSWERS);
+        assertThat(whyNotReplaced()).isEqualTo(Refusal.REJECT_REPLACE_REPORTS);
+        peersFind(PeerAnswer.REFUSED);
+        assertThat(world.request(new Request.ReplaceHost(host(1)))).isNull();
+    }
+
+    private void peersFind(PeerAnswer answer) {
+        world.lost = Command.ProbePeer.class::isInstance;
+        world.run(6000);
+        world.state
+                .health()
+                .get(host(1))
+                .suspicion()
+                .peers()
+                .pending()
+                .forEach((peer, operation) ->
+                        world.feed(new Event.PeerProbed(world.now(), peer, host(1), operation, answer)));
     }
 
     @Test

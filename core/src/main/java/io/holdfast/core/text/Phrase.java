@@ -112,6 +112,7 @@ public enum Phrase implements Wording {
     DID_APPLY_SWITCH("applied switch", "下发交换机配置"),
     DID_STOP_SWITCH("stopped the rollout of switch", "停止下发交换机配置"),
     DID_ENROL_HOST("enrolled host", "注册主机"),
+    DID_REPLACE_HOST("replaced the hardware of host", "更换主机硬件："),
     DID_ADOPT("adopted what runs in cluster", "接管正在运行的虚拟机：集群"),
     DID_ADD_HOST("added host", "添加主机"),
     DID_CHANGE_HOST("changed host", "修改主机"),

@@ -219,6 +219,15 @@ public enum Refusal implements Text {
     REJECT_HOST_ALIVE(
             "Host {0} reports; it cannot be confirmed as isolated. Stop its virtual machines or put it into maintenance.",
             "主机 {0} 正在上报，不能确认为已隔离。请停止其虚拟机，或将其转入维护模式。"),
+    REJECT_REPLACE_REPORTS(
+            "Host {0} cannot be replaced: its agent still answers. Switch the former machine off. A further server needs a name of its own.",
+            "无法更换主机 {0}：其代理仍有应答。请先关闭原来的机器。如果是新增的服务器，请为其另取名称。"),
+    REJECT_REPLACE_RENEWS(
+            "Host {0} cannot be replaced: it still renews its lease on datastore {1}. Switch the former machine off.",
+            "无法更换主机 {0}：它仍在数据存储 {1} 上续约。请先关闭原来的机器。"),
+    REJECT_REPLACE_RUNS(
+            "Host {0} cannot be replaced: it may still run {1}. See what the failover waits for, and try again afterwards.",
+            "无法更换主机 {0}：它可能仍在运行 {1}。请查看故障切换在等待什么，待其完成后重试。"),
     REJECT_NOTHING_TO_CONFIRM(
             "No failover waits for host {0}: its failure has not been noticed yet, or nothing can run there any more. Nothing was confirmed; look at what is known of the host.",
             "没有故障切换在等待主机 {0}：尚未发现其故障，或其上已没有可能仍在运行的虚拟机。未作任何确认；请查看该主机的当前状态。"),

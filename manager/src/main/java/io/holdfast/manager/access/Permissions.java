@@ -135,6 +135,7 @@ public final class Permissions {
             administrator     PATCH  /hosts/{host}
             administrator     DELETE /hosts/{host}                                   cluster
             administrator     POST   /hosts/{host}/enrolment
+            administrator     POST   /hosts/{host}/actions/replace
             operator          POST   /hosts/{host}/actions/maintenance               cluster
             operator          POST   /hosts/{host}/actions/shutdown                  cluster
             operator          POST   /hosts/{host}/actions/lift-hold                 cluster

@@ -79,8 +79,9 @@ public final class HostRoutes {
                 Route.get("/hosts", this::list),
                 Route.post("/hosts", this::create),
                 Route.get("/hosts/{host}", this::show),
-                Route.patch("/hosts/{host}", this::change),
+                Route.patch("/hosts/{host}", context -> change(context, false)),
                 Route.delete("/hosts/{host}", this::remove),
+                Route.post("/hosts/{host}/actions/replace", context -> change(context, true)),
                 Route.post("/hosts/{host}/actions/maintenance", context -> maintenance(context, ceph)),
                 Route.post("/hosts/{host}/actions/shutdown", context -> shutdown(context, ceph)),
                 Route.post("/hosts/{host}/actions/lift-hold", this::liftHold),
@@ -149,7 +150,8 @@ public final class HostRoutes {
         }
     }
 
-    private void change(Context context) {
+    /** @param replaced new hardware takes the host's place; the former machine's BMC would say nothing about it */
+    private void change(Context context, boolean replaced) {
         if (writes.replayed(context)) {
             return;
         }
@@ -160,7 +162,7 @@ public final class HostRoutes {
         @Nullable
         String address = fields.has("address") ? Addresses.host(fields.path("address"), fields.text("address")) : null;
         @Nullable String rack = fields.has("rack") ? fields.text("rack", "") : null;
-        boolean bmcNamed = fields.has("bmc");
+        boolean bmcChanged = replaced || fields.has("bmc");
         BmcInput bmc = BmcInput.read(fields.object("bmc"));
         @Nullable List<HostNetwork> networks = fields.has("networks") ? networks(fields) : null;
         fields.end();
@@ -171,7 +173,7 @@ public final class HostRoutes {
                 context,
                 found.loop(),
                 new WriteRequest(
-                        "ChangeHost",
+                        replaced ? "ReplaceHost" : "ChangeHost",
                         state -> {
                             Host old = present(state, id);
                             Host host = new Host(
@@ -180,17 +182,21 @@ public final class HostRoutes {
                                     address == null ? old.managementAddress() : address,
                                     old.cpuCores(),
                                     old.memoryBytes(),
-                                    bmcNamed ? stored : old.bmc(),
+                                    bmcChanged ? stored : old.bmc(),
                                     old.leaseSlot(),
                                     old.datastores(),
                                     networks == null ? old.networks() : networks,
                                     old.admin(),
                                     rack == null ? old.rack() : rack);
-                            return withNetworks(state, host.networks(), new Request.ChangeHost(host));
+                            List<Request> requests = withNetworks(state, host.networks(), new Request.ChangeHost(host));
+                            if (replaced) {
+                                requests.addFirst(new Request.ReplaceHost(id));
+                            }
+                            return requests;
                         },
                         secrets,
                         state -> answer(state, id, 200)));
-        if (bmcNamed) {
+        if (bmcChanged) {
             monitor.forget(id);
         }
         if (reading != null) {

@@ -101,6 +101,7 @@ record RequestText(Phrase what, String subject) {
             case Request.ReleaseBrake ignored -> new RequestText(Phrase.DID_RELEASE_BRAKE, cluster);
             case Request.LiftHold lift -> new RequestText(Phrase.DID_LIFT_HOLD, turn.name(lift.host()));
             case Request.SetHaMode set -> new RequestText(mode(set), cluster);
+            case Request.ReplaceHost replace -> new RequestText(Phrase.DID_REPLACE_HOST, turn.name(replace.host()));
             case Request.EnrolHost enrol -> new RequestText(Phrase.DID_ENROL_HOST, turn.name(enrol.host()));
             case Request.AdoptRuns ignored -> new RequestText(Phrase.DID_ADOPT, cluster);
         };

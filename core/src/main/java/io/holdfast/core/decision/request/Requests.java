@@ -104,6 +104,7 @@ public final class Requests {
             case Request.ReleaseBrake ignored -> releaseBrake(turn, actor);
             case Request.LiftHold lift -> HostRequests.liftHold(turn, lift.host());
             case Request.SetHaMode set -> setHaMode(turn, set.mode());
+            case Request.ReplaceHost replace -> HostReplacement.replace(turn, replace.host());
             case Request.EnrolHost enrol -> HostRequests.enrol(turn, enrol.host());
             case Request.AdoptRuns adopt -> Adoption.adopt(turn, actor, adopt);
         };
