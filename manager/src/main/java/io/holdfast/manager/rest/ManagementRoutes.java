@@ -13,6 +13,7 @@ import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.ProblemException;
 import io.holdfast.manager.view.ProblemText;
 import io.javalin.http.Context;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,7 @@ public final class ManagementRoutes {
             throw ProblemException.of(ProblemText.NO_PEER);
         }
         if (!force) {
-            requireReadyPeer();
+            StandbyReadiness.require(supervisor, StandbyReadiness.PATIENCE);
         }
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("from", leadership.node()).put("epoch", leadership.epoch());
@@ -100,19 +101,6 @@ public final class ManagementRoutes {
 
     /** Throws {@link ProblemException} unless the other node could take over now. */
     public void requireReadyPeer() {
-        SupervisorWatch.Sight sight = supervisor.get();
-        if (sight.document() == null) {
-            throw ProblemException.of(ProblemText.PEER_NOT_READY, sight.why());
-        }
-        var peer = sight.document().path("peer");
-        if (!peer.isObject()) {
-            throw ProblemException.of(ProblemText.PEER_NOT_READY, "its supervisor is silent");
-        }
-        if (!peer.path("fit").asBoolean() || !peer.path("primary").asBoolean()) {
-            throw ProblemException.of(ProblemText.PEER_NOT_READY, "it is not fit");
-        }
-        if (!peer.path("role").asText("").equals("standby")) {
-            throw ProblemException.of(ProblemText.PEER_NOT_READY, "its manager is no standby");
-        }
+        StandbyReadiness.require(supervisor, Duration.ZERO);
     }
 }
