@@ -7,6 +7,8 @@ import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.HaMode;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.Rule;
+import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Refusal;
@@ -132,6 +134,27 @@ class PauseTest {
         assertThat(world.state.moves().get(VM).waiting().reason()).isEqualTo(Waiting.Reason.HA_PAUSED);
         mode(HaMode.ACTIVE);
         world.until(60_000, () -> world.on(drained).isEmpty());
+    }
+
+    /** Found by the simulator, seed 7069980. */
+    @Test
+    void moveThatHasLostItsPlaceWhileItWaitedIsGivenUp() {
+        HostId source = world.runningOn(VM);
+        HostId target = elsewhere(VM);
+        VmId there = world.state.vms().keySet().stream()
+                .filter(vm -> target.equals(world.runningOn(vm)))
+                .findFirst()
+                .orElseThrow();
+        mode(HaMode.FREEZE);
+        ask(new Request.MoveVm(VM, target, true));
+        ask(new Request.PutRule(new Rule.Apart(new RuleId("apart"), true, List.of(VM, there))));
+        mode(HaMode.ACTIVE);
+        world.run(10_000);
+
+        assertThat(world.runningOn(VM)).isEqualTo(source);
+        assertThat(world.state.moves()).isEmpty();
+        assertThat(world.state.alarms()).doesNotContainKey("ALARM_MOVE/vm1");
+        assertThat(world.trace).contains("MOVE_FAILED");
     }
 
     @Test

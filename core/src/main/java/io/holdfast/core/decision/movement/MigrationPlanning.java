@@ -1,5 +1,6 @@
 package io.holdfast.core.decision.movement;
 
+import io.holdfast.core.About;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
@@ -163,7 +164,7 @@ public final class MigrationPlanning {
             if (to == null) {
                 Waiting why = Objects.requireNonNull(plan.refused().get(move.vm()));
                 boolean cold = cold(turn, move);
-                wait(
+                refused(
                         turn,
                         move,
                         cold ? RestartPlanning.whyNotStarted(turn, move.vm(), why) : RestartPlanning.named(turn, why));
@@ -174,6 +175,26 @@ public final class MigrationPlanning {
                 start(turn, move, to, busy);
             }
         }
+    }
+
+    /**
+     * A person's move had a place when it was accepted. If other VMs have taken that place since, the move is given up.
+     * Otherwise it would keep its alarm for good, or surprise everybody weeks later.
+     */
+    private static void refused(StepDraft turn, Move move, Waiting why) {
+        boolean taken = why.reason() == Waiting.Reason.RULES || why.reason() == Waiting.Reason.NO_CAPACITY;
+        if (!taken || move.why() != Move.Why.OPERATOR) {
+            wait(turn, move, why);
+            return;
+        }
+        HostId at = Objects.requireNonNull(turn.placements().get(move.vm())).host();
+        turn.tell(
+                Message.MOVE_FAILED,
+                About.of(at, move.vm()),
+                turn.name(move.vm()),
+                turn.name(at),
+                why.reason().message().asArgument(why.arguments()));
+        turn.removeMove(move.vm());
     }
 
     private static int priority(StepDraft turn, VmId id) {
