@@ -177,6 +177,33 @@ class AuditTest {
     }
 
     @Test
+    void nobodyHidesTheRefusalsOfAnother() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager root = TestManager.start(directory, agents, new TestManager.Panel());
+                RestClient noisy = RolesTest.administrator(root, "li.na")) {
+            for (int number = 0; number < 121; number++) {
+                noisy.get("/accounts");
+            }
+            root.post("/clusters", "{}");
+            assertThat(lines(root, "?limit=1").getFirst()).startsWith("root refused POST /clusters");
+        }
+    }
+
+    @Test
+    void anAddressShowsItsServerAndNoSecret() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager root = TestManager.start(directory, agents, new TestManager.Panel())) {
+            root.post("/clusters", """
+                    {"url": "https://vc.example.com/hidden?hidden", "otherUrl": "https://me:hidden/a@b",
+                     "servers": ["ldaps://me:hidden@dc1"], "issuer": "https://me:hidden%s@login"}
+                    """.formatted("x".repeat(500)));
+            assertThat(root.get("/audit").body().toString())
+                    .contains("https://vc.example.com/…", "ldaps://…@dc1")
+                    .doesNotContain("hidden");
+        }
+    }
+
+    @Test
     void aFloodOfRefusalsFillsNoDisk() {
         try (TwinAgents agents = new TwinAgents();
                 TestManager root = TestManager.start(directory, agents, new TestManager.Panel());

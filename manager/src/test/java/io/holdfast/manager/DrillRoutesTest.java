@@ -52,6 +52,7 @@ class DrillRoutesTest {
                         .contains("No standby");
                 assertThat(schedule(manager, -60)).isEqualTo(422);
                 await().atMost(LONG).until(() -> schedule(manager, 1) == 201);
+                assertThat(manager.get("/audit").body().toString()).contains("\"object\":\"drill-schedule ");
                 assertThat(ended(manager, 1).at("/drills/0/result").asText()).isEqualTo("refused");
                 assertThat(manager.get("/alarms").body().toString()).contains("alarm-drill");
 

@@ -93,6 +93,10 @@ class VmBackupRoutesTest {
             assertThat(first.send("PUT", path, policy.formatted(6)).code()).isEqualTo("second-person");
             assertThat(second.send("PUT", path, policy.formatted(0)).code()).isEqualTo("second-person");
             assertThat(second.send("PUT", path, policy.formatted(6)).status()).isEqualTo(200);
+            assertThat(manager.get("/audit").body().at("/items/0/details/changes/0"))
+                    .hasToString(
+                            "{'object':'backup-policy nightly','before':{'keep':{'daily':7}},'after':{'keep':{'daily':6}}}"
+                                    .replace('\'', '"'));
             assertThat(first.send("DELETE", path, null).code()).isEqualTo("second-person");
         }
     }
@@ -117,7 +121,7 @@ class VmBackupRoutesTest {
         assertThat(text("/backup-repositories")).contains("/mnt/nas");
         send(200, "PUT", NAS, ACCESS + ", 'login': 'me', 'loginSecret': 'battery', 'appendOnly': true}");
         assertThat(text("/audit") + text("/backup-repositories"))
-                .contains("loginSecret")
+                .contains("loginSecret", "\"sealedPassword\":\"…\"")
                 .doesNotContain("battery");
         send(409, "POST", NAS + "/backups/" + ended(backUp(), "done") + "/actions/delete", "");
     }

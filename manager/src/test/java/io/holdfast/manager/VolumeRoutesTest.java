@@ -275,9 +275,14 @@ class VolumeRoutesTest {
     void aDownloadIsWholeOnlyIfItsVmStayedOff() throws Exception {
         manager.post("/vms", WEB.formatted("web-download", "business"));
         String path = "/volumes/web-download-disk0/content";
-        assertThat(download(path, () -> {}).get().body().path("text").asText()).isEqualTo("disk");
+        Runnable audited =
+                () -> assertThat(manager.get("/audit?outcome=begun").body().toString())
+                        .as("before the content has left")
+                        .contains(path);
+        assertThat(download(path, audited).get().body().path("text").asText()).isEqualTo("disk");
         await().atMost(Duration.ofSeconds(60))
-                .until(() -> manager.get("/audit").body().toString().contains(path));
+                .until(() ->
+                        manager.get("/audit?outcome=done").body().toString().contains(path));
 
         Future<Answer> torn = download(
                 path,

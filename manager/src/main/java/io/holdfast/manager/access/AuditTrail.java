@@ -2,6 +2,7 @@ package io.holdfast.manager.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.holdfast.manager.leadership.LeadershipView;
@@ -16,6 +17,7 @@ import io.holdfast.manager.store.PendingEntry;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.StorageException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +26,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,10 +36,14 @@ import org.slf4j.LoggerFactory;
  * change in the transaction of the change itself.
  *
  * <p>Refusals cost nothing to whoever causes them, so only so many are kept in a minute; a later entry says how many
- * were left out. Those of strangers are counted apart, so that they can't hide what somebody known has tried.
+ * were left out. Each account and token has a count of its own, and strangers share one. So nobody can hide what
+ * somebody else has tried.
  */
 public final class AuditTrail {
-    /** So many refusals are kept in a minute. */
+    /** The operation whose actor is known only afterwards. */
+    public static final String SIGN_IN = "POST /session";
+
+    /** So many refusals of one actor are kept in a minute. */
     static final int REFUSALS = 60;
 
     private static final long MINUTE = 60_000;
@@ -43,17 +51,10 @@ public final class AuditTrail {
     private static final int FIRST_REFUSAL = 400;
     private static final int KEYLESS_LENGTH = 64;
     private static final Set<String> SECRET = Set.of(
-            "password",
-            "present",
-            "link",
-            "token",
-            "code",
-            "key",
-            "url",
-            "secret",
-            "userdata",
-            "clientdata",
-            "attestation");
+            "password", "present", "link", "token", "code", "key", "secret", "userdata", "clientdata", "attestation");
+    /** The server of an address that holds no login. Its path and its query may be secrets. */
+    private static final Pattern SERVER = Pattern.compile("(https?://[\\w.:\\[\\]-]{1,255})([/?#][^@]*)?");
+
     private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
 
     private final Ledger ledger;
@@ -62,9 +63,10 @@ public final class AuditTrail {
     private final AuditKey key;
     private final JsonMapper json = new JsonMapper();
     private final RecordJson records = new RecordJson();
+    /** Refusals of this minute by actor; those of strangers have the empty name. */
+    private final Map<String, Integer> refusals = new HashMap<>();
+
     private long minute;
-    private int kept;
-    private int keptOfStrangers;
     private long leftOut;
 
     /**
@@ -159,7 +161,7 @@ public final class AuditTrail {
         long left;
         synchronized (this) {
             boolean refusal = outcome != Outcome.DONE && outcome != Outcome.BEGUN;
-            if (refusal && !hasRoom(deed.roles().isEmpty())) {
+            if (refusal && !hasRoom(deed)) {
                 leftOut++;
                 return;
             }
@@ -178,14 +180,15 @@ public final class AuditTrail {
         LOG.info("Audit: {} {} {}", line.actor(), line.outcome(), line.content());
     }
 
-    private boolean hasRoom(boolean stranger) {
+    private boolean hasRoom(Deed deed) {
         long now = wallMillis.getAsLong() / MINUTE;
         if (now != minute) {
             minute = now;
-            kept = 0;
-            keptOfStrangers = 0;
+            refusals.clear();
         }
-        return (stranger ? keptOfStrangers++ : kept++) < REFUSALS;
+        // At a sign-in the actor is any name that was typed.
+        boolean stranger = deed.roles().isEmpty() || deed.operation().equals(SIGN_IN);
+        return refusals.merge(stranger ? "" : deed.actor(), 1, Integer::sum) <= REFUSALS;
     }
 
     private String content(Deed deed, long left, List<AuditChange> changes) {
@@ -252,16 +255,24 @@ public final class AuditTrail {
                 String name = field.getKey().toLowerCase(Locale.ROOT);
                 if (SECRET.stream().anyMatch(name::endsWith)) {
                     field.setValue(TextNode.valueOf("…"));
-                } else if (field.getValue().isTextual()) {
-                    field.setValue(
-                            TextNode.valueOf(withoutLogin(cut(field.getValue().asText()))));
+                } else if (name.endsWith("url")) {
+                    Matcher server = SERVER.matcher(field.getValue().asText());
+                    field.setValue(TextNode.valueOf(server.matches() ? server.group(1) + "/…" : "…"));
                 } else {
-                    hide(field.getValue());
+                    field.setValue(shown(field.getValue()));
                 }
             }
-        } else {
-            node.forEach(AuditTrail::hide);
+        } else if (node instanceof ArrayNode array) {
+            for (int index = 0; index < array.size(); index++) {
+                array.set(index, shown(array.get(index)));
+            }
         }
+    }
+
+    private static JsonNode shown(JsonNode value) {
+        hide(value);
+        // The cut comes last: it could take away the sign by which a login is known.
+        return value.isTextual() ? TextNode.valueOf(cut(withoutLogin(value.asText()))) : value;
     }
 
     /** People write passwords into addresses. */

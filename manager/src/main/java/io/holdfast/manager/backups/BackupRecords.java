@@ -5,6 +5,7 @@ import io.holdfast.core.backup.BackupStatus;
 import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.store.AccessRecord;
+import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.RecordJson;
@@ -34,6 +35,9 @@ public final class BackupRecords {
     public static final Kind<SiteRecovery.LastRun> PLAN_RUN = new Kind<>("recovery-run", SiteRecovery.LastRun.class);
     static final Kind<BackupStatus> STATUS = new Kind<>("backup-status", BackupStatus.class);
     static final Kind<RestoreTests.Remains> TEST = new Kind<>("restore-test", RestoreTests.Remains.class);
+
+    /** People set these, so the audit shows them before and after. */
+    private static final List<Kind<?>> SETTINGS = List.of(REPOSITORY, POLICY, PLAN);
 
     private final Ledger ledger;
     private final LeadershipView leadership;
@@ -89,6 +93,9 @@ public final class BackupRecords {
     public synchronized <T> void put(Kind<T> kind, String id, @Nullable T record) {
         try {
             current();
+            if (SETTINGS.contains(kind)) {
+                AuditedRequest.changes(kind.name() + " " + id, all(kind).get(id), record);
+            }
             ledger.storeAccess(List.of(new AccessRecord(kind.name(), id, record == null ? null : json.write(record))));
             Objects.requireNonNull(known.get(kind)).compute(id, (key, old) -> record);
         } catch (DeposedException lost) {
@@ -97,6 +104,14 @@ public final class BackupRecords {
             knownEpoch = -1;
             throw ProblemException.of(ProblemText.OUTCOME_UNKNOWN);
         }
+    }
+
+    /** The same as {@link #put} for a record that is not the last one of its request. */
+    public <T> void putFirst(Kind<T> kind, String id, @Nullable T record) {
+        AuditedRequest.firstStep(() -> {
+            put(kind, id, record);
+            return true;
+        });
     }
 
     /** Changes a status, unless it is gone or has moved to another repository. */

@@ -37,7 +37,7 @@ public final class BackupSignatures {
 
     /** Accepts the backups in this repository that another site has signed. */
     public synchronized void trust(Repository repository, String key) {
-        records.put(
+        records.putFirst(
                 BackupRecords.KEYS,
                 repository.name(),
                 new TrustedKeys(Stream.concat(otherKeys(repository), Stream.of(key))
@@ -49,7 +49,7 @@ public final class BackupSignatures {
     /** Forgets the keys of other sites for this repository. */
     public synchronized void forget(Repository repository) {
         if (otherKeys(repository).findAny().isPresent()) {
-            records.put(BackupRecords.KEYS, repository.name(), null);
+            records.putFirst(BackupRecords.KEYS, repository.name(), null);
         }
     }
 

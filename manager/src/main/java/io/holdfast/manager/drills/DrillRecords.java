@@ -9,6 +9,7 @@ import io.holdfast.core.drill.DrillTarget;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.store.AccessRecord;
+import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.RecordJson;
@@ -122,6 +123,11 @@ public final class DrillRecords {
     }
 
     void put(String id, @Nullable DrillSchedule schedule) {
+        DrillSchedule before = schedules.stream()
+                .filter(old -> old.id().equals(id))
+                .findFirst()
+                .orElse(null);
+        AuditedRequest.changes(SCHEDULE + " " + id, before, schedule);
         store(List.of(new AccessRecord(SCHEDULE, id, schedule == null ? null : json.write(schedule))));
     }
 

@@ -35,9 +35,6 @@ public final class Doorkeeper {
     private static final int FIRST_FAILURE = 500;
     private static final String TYPED_NAME = "holdfast.typed-name";
     private static final String ENDED_TOKENS = "holdfast.ended-tokens";
-    /** Who signs in is known only afterwards, and a wrong password is stored too. */
-    private static final String SIGN_IN = "POST /session";
-
     private static final String CALLER = "holdfast.caller";
     private static final String BEARER = "Bearer ";
     /** Before root's signature ({@code RootSignatures}). */
@@ -103,7 +100,13 @@ public final class Doorkeeper {
         } else if (ENDS_LEADERSHIP.contains(operation)) {
             audit.keep(deed, Outcome.BEGUN);
             handler.handle(context);
-        } else if (operation.equals(SIGN_IN)) {
+        } else if (operation.startsWith("GET ")) {
+            // A download is kept before its first byte. It may last hours, and its caller can break it off.
+            audit.keep(deed, Outcome.BEGUN);
+            handler.handle(context);
+            audit.keep(deed, Outcome.DONE);
+        } else if (operation.equals(AuditTrail.SIGN_IN)) {
+            // Who signs in is known only afterwards, and a wrong password is stored too.
             handler.handle(context);
             audit.keep(deed(context, operation, 0, ""), Outcome.DONE);
         } else {
@@ -161,7 +164,9 @@ public final class Doorkeeper {
                 context.path() + (operation.endsWith("/disks/{disk}/content") ? "?" + context.queryString() : ""),
                 // Some type their password where the name belongs. What a volume is to hold has been read piece by
                 // piece.
-                operation.equals(SIGN_IN) || FrontDoor.isContent(context) ? new byte[0] : context.bodyAsBytes(),
+                operation.equals(AuditTrail.SIGN_IN) || FrontDoor.isContent(context)
+                        ? new byte[0]
+                        : context.bodyAsBytes(),
                 status,
                 code);
     }

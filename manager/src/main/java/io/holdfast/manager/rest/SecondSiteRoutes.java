@@ -86,7 +86,7 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecov
         List<RecoveryPlan> added = site.plans(backups.repository(context), backup).stream()
                 .filter(plan -> !records().all(BackupRecords.PLAN).containsKey(plan.name()))
                 .toList();
-        added.forEach(plan -> records().put(BackupRecords.PLAN, plan.name(), plan));
+        added.forEach(plan -> records().putFirst(BackupRecords.PLAN, plan.name(), plan));
         BackupSettingsRoutes.items(context, added.stream().map(this::view));
     }
 
@@ -107,7 +107,7 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecov
 
     private void remove(Context context) {
         String name = plan(context).name();
-        records().put(BackupRecords.PLAN_RUN, name, null);
+        records().putFirst(BackupRecords.PLAN_RUN, name, null);
         records().put(BackupRecords.PLAN, name, null);
         context.status(204);
     }
