@@ -182,7 +182,8 @@ public final class Manager implements AutoCloseable {
                 () -> Optional.ofNullable(arbiter),
                 sightings,
                 hostSights,
-                new OwnFiles(settings.state())));
+                new OwnFiles(settings.state()),
+                this::webCertificateEnds));
         RestViews views = new RestViews(
                 new InventoryView(sightings), new VmView(sightings, readiness::protection), new StoryView(ledger));
         hub = new EventHub(UUID.randomUUID().toString().substring(0, 8));
@@ -296,6 +297,10 @@ public final class Manager implements AutoCloseable {
             LOG.info("Nobody can sign in yet. As root, on this machine: \"holdfast account link admin\" prints a link");
         }
         leading.compete();
+    }
+
+    private @Nullable Long webCertificateEnds() {
+        return certificate == null ? null : certificate.installedEnds();
     }
 
     private int hosts() {

@@ -98,6 +98,9 @@ class HttpsTest {
                     .doesNotContain("PRIVATE");
             assertThat(curl(manager, "https", ELSEWHERE, "/api/v1/hosts", "--cacert", certificate))
                     .contains("200 OK");
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> curl(manager, "http", "127.0.0.1", "/api/v1/alarms")
+                            .contains("The certificate of HTTPS ends"));
             String other = Files.readString(directory.resolve("state/pki/web.key"));
             new JsonMapper().writeValue(body.toFile(), Map.of("certificate", chain, "key", other));
             assertThat(curl(manager, "http", "127.0.0.1", "/api/v1/certificate", put))

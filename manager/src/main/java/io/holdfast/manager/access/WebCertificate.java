@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,6 +119,16 @@ public final class WebCertificate implements AutoCloseable {
     /** What is shown now. */
     public Presented presented() {
         return presented;
+    }
+
+    /** When the installed certificate ends, in wall milliseconds; null: none is installed. */
+    public @Nullable Long installedEnds() {
+        Presented now = presented;
+        try {
+            return now.installed() ? (Long) now.first().getNotAfter().getTime() : null;
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("the certificate was read when it was taken up", impossible);
+        }
     }
 
     private synchronized void takeUp() {

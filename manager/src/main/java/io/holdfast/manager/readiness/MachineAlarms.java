@@ -28,13 +28,19 @@ final class MachineAlarms {
 
     private final HostSights hosts;
     private final OwnFiles files;
+    private final Supplier<@Nullable Long> webCertificateEnds;
 
     /** Null: there is one management node. */
     private final @Nullable Supplier<SupervisorWatch.Sight> supervisor;
     /** By the alarm's key. */
     private final Map<String, Long> since = new ConcurrentHashMap<>();
 
-    MachineAlarms(HostSights hosts, OwnFiles files, @Nullable Supplier<SupervisorWatch.Sight> supervisor) {
+    MachineAlarms(
+            HostSights hosts,
+            OwnFiles files,
+            Supplier<@Nullable Long> webCertificateEnds,
+            @Nullable Supplier<SupervisorWatch.Sight> supervisor) {
+        this.webCertificateEnds = webCertificateEnds;
         this.supervisor = supervisor;
         this.hosts = hosts;
         this.files = files;
@@ -44,6 +50,7 @@ final class MachineAlarms {
         List<Alarm> found = new ArrayList<>();
         disk(found, "manager", "manager", files.disk(), wallMillis);
         certificate(found, "manager", "manager", files.certificateEnds(), wallMillis);
+        certificate(found, "web", "HTTPS", webCertificateEnds.get(), wallMillis);
         if (supervisor != null) {
             nodes(found, supervisor.get().document(), wallMillis);
             Long ends = files.databaseCertificatesEnd();

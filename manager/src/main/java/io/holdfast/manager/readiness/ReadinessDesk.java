@@ -72,6 +72,8 @@ public final class ReadinessDesk implements AutoCloseable {
      *
      * @param supervisor of this node of a pair; null: there is one management node
      * @param arbiter empty while this manager starts
+     * @param webCertificateEnds the end of the certificate that somebody has installed, in wall milliseconds; null:
+     *     none
      */
     public record Parts(
             Clusters clusters,
@@ -81,11 +83,12 @@ public final class ReadinessDesk implements AutoCloseable {
             Supplier<Optional<ArbiterPlacer>> arbiter,
             Sightings sightings,
             HostSights hosts,
-            OwnFiles files) {}
+            OwnFiles files,
+            Supplier<@Nullable Long> webCertificateEnds) {}
 
     public ReadinessDesk(Parts parts) {
         this.parts = parts;
-        machines = new MachineAlarms(parts.hosts(), parts.files(), parts.supervisor());
+        machines = new MachineAlarms(parts.hosts(), parts.files(), parts.webCertificateEnds(), parts.supervisor());
     }
 
     /** What the hosts show of themselves. */

@@ -37,7 +37,7 @@ class MachineAlarmsTest {
 
     @Test
     void fullDiskAndWrongClockAreToldSinceTheyBeganUntilTheyEnd() {
-        MachineAlarms alarms = new MachineAlarms(hosts, new OwnFiles(state.resolve("missing")), null);
+        MachineAlarms alarms = new MachineAlarms(hosts, new OwnFiles(state.resolve("missing")), () -> null, null);
         hosts.disk(HOST, new DiskSpace(30 * GIB, 1000 * GIB, false));
         hosts.clock(HOST, 1_002_000);
         assertThat(alarms.alarms(states, 5000))
@@ -67,7 +67,7 @@ class MachineAlarmsTest {
     @Test
     void aPairWithoutTlsOrWithCertificatesThatEndIsAnAlarm(@TempDir Path own) throws Exception {
         MachineAlarms alarms =
-                new MachineAlarms(new HostSights(() -> 0), new OwnFiles(own), () -> SupervisorWatch.NONE);
+                new MachineAlarms(new HostSights(() -> 0), new OwnFiles(own), () -> null, () -> SupervisorWatch.NONE);
         long now = System.currentTimeMillis();
         assertThat(alarms.alarms(List.of(), now)).extracting(Alarm::message).contains(Message.ALARM_REPLICATION_PLAIN);
         Files.writeString(own.resolve(DatabaseAuthority.ARBITER_FILE), new DatabaseAuthority().issue("arbiter"));
