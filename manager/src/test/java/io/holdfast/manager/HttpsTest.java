@@ -58,8 +58,8 @@ class HttpsTest {
                     .startsWith("0 HTTP/1.1 308")
                     .contains("Location: https://" + ELSEWHERE + ":" + manager.restPort() + "/api/v1/hosts?x=1");
             assertThat(curl(manager, "http", ELSEWHERE, "/api/v1/status"))
-                    .as("management nodes ask each other")
-                    .startsWith("0 HTTP/1.1 200");
+                    .startsWith("0 HTTP/1.1 308")
+                    .doesNotContain("version");
             assertThat(curl(manager, "http", "127.0.0.1", "/api/v1/hosts"))
                     .as("programs of the node")
                     .startsWith("0 HTTP/1.1 200");

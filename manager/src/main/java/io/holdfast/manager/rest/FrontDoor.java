@@ -65,14 +65,14 @@ final class FrontDoor implements Handler {
         }
     }
 
-    /** Plain are only programs of this machine, and what management nodes ask each other: who leads. */
+    /** Only programs of this machine may speak plain HTTP: nothing of that reaches a network. */
     private static void secure(Context context) {
         context.header("Content-Security-Policy", POLICY);
         context.header("X-Content-Type-Options", "nosniff");
         context.header("Referrer-Policy", "same-origin");
         if (context.req().isSecure()) {
             context.header("Strict-Transport-Security", "max-age=31536000");
-        } else if (!SameMachine.asks(context) && !context.path().equals("/api/v1/status")) {
+        } else if (!SameMachine.asks(context)) {
             String query = context.queryString();
             context.header(
                     "Location",

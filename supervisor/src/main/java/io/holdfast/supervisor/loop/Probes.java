@@ -196,9 +196,12 @@ final class Probes {
     Seen vipReached() throws InterruptedException {
         URI status = settings.managerStatus();
         URI through = URI.create("http://" + settings.vip().address() + ":" + status.getPort() + status.getPath());
-        HttpProbe.Result result = http.get(through, HTTP_LIMIT);
-        boolean reached = result instanceof HttpProbe.Result.Answer(int code, String _) && code == 200;
-        return evidence(Evidence.VIP_REACHED, reached, through.toString());
+        return evidence(Evidence.VIP_REACHED, isManager(http.get(through, HTTP_LIMIT)), through.toString());
+    }
+
+    /** A manager with HTTPS only redirects. That is enough to know that the address leads to it. */
+    static boolean isManager(HttpProbe.Result result) {
+        return result instanceof HttpProbe.Result.Answer(int code, String _) && (code == 200 || code == 308);
     }
 
     Seen arbiter() {
