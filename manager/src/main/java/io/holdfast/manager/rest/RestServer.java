@@ -15,6 +15,7 @@ import io.javalin.util.JavalinException;
 import io.javalin.websocket.WsConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +75,7 @@ public final class RestServer implements AutoCloseable {
             config.jetty.modifyServer(server -> {
                 server.setStopTimeout(500);
                 server.setErrorHandler(errors);
-                server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, server));
+                server.addBean(new ConnectionShares(MOST_CONNECTIONS, server, InetAddress::isLoopbackAddress));
             });
             config.jetty.modifyServletContextHandler(servlets -> servlets.setErrorHandler(errors));
             config.jetty.modifyHttpConfiguration(RestServer::limit);
