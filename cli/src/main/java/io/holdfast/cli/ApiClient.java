@@ -2,8 +2,10 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -74,7 +76,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /**
-     * Asks over this Unix socket whenever a manager listens there. Streams and uploads keep to the port and the key.
+     * Asks over this Unix socket whenever a manager listens there.
      *
      * @param socket of the same manager as the server; null: none
      */
@@ -148,36 +150,50 @@ public final class ApiClient implements AutoCloseable {
 
     /** Sends a file as what is at the path; the body of the answer. */
     public String upload(String path, InputStream content, long length) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(address(path))
-                .timeout(UPLOAD_TIMEOUT)
-                .header("Content-Type", "application/octet-stream")
-                .PUT(BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> content), length));
-        headers("PUT", path, RootSignature.STREAM).forEach(request::header);
         try {
-            HttpResponse<String> answer = http().send(request.build(), BodyHandlers.ofString(StandardCharsets.UTF_8));
-            if (answer.statusCode() >= FIRST_ERROR_STATUS) {
-                throw ApiException.refused(Problem.of(answer.statusCode(), answer.body()));
-            }
-            return answer.body();
+            return open(path, Map.of("Content-Type", "application/octet-stream"), content, length)
+                    .text();
         } catch (IOException lost) {
             throw ApiException.unreachable(server, lost);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw ApiException.unreachable(server, interrupted);
         }
     }
 
     /** Opens the file at the path. Reading throws when less comes than was announced. */
-    HttpResponse<InputStream> download(String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(address(path)).timeout(UPLOAD_TIMEOUT);
-        headers("GET", path, RootSignature.hash("")).forEach(request::header);
+    Transport.Stream download(String path) {
+        return open(path, Map.of(), null, 0);
+    }
+
+    /** @param content what a PUT sends; null: the request is a GET */
+    private Transport.Stream open(String path, Map<String, String> more, @Nullable InputStream content, long length) {
+        String method = content == null ? "GET" : "PUT";
+        Map<String, String> headers = new HashMap<>(more);
+        headers.put("Accept-Language", language);
         try {
-            HttpResponse<InputStream> answer = http().send(request.build(), BodyHandlers.ofInputStream());
-            if (answer.statusCode() >= FIRST_REDIRECT_STATUS) {
-                throw ApiException.refused(Problem.of(
-                        answer.statusCode(), new String(answer.body().readAllBytes(), StandardCharsets.UTF_8)));
+            RootSocket socket = rootSocket;
+            InputStream sent = content == null ? InputStream.nullInputStream() : content;
+            Transport.Stream answer = socket == null
+                    ? null
+                    : new RootSocket(socket.path(), UPLOAD_TIMEOUT).open(method, address(path), headers, sent, length);
+            if (answer == null) {
+                HttpRequest.Builder request =
+                        HttpRequest.newBuilder(address(path)).timeout(UPLOAD_TIMEOUT);
+                if (content != null) {
+                    request.PUT(BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> sent), length));
+                }
+                headers.putAll(headers(method, path, content == null ? RootSignature.hash("") : RootSignature.STREAM));
+                headers.forEach(request::header);
+                HttpResponse<InputStream> response = http().send(request.build(), BodyHandlers.ofInputStream());
+                answer = new Transport.Stream(response.statusCode(), response.body(), response.headers()::firstValue);
             }
-            return answer;
+            if (answer.status() < FIRST_REDIRECT_STATUS) {
+                return answer;
+            }
+            String body = answer.text();
+            // Content that has been read can't be sent again.
+            if (content == null && standsBy(answer.status(), body)) {
+                return open(path, more, null, 0);
+            }
+            throw ApiException.refused(Problem.of(answer.status(), body));
         } catch (IOException lost) {
             throw ApiException.unreachable(server, lost);
         } catch (InterruptedException interrupted) {
@@ -197,29 +213,15 @@ public final class ApiClient implements AutoCloseable {
      * @param lastEventId where to go on; empty begins with a snapshot
      */
     public void events(String lastEventId, BooleanSupplier goOn, ServerSentEvents.Handler handler) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(address("/events/stream")).header("Accept", "text/event-stream");
-        headers("GET", "/events/stream", RootSignature.hash("")).forEach(request::header);
+        Map<String, String> headers = new HashMap<>(Map.of("Accept", "text/event-stream"));
         if (!lastEventId.isEmpty()) {
-            request.header("Last-Event-ID", lastEventId);
+            headers.put("Last-Event-ID", lastEventId);
         }
-        try {
-            HttpResponse<Stream<String>> response = http().send(request.build(), BodyHandlers.ofLines());
-            try (Stream<String> lines = response.body()) {
-                if (response.statusCode() >= FIRST_REDIRECT_STATUS) {
-                    String body = lines.collect(Collectors.joining("\n"));
-                    if (standsBy(response.statusCode(), body)) {
-                        events(lastEventId, goOn, handler);
-                        return;
-                    }
-                    throw ApiException.refused(Problem.of(response.statusCode(), body));
-                }
-                ServerSentEvents.read(lines.iterator(), goOn, handler);
-            }
+        InputStream body = open("/events/stream", headers, null, 0).body();
+        try (BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
+            ServerSentEvents.read(reader.lines().iterator(), goOn, handler);
         } catch (IOException | UncheckedIOException lost) {
             throw ApiException.unreachable(server, lost);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 

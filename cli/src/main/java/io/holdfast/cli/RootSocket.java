@@ -1,10 +1,12 @@
 package io.holdfast.cli;
 
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
@@ -25,11 +27,17 @@ import org.jspecify.annotations.Nullable;
  * One request over the Unix socket of this node's manager, where root needs no key. Neither HTTP client of the JDK
  * speaks over such a socket, so this class frames the messages itself (RFC 9112).
  *
- * @param limit for the whole exchange
+ * @param limit for the whole exchange; of a stream, until its answer begins
  */
 record RootSocket(Path path, Duration limit) {
     private static final int NO_CONTENT = 204;
     private static final int HEXADECIMAL = 16;
+    private static final int PIECE = 64 * 1024;
+
+    /** Makes something of an answer that has begun. */
+    private interface Reading<T> {
+        T of(Transport.Stream answer) throws IOException;
+    }
 
     /**
      * @param body empty: none
@@ -38,23 +46,54 @@ record RootSocket(Path path, Duration limit) {
      */
     Transport.@Nullable Answer send(String method, URI address, Map<String, String> headers, String body)
             throws IOException {
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        return exchange(
+                head(method, address, headers, bytes.length),
+                new ByteArrayInputStream(bytes),
+                answer -> new Transport.Answer(answer.status(), answer.text(), answer.header()));
+    }
+
+    /** The same for content or answers that do not fit the memory. The caller closes the answer's body. */
+    Transport.@Nullable Stream open(
+            String method, URI address, Map<String, String> headers, InputStream content, long length)
+            throws IOException {
+        return exchange(head(method, address, headers, length), content, answer -> answer);
+    }
+
+    private <T> @Nullable T exchange(byte[] head, InputStream content, Reading<T> reading) throws IOException {
         if (!Files.exists(path)) {
             return null;
         }
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            Thread timer = Thread.ofPlatform().daemon().start(() -> closeWhenLate(channel));
+        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        Thread timer = Thread.ofPlatform().daemon().start(() -> closeWhenLate(channel));
+        T result = null;
+        try {
+            if (connects(channel)) {
+                write(channel, head, content);
+                result = reading.of(answer(new BufferedInputStream(Channels.newInputStream(channel))));
+            }
+            return result;
+        } catch (ClosedChannelException late) {
+            throw new SocketTimeoutException(path + " gave no answer in " + limit.toSeconds() + " s");
+        } catch (IllegalArgumentException | IndexOutOfBoundsException garbled) {
+            throw new IOException("the answer of " + path + " is not HTTP", garbled);
+        } finally {
+            timer.interrupt();
+            if (result == null) {
+                channel.close();
+            }
+        }
+    }
+
+    /** A manager that refuses an upload stops reading it. Its answer says why. */
+    private static void write(SocketChannel channel, byte[] head, InputStream content) throws IOException {
+        InputStream request = new SequenceInputStream(new ByteArrayInputStream(head), content);
+        OutputStream out = Channels.newOutputStream(channel);
+        for (byte[] piece = request.readNBytes(PIECE); piece.length > 0; piece = request.readNBytes(PIECE)) {
             try {
-                if (!connects(channel)) {
-                    return null;
-                }
-                Channels.newOutputStream(channel).write(request(method, address, headers, body));
-                return answer(new BufferedInputStream(Channels.newInputStream(channel)));
-            } catch (ClosedChannelException late) {
-                throw new SocketTimeoutException(path + " gave no answer in " + limit.toSeconds() + " s");
-            } catch (IllegalArgumentException | IndexOutOfBoundsException garbled) {
-                throw new IOException("the answer of " + path + " is not HTTP", garbled);
-            } finally {
-                timer.interrupt();
+                out.write(piece);
+            } catch (IOException refused) {
+                return;
             }
         }
     }
@@ -77,7 +116,7 @@ record RootSocket(Path path, Duration limit) {
         }
     }
 
-    private static byte[] request(String method, URI address, Map<String, String> headers, String body) {
+    private static byte[] head(String method, URI address, Map<String, String> headers, long length) {
         URI ascii = URI.create(address.toASCIIString());
         StringBuilder text = new StringBuilder(method).append(' ').append(ascii.getRawPath());
         if (ascii.getRawQuery() != null) {
@@ -86,49 +125,82 @@ record RootSocket(Path path, Duration limit) {
         text.append(" HTTP/1.1\r\nHost: ").append(ascii.getRawAuthority());
         headers.forEach(
                 (name, value) -> text.append("\r\n").append(name).append(": ").append(value));
-        text.append("\r\nContent-Length: ").append(body.getBytes(StandardCharsets.UTF_8).length);
-        return text.append("\r\n\r\n").append(body).toString().getBytes(StandardCharsets.UTF_8);
+        text.append("\r\nContent-Length: ").append(length);
+        return text.append("\r\n\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Transport.Answer answer(InputStream in) throws IOException {
+    private static Transport.Stream answer(InputStream in) throws IOException {
         int status = Integer.parseInt(line(in).split(" ", -1)[1]);
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String line = line(in); !line.isEmpty(); line = line(in)) {
             String[] field = line.split(":", 2);
             headers.putIfAbsent(field[0], field[1].strip());
         }
-        String body = status == NO_CONTENT ? "" : new String(body(in, headers), StandardCharsets.UTF_8);
-        return new Transport.Answer(status, body, name -> Optional.ofNullable(headers.get(name)));
-    }
-
-    private static byte[] body(InputStream in, Map<String, String> headers) throws IOException {
-        if (!headers.containsKey("Transfer-Encoding")) {
-            String length = headers.get("Content-Length");
-            return length == null ? in.readAllBytes() : exactly(in, Integer.parseInt(length));
-        }
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        int size;
-        do {
-            size = Integer.parseInt(line(in), HEXADECIMAL);
-            all.writeBytes(exactly(in, size));
-            line(in);
-        } while (size > 0);
-        return all.toByteArray();
+        return new Transport.Stream(
+                status, new Body(in, status, headers), name -> Optional.ofNullable(headers.get(name)));
     }
 
     private static String line(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
-        for (byte next = exactly(in, 1)[0]; next != '\n'; next = exactly(in, 1)[0]) {
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                throw brokenOff();
+            }
             line.append((char) next);
         }
         return line.toString().strip();
     }
 
-    private static byte[] exactly(InputStream in, int length) throws IOException {
-        byte[] bytes = in.readNBytes(length);
-        if (bytes.length < length) {
-            throw new EOFException("the answer broke off");
+    private static EOFException brokenOff() {
+        return new EOFException("the answer broke off");
+    }
+
+    /** The body of an answer. Reading throws when less comes than was announced. */
+    private static final class Body extends InputStream {
+        private final InputStream in;
+        private boolean moreChunks;
+        /** Bytes of the body or of its present chunk; negative: all until the connection ends. */
+        private long left;
+
+        Body(InputStream in, int status, Map<String, String> headers) {
+            this.in = in;
+            moreChunks = headers.containsKey("Transfer-Encoding");
+            left = moreChunks || status == NO_CONTENT
+                    ? 0
+                    : Long.parseLong(headers.getOrDefault("Content-Length", "-1"));
         }
-        return bytes;
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = readNBytes(1);
+            return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (left < 0) {
+                return in.read(into, offset, length);
+            }
+            if (left == 0 && moreChunks) {
+                String size = line(in);
+                // An empty line ends the chunk before.
+                left = Long.parseLong(size.isEmpty() ? line(in) : size, HEXADECIMAL);
+                moreChunks = left > 0;
+            }
+            if (left == 0) {
+                return -1;
+            }
+            int got = in.read(into, offset, (int) Math.min(length, left));
+            if (got < 0) {
+                throw brokenOff();
+            }
+            left -= got;
+            return got;
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
     }
 }

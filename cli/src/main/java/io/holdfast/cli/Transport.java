@@ -40,6 +40,16 @@ final class Transport {
     /** @param header gives the first value of a header by its name */
     record Answer(int status, String body, Function<String, Optional<String>> header) {}
 
+    /** An answer whose body is still arriving. */
+    record Stream(int status, InputStream body, Function<String, Optional<String>> header) {
+        /** Reads the whole body, and closes it. */
+        String text() throws IOException {
+            try (body) {
+                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            }
+        }
+    }
+
     /** @param body null: none */
     Answer send(String method, URI address, Map<String, String> headers, @Nullable String body)
             throws IOException, InterruptedException {

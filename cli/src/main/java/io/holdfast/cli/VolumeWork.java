@@ -79,7 +79,7 @@ record VolumeWork(Holdfast root) {
             Progress.Step step = progress.begin(session.words().of("volume.downloading", Json.string(volume, "name")));
             var answer = session.api().download(ApiClient.path("volumes", Json.string(volume, "id"), "content"));
             String size = Bytes.text(
-                    answer.headers().firstValueAsLong("Content-Length").orElse(0));
+                    answer.header().apply("Content-Length").map(Long::parseLong).orElse(0L));
             try (InputStream content = new Counted(answer.body(), got -> step.detail(Bytes.text(got) + " / " + size));
                     FileOutputStream out = new FileOutputStream(part.toFile())) {
                 content.transferTo(out);

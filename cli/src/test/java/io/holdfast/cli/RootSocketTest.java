@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
@@ -15,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -67,6 +70,35 @@ class RootSocketTest {
                 .startsWith("PATCH /api/v1/vms/a%20b?c=d HTTP/1.1\r\n")
                 .endsWith("Content-Length: 11\r\n\r\n{\"a\":\"名\"}")
                 .doesNotContain("Authorization");
+    }
+
+    @Test
+    void uploadsDownloadsAndEventsCarryNoKeyEither() throws Exception {
+        var upload = answer("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}");
+        assertThat(api.upload("/a", new ByteArrayInputStream(new byte[] {'x'}), 1))
+                .isEqualTo("{}");
+        assertThat(upload.get()).startsWith("PUT /api/v1/a ").endsWith("Content-Length: 1\r\n\r\nx");
+
+        var download = answer("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\ndisk");
+        assertThatThrownBy(api.download("/a")::text).hasMessage("the answer broke off");
+
+        var stream = answer("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n8\r\ndata:a\n\n");
+        List<String> events = new ArrayList<>();
+        api.events("7", () -> false, (_, _, data) -> events.add(data));
+        assertThat(events).as("without waiting for the next chunk").containsExactly("a");
+        assertThat(stream.get()).contains("Last-Event-ID: 7");
+        assertThat(upload.get() + download.get() + stream.get()).doesNotContain("Authorization");
+    }
+
+    @Test
+    void aRefusedUploadSaysWhy() throws Exception {
+        String problem = "{\"title\":\"No room\",\"code\":\"full\"}";
+        var request = answer("HTTP/1.1 409 No\r\nContent-Length: " + problem.length() + "\r\n\r\n" + problem);
+        assertThatThrownBy(() -> api.upload("/a", new ByteArrayInputStream(new byte[4 << 20]), 4 << 20))
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refused -> assertThat(refused.problem().code()).isEqualTo("full"));
+        assertThat(request.get()).startsWith("PUT");
     }
 
     @Test
