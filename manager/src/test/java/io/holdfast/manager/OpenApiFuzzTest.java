@@ -54,6 +54,7 @@ class OpenApiFuzzTest {
                 Client client = future.get();
                 sent += client.sent;
                 wrong.addAll(client.wrong);
+                System.out.println(client.name + " got 502 or 503 for " + client.excused);
                 Map<String, Integer> stored = stored(root, client.name);
                 // Nobody was told how these ended.
                 stored.keySet().removeAll(client.unknown);
@@ -90,6 +91,9 @@ class OpenApiFuzzTest {
         final List<String> wrong = new ArrayList<>();
         /** Changes that were answered as carried out, by operation. */
         final Map<String, Integer> done = new TreeMap<>();
+
+        /** Answers with 502 or 503. They depend on how the clients meet, and on the machine's speed. */
+        final List<String> excused = new ArrayList<>();
 
         final Set<String> unknown = new HashSet<>();
         int sent;
@@ -140,6 +144,9 @@ class OpenApiFuzzTest {
             if (answer.status() >= 500 && !List.of(502, 503).contains(answer.status())) {
                 wrong.add(what);
                 return true;
+            }
+            if (answer.status() >= 500) {
+                excused.add(operation.name() + " " + answer.code());
             }
             if (answer.status() == 503) {
                 unknown.add(operation.name());

@@ -277,7 +277,6 @@ final class TwinHost {
                 running.put(
                         command.getResumeVm().getVmId(), command.getResumeVm().getRun());
             case ACKNOWLEDGE_ENDED -> ended.remove(command.getAcknowledgeEnded().getVmId());
-            case OPEN_SCREEN -> result.setOutcome(Outcome.REFUSED).setMessage("a twin has no screen");
             case PROBE_PEER -> result.setPeerAnswer(PeerAnswer.PEER_SILENT);
             case CEPH -> result.setCephStatus(world.ceph);
             case PROBE_DATASTORE -> {

@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Raw disks that twin hosts receive, and volumes that they send. */
+/** Raw disks that twin hosts receive, volumes that they send, and their screens, which stay dark. */
 final class TwinTransfers {
     /** Downloads of volumes named web-download…, for the test to feed. */
     final BlockingQueue<StreamObserver<Carried>> downloads = new LinkedBlockingQueue<>();
@@ -34,6 +34,8 @@ final class TwinTransfers {
         CommandResult.Builder result = CommandResult.newBuilder().setOperationId(command.getOperationId());
         if (command.getSendVolume().getFile().startsWith("web-download")) {
             new Sending(host, manager).call.onNext(greeting);
+        } else if (command.hasOpenScreen()) {
+            manager.dialled(host, new TwinHost.TwinCall()).onNext(greeting);
         } else if (command.hasSendVolume()) {
             manager.resulted(host, result.setOutcome(Outcome.FAILED).build());
         } else if (command.getReceiveVolume().getRawDisk()) {
