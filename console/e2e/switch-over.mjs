@@ -158,11 +158,20 @@ async function stayed() {
   if (pageErrors.length) throw new Failed("no-page-error", pageErrors[0]);
 }
 
+/** The lab's managers also let in who shows no session. So only the manager's word on who asks proves one. */
+async function signedIn(name) {
+  if (!process.env.HOLDFAST_SIGN_IN) return;
+  const session = await see(name, () => page.evaluate(() => fetch("/api/v1/session").then((answer) => answer.json())));
+  if (session.kind !== "account") throw new Failed(name, JSON.stringify(session));
+  ok(name, `as ${session.name}`);
+}
+
 let passed = false;
 try {
   const before = await untilReady();
   await follow(before, await order());
   await stayed();
+  await signedIn("still-signed-in");
   passed = true;
 } catch (error) {
   say(`FAIL ${error instanceof Failed ? error.message : `unexpected ${error.message}`}`);

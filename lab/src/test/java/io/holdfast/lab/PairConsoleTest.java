@@ -46,6 +46,7 @@ final class PairConsoleTest {
 
         assertThat(browser.exitValue()).as("what the page showed: %s", lines).isZero();
         assertThat(lines).contains("RESULT passed").anyMatch(line -> line.startsWith("OK stayed-connected"));
+        assertThat(lines).anyMatch(line -> line.startsWith("OK still-signed-in"));
         assertThat(PairLab.pair().active().name())
                 .as("the VIP has moved for real")
                 .isNotEqualTo(before);
