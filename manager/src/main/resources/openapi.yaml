@@ -24,7 +24,7 @@ paths:
       x-role: open
       security: []
       summary: The manager itself and the cluster in figures
-      description: Who has not signed in is told only who leads, as the management nodes ask each other.
+      description: Who has not signed in is told only who leads, as the supervisor asks.
       responses:
         '200': {description: Status, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}
         default: {$ref: '#/components/responses/Problem'}
