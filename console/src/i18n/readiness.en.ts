@@ -35,6 +35,7 @@ export const readinessEn = {
     moves: "Recommendations",
     none: "No allowed move is worth its cost now.",
     gain: "Gain",
+    swap: "Swap with {{name}}",
     points: "{{points}} points",
     cost: "Memory to copy",
     apply: "Apply",

@@ -35,6 +35,7 @@ export const readinessZh = {
     moves: "迁移建议",
     none: "当前没有值得执行且允许执行的迁移。",
     gain: "收益",
+    swap: "与 {{name}} 互换",
     points: "{{points}} 个百分点",
     cost: "需复制的内存",
     apply: "应用",

@@ -84,7 +84,10 @@ export function BalanceView({
               { title: words.t("whatIf.to"), dataIndex: "to", render: side },
               {
                 title: words.t("balance.gain"),
-                render: (_, move) => words.t("balance.points", { points: formats.decimal(100 * move.gain) }),
+                render: (_, move) =>
+                  move.swapWith
+                    ? words.t("balance.swap", { name: move.swapWith.name })
+                    : words.t("balance.points", { points: formats.decimal(100 * move.gain) }),
               },
               { title: words.t("balance.cost"), dataIndex: "memoryBytes", render: formats.bytes },
               {

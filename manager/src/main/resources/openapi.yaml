@@ -3811,7 +3811,8 @@ components:
               vm: {$ref: '#/components/schemas/Reference'}
               from: {$ref: '#/components/schemas/LoadChange'}
               to: {$ref: '#/components/schemas/LoadChange'}
-              gain: {type: number, description: By how much the load of the fuller host falls}
+              gain: {type: number, description: By how much the load of the fuller host falls. The first move of a swap may lose}
+              swapWith: {$ref: '#/components/schemas/Reference', description: 'The move begins a swap, and pays only if this VM makes the next move'}
               memoryBytes: {type: integer, format: int64, description: What the move has to copy}
     Prediction:
       type: object

@@ -113,8 +113,8 @@ final class BalanceComparison {
         Balancer balancer = new Balancer(problem, 4);
         int moves = 0;
         for (Recommendation move = balancer.best(); move != null; move = balancer.best()) {
-            balancer.apply(move);
-            moves++;
+            move.moves().forEach(balancer::apply);
+            moves += move.moves().size();
         }
         return new Found(peak(balancer), moves);
     }

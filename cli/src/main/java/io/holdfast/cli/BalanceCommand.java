@@ -99,7 +99,9 @@ final class BalanceCommand implements Callable<Integer> {
                     Json.string(move, "vm", "name"),
                     side(move.path("from")),
                     side(move.path("to")),
-                    percent(move, "gain"),
+                    move.has("swapWith")
+                            ? words.of("balance.swap", Json.string(move, "swapWith", "name"))
+                            : percent(move, "gain"),
                     Bytes.text(move.path("memoryBytes").asLong()));
         }
         moves.print(

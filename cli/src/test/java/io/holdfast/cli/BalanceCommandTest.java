@@ -30,6 +30,13 @@ class BalanceCommandTest {
     }
 
     @Test
+    void theFirstMoveOfASwapNamesTheSecond() {
+        server.text("GET /clusters/default/balance", 200, """
+                {"moves": [{"vm": {"name": "db"}, "gain": -0.1, "swapWith": {"name": "web"}}]}""");
+        assertThat(Run.of(server, "balance").out()).contains("swap with web");
+    }
+
+    @Test
     void applyingSucceedsOnlyWhenTheVmHasArrived() {
         assertThat(run("balance --apply --json", "2").exitCode()).isZero();
         Run failed = run("balance --apply", "1");

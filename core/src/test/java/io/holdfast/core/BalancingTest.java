@@ -138,6 +138,31 @@ class BalancingTest {
     }
 
     @Test
+    void twoVmsAreSwappedWhereNoSingleMovePays() {
+        ask(new Request.ChangeSettings(world.state
+                .cluster()
+                .settings()
+                .withReserve(new ReservePolicy(0, false, ReservePolicy.Admission.WARN))));
+        on(1, 10, 10);
+        on(2, 6, 6);
+        on(3, 16);
+        assertThat(moves(0)).containsExactly("vm1>host2", "vm3>host1");
+        assertThat(inHours(0).objection(move(3, 1))).isEqualTo(Refusal.REJECT_BALANCE_STALE);
+        runAutomatically(9);
+        assertThat(world.at(1).running).containsOnlyKeys(World.vm(2), World.vm(3));
+        assertThat(moves(48)).isEmpty();
+    }
+
+    @Test
+    void noSwapBeginsWhoseSecondMoveIsForbidden() {
+        on(1, 10, 10);
+        on(2, 6, 6);
+        on(3, 16);
+        ask(new Request.PutRule(new Rule.Together(new RuleId("pair"), false, List.of(World.vm(3), World.vm(4)))));
+        assertThat(inHours(0).objection(move(1, 2))).isEqualTo(Refusal.REJECT_BALANCE_STALE);
+    }
+
+    @Test
     void softRulesAreKeptToo() {
         on(1, 8, 8, 8);
         on(2, 1);

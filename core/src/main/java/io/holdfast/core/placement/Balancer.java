@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.VmId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The strain of a host is the sum of the eighth powers of its three shares, each weighted by the host's size. The
  * high power lets the scarcest resource of the fullest host count most. The weights make equal shares the best state
  * for unequal hosts too. Each move lowers the sum of all strains, so under a steady load no series of moves can come
- * back to its beginning. The next move is the one that removes the most strain for its cost.
+ * back to its beginning. The next move is the one that removes the most strain for its cost. Where no single move pays,
+ * the fullest host swaps a VM, and the two moves together lower the strain.
  *
  * <p>A VM takes its measured busy cores along. Until it is measured, it takes the part of its host's busy cores that
  * corresponds to its virtual cores.
@@ -37,6 +39,11 @@ public final class Balancer {
 
     /** Busy cores waver, so their future is a guess. */
     private static final double COST_OF_A_GUESS = 0.01;
+
+    /** Between these shares of the even load, hosts are even enough: the last percents would take the most moves. */
+    private static final double NEARLY_EVEN_ABOVE = 1.04;
+
+    private static final double NEARLY_EVEN_BELOW = 0.85;
 
     private static final double OVERFILLED = 1.02;
     private static final double LAST_CHOICE = 0.001;
@@ -115,23 +122,85 @@ public final class Balancer {
                 double worth = worth(vm, from, to);
                 if (worth > most && allowed(vm, from, to)) {
                     most = worth;
-                    best = recommendation(vm, from, to);
+                    best = recommendation(vm, from, to, null);
+                }
+            }
+        }
+        if (best != null && best.to().after() <= NEARLY_EVEN_ABOVE * evenLoad) {
+            return best;
+        }
+        // A target that is overfilled may be unable to pass anything on, because no VM moves twice.
+        Recommendation swap = bestSwap();
+        return swap != null
+                        && (best == null
+                                || requireNonNull(swap.back()).from().after()
+                                        < best.to().after())
+                ? swap
+                : best;
+    }
+
+    /** Only the fullest host swaps, because the search looks at every pair of VMs. */
+    private @Nullable Recommendation bestSwap() {
+        return hosts.values().stream()
+                .max(Comparator.comparingDouble(host -> load(host).highest()))
+                .map(fullest -> swap(movableOn(fullest), List.copyOf(movable.values())))
+                .orElse(null);
+    }
+
+    private List<PlanVm> movableOn(PlanHost host) {
+        return movable.values().stream()
+                .filter(vm -> host.id().equals(homes.get(vm.id())))
+                .toList();
+    }
+
+    /** The best exchange of a VM that leaves a full host for one that comes; null: none pays. */
+    private @Nullable Recommendation swap(List<PlanVm> leaving, List<PlanVm> coming) {
+        Recommendation best = null;
+        double most = 0;
+        for (PlanVm vm : leaving) {
+            PlanHost from = home(vm);
+            if (load(from).highest() <= NEARLY_EVEN_ABOVE * evenLoad) {
+                continue;
+            }
+            PlanHost relieved = changed(from, vm, from, -1);
+            for (PlanVm other : coming) {
+                PlanHost to = home(other);
+                PlanHost filled = changed(to, vm, from, 1);
+                double worth = worth(
+                        from,
+                        to,
+                        changed(relieved, other, filled, 1),
+                        changed(filled, other, filled, -1),
+                        cost(vm) + cost(other));
+                if (worth > most && load(filled).highest() <= 1 && allowed(vm, from, to)) {
+                    // The rules must see the first move as made.
+                    homes.put(vm.id(), to.id());
+                    if (pays(other, filled, relieved)) {
+                        most = worth;
+                        best = recommendation(vm, from, to, recommendation(other, filled, relieved, null));
+                    }
+                    homes.put(vm.id(), from.id());
                 }
             }
         }
         return best;
     }
 
-    /** This very move; null: it is not allowed, or not worth its cost. */
+    /** This very move, if need be as the first of a swap; null: it is not allowed, or not worth its cost. */
     public @Nullable Recommendation assess(VmId id, HostId target) {
         PlanVm vm = movable.get(id);
         PlanHost to = hosts.get(target);
-        return vm != null && to != null && worth(vm, home(vm), to) > 0 && allowed(vm, home(vm), to)
-                ? recommendation(vm, home(vm), to)
-                : null;
+        if (vm == null || to == null) {
+            return null;
+        }
+        return pays(vm, home(vm), to) ? recommendation(vm, home(vm), to, null) : swap(List.of(vm), movableOn(to));
     }
 
-    /** Makes the move on paper. The VM does not move a second time. */
+    private boolean pays(PlanVm vm, PlanHost from, PlanHost to) {
+        return worth(vm, from, to) > 0 && allowed(vm, from, to);
+    }
+
+    /** Makes this one move on paper. The VM does not move a second time. */
     public void apply(Recommendation move) {
         PlanVm vm = move.vm();
         PlanHost from = home(vm);
@@ -151,8 +220,9 @@ public final class Balancer {
         return requireNonNull(hosts.get(requireNonNull(homes.get(vm.id()))));
     }
 
-    private Recommendation recommendation(PlanVm vm, PlanHost from, PlanHost to) {
-        return new Recommendation(vm, side(from, changed(from, vm, from, -1)), side(to, changed(to, vm, from, 1)));
+    private Recommendation recommendation(PlanVm vm, PlanHost from, PlanHost to, @Nullable Recommendation back) {
+        return new Recommendation(
+                vm, side(from, changed(from, vm, from, -1)), side(to, changed(to, vm, from, 1)), back);
     }
 
     private Recommendation.Side side(PlanHost before, PlanHost after) {
@@ -162,18 +232,30 @@ public final class Balancer {
 
     /** The strain that the move removes for each unit of cost; 0: it does not pay. */
     private double worth(PlanVm vm, PlanHost from, PlanHost to) {
-        HostLoad source = load(from);
-        if (source.highest() < RELAXED || load(to).highest() >= source.highest()) {
+        double source = load(from).highest();
+        double target = load(to).highest();
+        if (target >= source || (source <= NEARLY_EVEN_ABOVE * evenLoad && target >= NEARLY_EVEN_BELOW * evenLoad)) {
             return 0;
         }
-        PlanHost filled = changed(to, vm, from, 1);
-        if (load(filled).highest() >= source.highest()) {
+        return worth(from, to, changed(from, vm, from, -1), changed(to, vm, from, 1), cost(vm));
+    }
+
+    private static double cost(PlanVm vm) {
+        return COST_OF_ANY_MOVE + COST_PER_BYTE * (double) vm.memoryBytes();
+    }
+
+    /** The same for any change that makes {@code relieved} of {@code from}, and {@code filled} of {@code to}. */
+    private double worth(PlanHost from, PlanHost to, PlanHost relieved, PlanHost filled, double cost) {
+        HostLoad source = load(from);
+        if (source.highest() < RELAXED
+                || load(to).highest() >= source.highest()
+                || load(filled).highest() >= source.highest()
+                || load(relieved).highest() > source.highest()) {
             return 0;
         }
         double before = strain(from) + strain(to);
-        double after = strain(changed(from, vm, from, -1)) + strain(filled);
+        double after = strain(relieved) + strain(filled);
         double size = (from.memoryCapacity() + to.memoryCapacity()) / allMemory;
-        double cost = COST_OF_ANY_MOVE + COST_PER_BYTE * (double) vm.memoryBytes();
         double doubt = source.busy() >= source.highest() ? COST_OF_A_GUESS : 0;
         if (eighthRoot(before / size) - eighthRoot(after / size) < cost + doubt) {
             return 0;

@@ -42,6 +42,10 @@ public final class BalanceView {
             item.set("vm", InventoryView.reference(vm.id().value(), vm.name()));
             item.set("from", side(state, move.from()));
             item.set("to", side(state, move.to()));
+            if (move.back() instanceof Recommendation back) {
+                Vm other = requireNonNull(state.vms().get(back.vm().id()));
+                item.set("swapWith", InventoryView.reference(other.id().value(), other.name()));
+            }
         }
         Refusal obstacle = balance.obstacle();
         if (obstacle != null) {

@@ -86,11 +86,14 @@ public final class Balancing {
         ReserveGuard reserve = new ReserveGuard(Occupancy.of(turn));
         List<Recommendation> moves = new ArrayList<>();
         for (int tries = 0;
-                next != null && tries < MOST_TRIES && moves.size() < MOST_MOVES && !reserve.exhausted();
+                next != null
+                        && tries < MOST_TRIES
+                        && moves.size() + next.moves().size() <= MOST_MOVES
+                        && !reserve.exhausted();
                 tries++) {
             if (reserve.accept(next)) {
-                moves.add(next);
-                balancer.apply(next);
+                moves.addAll(next.moves());
+                next.moves().forEach(balancer::apply);
             } else {
                 balancer.bar(next);
             }

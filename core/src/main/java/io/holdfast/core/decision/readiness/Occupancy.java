@@ -98,6 +98,14 @@ public record Occupancy(
         return new ArrayList<>(result.values());
     }
 
+    /** After these VMs have gone to these places. A VM without a place stays. */
+    Occupancy moved(List<PlanVm> vms, Map<VmId, HostId> places) {
+        Map<VmId, HostId> homes = new HashMap<>(cluster.running());
+        homes.putAll(places);
+        List<PlanHost> left = carrying(cluster.hosts(), vms, cluster.running(), -1);
+        return with(carrying(left, vms, homes, 1), homes, cluster.rules());
+    }
+
     Occupancy with(List<PlanHost> hosts, Map<VmId, HostId> homes, Collection<Rule> rules) {
         SortedMap<HostId, String> all = new TreeMap<>(racks);
         hosts.forEach(host -> all.putIfAbsent(host.id(), ""));

@@ -1,12 +1,7 @@
 package io.holdfast.core.decision.readiness;
 
-import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.placement.PlanHost;
-import io.holdfast.core.placement.PlanProblem;
 import io.holdfast.core.placement.Recommendation;
 import io.holdfast.core.readiness.Reserve;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,14 +23,21 @@ final class ReserveGuard {
         return workLeft <= 0;
     }
 
-    /** True: the move keeps the reserve, and later moves count on it. */
+    /** True: the move keeps the reserve, and later moves count on it. A swap must keep it after each of its moves. */
     boolean accept(Recommendation move) {
-        PlanProblem cluster = occupancy.cluster();
-        Map<VmId, HostId> homes = new HashMap<>(cluster.running());
-        homes.put(move.vm().id(), move.to().host());
-        List<PlanHost> left = Occupancy.carrying(cluster.hosts(), List.of(move.vm()), cluster.running(), -1);
-        Occupancy moved =
-                occupancy.with(Occupancy.carrying(left, List.of(move.vm()), homes, 1), homes, cluster.rules());
+        Occupancy occupancyBefore = occupancy;
+        Reserve reserveBefore = reserve;
+        if (move.moves().stream().allMatch(this::make)) {
+            return true;
+        }
+        occupancy = occupancyBefore;
+        reserve = reserveBefore;
+        return false;
+    }
+
+    private boolean make(Recommendation move) {
+        Occupancy moved = occupancy.moved(
+                List.of(move.vm()), Map.of(move.vm().id(), move.to().host()));
         Reserve after = prove(moved);
         if (!after.complete() || !after.gaps().stream().allMatch(this::known)) {
             return false;

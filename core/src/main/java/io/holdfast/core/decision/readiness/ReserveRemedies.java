@@ -2,7 +2,6 @@ package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
-import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Plan;
 import io.holdfast.core.placement.PlanHost;
 import io.holdfast.core.placement.PlanProblem;
@@ -12,7 +11,6 @@ import io.holdfast.core.readiness.Reserve;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -50,11 +48,15 @@ final class ReserveRemedies {
         return found;
     }
 
-    private boolean holds(List<PlanHost> hosts, Map<VmId, HostId> homes, Collection<Rule> rules) {
+    private boolean holds(List<PlanHost> hosts, Collection<Rule> rules) {
+        return holds(occupancy.with(hosts, cluster.running(), rules));
+    }
+
+    private boolean holds(Occupancy changed) {
         if (workLeft <= 0) {
             return false;
         }
-        ReserveProof proof = new ReserveProof(occupancy.with(hosts, homes, rules), workLeft / 2, 1);
+        ReserveProof proof = new ReserveProof(changed, workLeft / 2, 1);
         boolean holds = proof.run().mark() == Mark.OK;
         workLeft -= proof.work();
         return holds;
@@ -98,10 +100,7 @@ final class ReserveRemedies {
         if (!move.refused().isEmpty() || !move.givenUp().isEmpty()) {
             return false;
         }
-        Map<VmId, HostId> homes = new HashMap<>(cluster.running());
-        homes.putAll(move.placed());
-        List<PlanHost> left = Occupancy.carrying(cluster.hosts(), vms, cluster.running(), -1);
-        return holds(Occupancy.carrying(left, vms, homes, 1), homes, cluster.rules());
+        return holds(occupancy.moved(vms, move.placed()));
     }
 
     private void relaxRule(List<Reserve.Remedy> found) {
@@ -116,7 +115,6 @@ final class ReserveRemedies {
                     && rule.vms().stream().anyMatch(gap.down()::containsKey)
                     && holds(
                             cluster.hosts(),
-                            cluster.running(),
                             cluster.rules().stream()
                                     .map(each -> each.equals(rule) ? soft : each)
                                     .toList())) {
@@ -140,9 +138,7 @@ final class ReserveRemedies {
                 tried = (tooLittle + enough) / 2) {
             double more = tried * gibibyte;
             if (holds(
-                    cluster.hosts().stream().map(host -> host.enlarged(0, more)).toList(),
-                    cluster.running(),
-                    cluster.rules())) {
+                    cluster.hosts().stream().map(host -> host.enlarged(0, more)).toList(), cluster.rules())) {
                 enough = tried;
             } else {
                 tooLittle = tried;
@@ -169,7 +165,7 @@ final class ReserveRemedies {
                     0,
                     like.datastores(),
                     like.networks()));
-            if (holds(hosts, cluster.running(), cluster.rules())) {
+            if (holds(hosts, cluster.rules())) {
                 found.add(new Reserve.Remedy.AddHosts(count, like.id()));
                 return;
             }
