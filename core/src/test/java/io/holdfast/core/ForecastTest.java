@@ -70,7 +70,7 @@ class ForecastTest {
 
     private static MonteCarlo.Result years(FailureRate rate) {
         return MonteCarlo.run(
-                List.of(new MonteCarlo.Risk(rate, 1, false, List.of(1.0), false, false)),
+                List.of(new MonteCarlo.Risk(rate, 1, false, List.of(1.0), false, List.of())),
                 new SplittableRandom(1)::nextDouble);
     }
 }

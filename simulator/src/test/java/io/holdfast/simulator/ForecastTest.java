@@ -6,7 +6,9 @@ import io.holdfast.core.decision.readiness.Forecasting;
 import io.holdfast.core.forecast.FailureHistory;
 import io.holdfast.core.forecast.FailureKind;
 import io.holdfast.core.forecast.Forecast;
+import io.holdfast.core.forecast.MonteCarlo;
 import io.holdfast.simulator.world.Dice;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -16,17 +18,35 @@ class ForecastTest {
     private static final int CLUSTERS =
             Integer.parseInt(System.getenv().getOrDefault("HOLDFAST_FORECAST_CLUSTERS", "2"));
 
+    /** The first cluster bears each failure today, and the second does not. Their centuries go the other way. */
+    @Test
+    void theIntervalKnowsThatFailoversOpenAndCloseGaps() {
+        for (long seed : List.of(144L, 188L)) {
+            FullCluster cluster = new FullCluster(seed);
+            Century simulation = new Century(cluster);
+            MonteCarlo.Result years = forecast(cluster, seed).years();
+            assertThat(simulation.run(new Dice(~seed)).values().stream()
+                            .mapToDouble(each -> each)
+                            .sum())
+                    .as("seed %d", seed)
+                    .isBetween(years.lowMillis(), years.highMillis());
+        }
+    }
+
+    private static Forecast forecast(FullCluster cluster, long seed) {
+        return new Forecasting(cluster.state(), cluster.now(), FullCluster.PAIR, new SplittableRandom(seed)::nextDouble)
+                .run(new FailureHistory(0), () -> true);
+    }
+
     @Test
     void aSimulatedCenturyLiesWithinTheInterval() {
         int inside = 0;
         int close = 0;
-        // Seeds up to 100 shaped the interval, so they prove nothing.
-        for (long seed = 101; seed <= 100 + CLUSTERS; seed++) {
+        // Seeds up to 400 were seen while the model was made, so they prove nothing.
+        for (long seed = 1001; seed <= 1000 + CLUSTERS; seed++) {
             FullCluster cluster = new FullCluster(seed);
             Century simulation = new Century(cluster);
-            Forecast forecast = new Forecasting(
-                            cluster.state(), cluster.now(), FullCluster.PAIR, new SplittableRandom(seed)::nextDouble)
-                    .run(new FailureHistory(0), () -> true);
+            Forecast forecast = forecast(cluster, seed);
             Map<FailureKind, Double> century = simulation.run(new Dice(~seed));
             double simulated =
                     century.values().stream().mapToDouble(each -> each).sum();

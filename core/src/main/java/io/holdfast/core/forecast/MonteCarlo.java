@@ -22,10 +22,16 @@ public final class MonteCarlo {
      * @param twoParts two parts must fail, so an error of the rate counts twice
      * @param costs the downtime after each failure that was played, in milliseconds; not empty
      * @param sampled some were not played
-     * @param tight VMs stay down for lack of room, which changes whenever VMs move
+     * @param drifts what each future with other places of the VMs adds to the mean cost; empty: nothing. All risks list
+     *     the futures in the same order.
      */
     public record Risk(
-            FailureRate rate, double perYear, boolean twoParts, List<Double> costs, boolean sampled, boolean tight) {
+            FailureRate rate,
+            double perYear,
+            boolean twoParts,
+            List<Double> costs,
+            boolean sampled,
+            List<Double> drifts) {
         /** The expected downtime in a year. */
         public double downMillis() {
             return perYear * costs.stream().mapToDouble(cost -> cost).average().orElseThrow();
@@ -47,13 +53,12 @@ public final class MonteCarlo {
         double[] happened = new double[YEARS];
         for (int year = 0; year < YEARS; year++) {
             Map<FailureRate, Double> factors = new HashMap<>();
-            // Assumed: over time, the lack of room is anything from none to twice that of today.
-            double lack = 2 * uniform.getAsDouble();
+            // Nobody knows when the VMs will move: half of the years have today's places, and half those of a future.
+            double future = 2 * uniform.getAsDouble() - 1;
             for (Risk risk : risks) {
                 double factor = factors.computeIfAbsent(risk.rate(), rate -> rate.drawFactor(uniform));
-                double perYear =
-                        risk.perYear() * (risk.twoParts() ? factor * factor : factor) * (risk.tight() ? lack : 1);
-                expected[year] += perYear * meanCost(risk, uniform);
+                double perYear = risk.perYear() * (risk.twoParts() ? factor * factor : factor);
+                expected[year] += perYear * Math.max(0, meanCost(risk, uniform) + drift(risk, future));
                 for (double at = pause(uniform); at < perYear; at += pause(uniform)) {
                     happened[year] += anyCost(risk, uniform);
                 }
@@ -69,6 +74,12 @@ public final class MonteCarlo {
                                 .filter(millis -> millis <= GOAL_MILLIS)
                                 .count()
                         / YEARS);
+    }
+
+    private static double drift(Risk risk, double future) {
+        return future < 0 || risk.drifts().isEmpty()
+                ? 0
+                : risk.drifts().get((int) (future * risk.drifts().size()));
     }
 
     /** A sample is drawn anew (bootstrap), so that its error widens the interval. */

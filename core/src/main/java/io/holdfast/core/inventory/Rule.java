@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,6 +11,19 @@ public sealed interface Rule {
 
     /** The VMs that it speaks of. */
     List<VmId> vms();
+
+    /** How much these rules want the VM on this host; 0: none names the host. */
+    static int rank(Collection<Rule> rules, VmId vm, HostId host) {
+        int result = 0;
+        for (Rule rule : rules) {
+            if (rule instanceof VmHost vmHost && vmHost.vms().contains(vm)) {
+                for (HostPriority entry : vmHost.hosts()) {
+                    result += entry.host().equals(host) ? entry.priority() + 1 : 0;
+                }
+            }
+        }
+        return result;
+    }
 
     /**
      * VMs belong on these hosts.

@@ -253,14 +253,6 @@ final class MigrationReasons {
     }
 
     private int rank(VmId id, HostId host) {
-        int result = 0;
-        for (Rule rule : turn.rules().values()) {
-            if (rule instanceof Rule.VmHost vmHost && vmHost.vms().contains(id)) {
-                for (Rule.HostPriority entry : vmHost.hosts()) {
-                    result += entry.host().equals(host) ? entry.priority() + 1 : 0;
-                }
-            }
-        }
-        return result;
+        return Rule.rank(turn.rules().values(), id, host);
     }
 }

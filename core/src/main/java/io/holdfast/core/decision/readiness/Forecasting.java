@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.holdfast.core.Now;
 import io.holdfast.core.State;
+import io.holdfast.core.StepDraft;
 import io.holdfast.core.forecast.FailureHistory;
 import io.holdfast.core.forecast.FailureKind;
 import io.holdfast.core.forecast.FailureRate;
@@ -35,11 +36,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a {@link Forecast}. The core plays each failure once ({@link WhatIf}), and {@link MonteCarlo} draws years from
- * the results. Only sums are kept of a play, so the memory does not grow with their number.
+ * the results. Only sums are kept of a play, so the memory does not grow with their number. {@link Drift} shows how the
+ * results change once VMs have other places.
  */
 public final class Forecasting {
     /** Assumed: a tenth of all failures take the spare part too. */
@@ -70,6 +73,7 @@ public final class Forecasting {
     private final Map<Group, List<Failure>> groups = new LinkedHashMap<>();
     private final Map<Outage, Loss> losses = new HashMap<>();
     private final Map<Sentence, Double> savings = new LinkedHashMap<>();
+    private final List<Map<HostId, Double>> futures = new ArrayList<>();
 
     /** Begins with the state of a leader. {@code uniform} gives numbers from 0 to less than 1. */
     public Forecasting(State state, Now now, ManagerFacts facts, DoubleSupplier uniform) {
@@ -96,6 +100,10 @@ public final class Forecasting {
     public Forecast run(FailureHistory history, BooleanSupplier timeLeft) {
         if (!counted.isEmpty()) {
             listFailures();
+            Set<VmId> failBack = counted.stream()
+                    .filter(vm -> requireNonNull(state.vms().get(vm)).ha().failback())
+                    .collect(Collectors.toSet());
+            futures.addAll(new Drift(Occupancy.of(new StepDraft(state, now)), failBack, uniform).futures());
         }
         int possible = groups.values().stream().mapToInt(List::size).sum();
         for (int round = 0; round < possible; round++) {
@@ -178,11 +186,12 @@ public final class Forecasting {
     private void add(Group group, Outage outage, @Nullable Sentence spare) {
         insertAnywhere(
                 groups.computeIfAbsent(group, key -> new ArrayList<>()),
-                new Failure(outage, group.redundant() ? null : spare));
+                new Failure(outage, group.redundant() ? null : spare),
+                uniform);
     }
 
     /** So the beginning of the list is a fair sample. */
-    private <T> void insertAnywhere(List<T> list, T item) {
+    static <T> void insertAnywhere(List<T> list, T item, DoubleSupplier uniform) {
         list.add((int) (uniform.getAsDouble() * (list.size() + 1)), item);
     }
 
@@ -207,7 +216,6 @@ public final class Forecasting {
     private MonteCarlo.Risk risk(FailureRate rate, Group group, List<Failure> failures) {
         double perYear = rate.perYear() * group.weight();
         List<Double> costs = new ArrayList<>();
-        boolean tight = false;
         for (Failure failure : failures) {
             Loss loss = losses.get(failure.outage());
             if (loss == null) {
@@ -216,7 +224,6 @@ public final class Forecasting {
             double waiting = (double) (loss.stranded() * rate.kind().repairMillis) / counted.size();
             double cost = waiting + (double) loss.restartMillis() / counted.size();
             costs.add(cost);
-            tight |= loss.why() != null && loss.why().message() == Message.WAIT_NO_CAPACITY;
             if (failure.spare() != null) {
                 save(failure.spare(), perYear * cost * (1 - COMMON_CAUSE));
             } else if (rate.kind() == FailureKind.HOST && loss.why() != null) {
@@ -231,7 +238,28 @@ public final class Forecasting {
             }
         }
         return new MonteCarlo.Risk(
-                rate, perYear * failures.size(), false, costs, costs.size() < failures.size(), tight);
+                rate,
+                perYear * failures.size(),
+                false,
+                costs,
+                costs.size() < failures.size(),
+                drifts(rate.kind(), failures));
+    }
+
+    /** By how much each future changes the mean cost of these failures. No place helps against a lost datastore. */
+    private List<Double> drifts(FailureKind kind, List<Failure> failures) {
+        if (kind == FailureKind.DATASTORE) {
+            return List.of();
+        }
+        return futures.stream()
+                .map(future -> failures.stream()
+                                .mapToDouble(failure -> future.getOrDefault(
+                                        failure.outage().hosts().getFirst(), 0.0))
+                                .average()
+                                .orElseThrow()
+                        * (double) kind.repairMillis
+                        / counted.size())
+                .toList();
     }
 
     /** A second host fails while the first is being repaired. Only the VMs that this strands in addition count. */
@@ -239,7 +267,7 @@ public final class Forecasting {
         List<Outage> pairs = new ArrayList<>();
         for (int at = 0; at < hosts.size(); at++) {
             for (HostId other : hosts.subList(0, at)) {
-                insertAnywhere(pairs, powerCut(other, hosts.get(at)));
+                insertAnywhere(pairs, powerCut(other, hosts.get(at)), uniform);
             }
         }
         List<Double> costs = new ArrayList<>();
@@ -252,7 +280,7 @@ public final class Forecasting {
             }
         }
         var risk = new MonteCarlo.Risk(
-                rate, 2 * pairs.size() * overlapsPerYear(rate), true, costs, costs.size() < pairs.size(), false);
+                rate, 2 * pairs.size() * overlapsPerYear(rate), true, costs, costs.size() < pairs.size(), List.of());
         save(sentence(Phrase.IMPROVE_TWO_HOSTS), risk.downMillis());
         return risk;
     }
@@ -263,7 +291,7 @@ public final class Forecasting {
                 .map(host -> overlapCost(
                         state.liveOn(host).stream().filter(counted::contains).count()))
                 .toList();
-        var risk = new MonteCarlo.Risk(rate, hosts.size() * overlapsPerYear(rate), true, costs, false, false);
+        var risk = new MonteCarlo.Risk(rate, hosts.size() * overlapsPerYear(rate), true, costs, false, List.of());
         save(sentence(Phrase.IMPROVE_STANDBY), risk.downMillis());
         return risk;
     }
