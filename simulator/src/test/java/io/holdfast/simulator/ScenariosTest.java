@@ -73,6 +73,16 @@ class ScenariosTest {
                 .isNull();
     }
 
+    @Test
+    void balancingSpreadsAPileWithTwoMoves() throws Exception {
+        Map<?, ?> results = run();
+        List<String> hosts = new ArrayList<>();
+        for (int vm = 1; vm <= 4; vm++) {
+            hosts.add(String.valueOf(finalOf(results, "pile", "vm:" + vm).get("host")));
+        }
+        assertThat(hosts).containsExactly("b", "c", "a", "a");
+    }
+
     /**
      * Own scenarios of every event, setting and rule of the form; what must come out follows the reference's documented
      * behaviour.

@@ -15,6 +15,7 @@ record Scenario(
         String id,
         String score,
         boolean placeOnStart,
+        boolean balances,
         String shutdownPolicy,
         List<HostLine> hosts,
         List<VmLine> vms,

@@ -99,6 +99,7 @@ final class ScenarioForm {
                 id,
                 settings.at("placementScore").oneOf("fewest-vms", "configured-size", "runtime-load"),
                 settings.at("placeOnStart").flag(),
+                settings.at("autoBalance").present(),
                 settings.at("shutdownPolicy").oneOf("conditional", "failover", "freeze", "migrate"),
                 hosts,
                 vms,
@@ -129,7 +130,7 @@ final class ScenarioForm {
         return result;
     }
 
-    /** Balancing is not played; it is only looked whether it is of the form. */
+    /** This engine balances by its own measure, so the values only have to be of the form. */
     private static void checkBalance(Node node) {
         if (node.present()) {
             node.at("method").oneOf("best-imbalance", "topsis");

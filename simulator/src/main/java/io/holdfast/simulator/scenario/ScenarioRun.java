@@ -37,6 +37,7 @@ final class ScenarioRun {
     private final Scenario scenario;
     private final @Nullable Double managerKilledAt;
     private final Names names = new Names();
+    private final Balances balances = new Balances();
     private final ScenarioInventory inventory;
     private final Timeline timeline;
     private final World world;
@@ -63,12 +64,17 @@ final class ScenarioRun {
                 9_900,
                 0.3,
                 Settings.times(LeaseProfile.STANDARD),
-                false);
+                scenario.balances());
         world = new World(
                 settings,
                 scenario.id().hashCode(),
                 inventory.stored(),
-                List.of(new AtMostOneWriter(), new NoPlacementWithoutProof(), new EpochsNeverDecrease(), timeline),
+                List.of(
+                        new AtMostOneWriter(),
+                        new NoPlacementWithoutProof(),
+                        new EpochsNeverDecrease(),
+                        timeline,
+                        balances),
                 new Trace(traced),
                 ProductRules.REAL,
                 doubles);
@@ -142,6 +148,9 @@ final class ScenarioRun {
         if (!operator.paused()) {
             mover.gather();
             mover.failBack();
+            if (scenario.balances() && !mover.moves()) {
+                balances.look(world);
+            }
         }
         operator.leftByStopped().forEach(host -> timeline.fence(world.host(host)));
         world.at(world.now() + ROUND, this::everyRound);

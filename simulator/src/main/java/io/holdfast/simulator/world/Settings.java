@@ -8,7 +8,7 @@ import io.holdfast.core.inventory.LeaseProfile;
  *
  * @param clockErrorPpm largest rate error of a clock; the argument allows 1 % (10,000)
  * @param loadShare cores of load per virtual core
- * @param liveMigration agents can move VMs live; false: they refuse each live move, as those of the scenarios do
+ * @param liveMigration agents can move VMs live; false: they refuse each live move, as in most scenarios
  */
 public record Settings(
         int hosts,
