@@ -32,6 +32,7 @@ public final class AmpleRoom {
     private final Board board;
     private final Map<HostId, Integer> hostIndex = new HashMap<>();
     private final Map<HostId, List<Integer>> unitsOn = new HashMap<>();
+    private final Map<Integer, int[]> takers = new HashMap<>();
     /** Hosts with a VM that is away from the VMs to which a strict rule binds it. The argument leaves these out. */
     private final Set<HostId> torn = new HashSet<>();
     /** By unit, the present host of each VM that a strict rule keeps apart from the unit. */
@@ -117,10 +118,8 @@ public final class AmpleRoom {
             double sum = 0;
             double dearest = 0;
             int open = 0;
-            for (int host = 0; host < board.hostCount(); host++) {
-                if (closed.get(host)
-                        || !board.fits(unit, host)
-                        || !board.allowed(unit).get(host)) {
+            for (int host : takers(unit)) {
+                if (closed.get(host)) {
                     continue;
                 }
                 double x = share(board.memoryFree()[host] - board.memory()[unit], others.bytes());
@@ -135,6 +134,15 @@ public final class AmpleRoom {
             }
         }
         return false;
+    }
+
+    /** The hosts that could take the unit now. They are the same in all failures, so they are looked for once. */
+    private int[] takers(int unit) {
+        return takers.computeIfAbsent(
+                unit,
+                _ -> board.allowed(unit).stream()
+                        .filter(host -> board.fits(unit, host))
+                        .toArray());
     }
 
     /** The share of the total that uses up this slack; infinite where all of it does not. */
