@@ -149,6 +149,8 @@ export const readinessEn = {
     switch: "Only this distributed switch",
     bmcSurvives: "The BMC still answers",
     leader: "The leading management node fails",
+    standby: "The standby fails",
+    networks: "Switch (all networks)",
     play: "Play",
     allBack: "Every virtual machine would come back.",
     down_one: "{{count}} virtual machine would stay down.",

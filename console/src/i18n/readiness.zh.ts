@@ -149,6 +149,8 @@ export const readinessZh = {
     switch: "仅限此分布式交换机",
     bmcSurvives: "BMC 仍有应答",
     leader: "主管理节点故障",
+    standby: "备用管理节点故障",
+    networks: "交换机（全部网络）",
     play: "开始推演",
     allBack: "所有虚拟机都能恢复。",
     down_one: "{{count}} 台虚拟机将无法恢复。",

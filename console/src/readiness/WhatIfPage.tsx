@@ -55,13 +55,14 @@ function Play({ cluster }: { cluster: string }) {
       <Select allowClear style={{ width: 180 }} options={choices(names)} />
     </Form.Item>
   );
-  const flag = (name: "leader" | "bmcSurvives" | "tryChanges") => (
+  const flag = (name: "leader" | "standby" | "bmcSurvives" | "tryChanges") => (
     <Form.Item name={name} valuePropName="checked" noStyle>
       <Checkbox>{words.t(`whatIf.${name}`)}</Checkbox>
     </Form.Item>
   );
   const hasChanges = asked?.tryChanges && Object.keys(requestOf(asked.changes)).length > 0;
-  const isEmpty = !hasChanges && plane === "power" && !asked?.hosts?.length && !asked?.rack && !asked?.leader;
+  const hasFailure = plane !== "power" || asked?.hosts?.length || asked?.rack || asked?.leader || asked?.standby;
+  const isEmpty = !hasChanges && !hasFailure;
   return (
     <>
       <section className="ready-card">
@@ -77,7 +78,10 @@ function Play({ cluster }: { cluster: string }) {
             <Form.Item name="plane" label={words.t("whatIf.plane")}>
               <Radio.Group
                 optionType="button"
-                options={planes.map((value) => ({ value, label: words.plane(value) }))}
+                options={[
+                  ...planes.map((value) => ({ value, label: words.plane(value) })),
+                  { value: "networks", label: words.t("whatIf.networks") },
+                ]}
               />
             </Form.Item>
             <Form.Item name="hosts" label={words.t("whatIf.hosts")}>
@@ -119,7 +123,8 @@ function Play({ cluster }: { cluster: string }) {
               {words.t("whatIf.play")}
             </Button>
             {flag("leader")}
-            {plane === "power" ? flag("bmcSurvives") : null}
+            {flag("standby")}
+            {plane === "power" || plane === "networks" ? flag("bmcSurvives") : null}
             {flag("tryChanges")}
           </Space>
         </Form>

@@ -3760,12 +3760,13 @@ components:
       properties:
         hosts: {type: array, items: {type: string}, description: 'They lose the plane. Without hosts and rack: none lose power, all lose any other plane'}
         rack: {type: string, description: Its hosts lose the plane}
-        plane: {type: string, enum: [power, management, storage, business], description: Power if left out}
+        plane: {type: string, enum: [power, management, storage, business, networks], description: 'Power if left out. `networks` is a physical switch that carries management, storage and business'}
         datastore: {type: string, description: 'With the plane storage: only this one'}
         network: {type: string, description: 'With the plane business: only this one'}
         switch: {type: string, description: 'With the plane business: the port groups of this distributed switch'}
-        bmcSurvives: {type: boolean, description: A BMC still answers after its host has lost power}
+        bmcSurvives: {type: boolean, description: A BMC still answers after its host has lost power or all networks}
         leader: {type: boolean, description: The management node that leads fails}
+        standby: {type: boolean, description: The other management node of a pair fails}
         settings: {$ref: '#/components/schemas/ClusterChange'}
         policy: {$ref: '#/components/schemas/PolicyChange'}
         withoutRules: {type: array, items: {type: string}}

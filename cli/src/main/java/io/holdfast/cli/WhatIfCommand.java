@@ -40,8 +40,9 @@ final class WhatIfCommand implements Callable<Integer> {
 
     @Option(
             names = "--plane",
-            paramLabel = "power|management|storage|business",
-            description = "What the hosts lose; power if left out")
+            paramLabel = "PLANE",
+            description =
+                    "What the hosts lose: power (default), management, storage, business, or all networks (networks)")
     private @Nullable String plane;
 
     @Option(names = "--datastore", paramLabel = "NAME", description = "The named hosts, or all, lose this datastore")
@@ -56,11 +57,14 @@ final class WhatIfCommand implements Callable<Integer> {
             description = "The named hosts, or all, lose this distributed switch")
     private @Nullable String lostSwitch;
 
-    @Option(names = "--bmc-survives", description = "A BMC still answers after its host has lost power")
+    @Option(names = "--bmc-survives", description = "A BMC still answers after its host has lost power or all networks")
     private boolean bmcSurvives;
 
     @Option(names = "--leader", description = "The management node that leads fails")
     private boolean leader;
+
+    @Option(names = "--standby", description = "The other management node of a pair fails")
+    private boolean standby;
 
     @Option(names = "--policy", paramLabel = "ROW=ACTION", description = "Try another row of the policy table")
     private Map<String, String> policy = new LinkedHashMap<>();
@@ -126,6 +130,9 @@ final class WhatIfCommand implements Callable<Integer> {
         }
         if (leader) {
             body.put("leader", true);
+        }
+        if (standby) {
+            body.put("standby", true);
         }
         return body;
     }

@@ -20,11 +20,13 @@ class WhatIfCommandTest {
                  {"vm": {"name": "db"}, "from": {"name": "h1"}, "staysDown": {"text": {"en": "no room"}}},
                  {"vm": {"name": "web"}, "from": {"name": "h1"}, "to": {"name": "h2"}, "downMillis": 2500}]}""");
         Run run = Run.of(
-                server, "what-if h1 --datastore san --starts-per-host 2 --policy ok-ok-fault=keep --apart db,web");
+                server,
+                "what-if h1 --standby --datastore san --starts-per-host 2 --policy ok-ok-fault=keep --apart db,web");
         assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_WELL);
         assertThat(run.out()).contains("Host h1 is dead.", "stays down: no room", "2.5 s");
         assertThat(Json.parse(server.onlyRequest().body())).isEqualTo(Json.parse("""
-                {"hosts": ["h1"], "plane": "storage", "datastore": "san", "settings": {"startsPerHost": 2},
+                {"hosts": ["h1"], "plane": "storage", "datastore": "san", "standby": true,
+                 "settings": {"startsPerHost": 2},
                  "policy": {"actions": {"ok-ok-fault": "keep"}}, "rule": {"kind": "apart", "vms": ["db", "web"]}}"""));
         assertThat(Run.of(server, "what-if h1 --json").out()).startsWith("{");
     }

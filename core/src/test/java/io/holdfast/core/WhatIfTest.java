@@ -100,6 +100,27 @@ class WhatIfTest {
     }
 
     @Test
+    void aLeaderGoesOnWithoutItsStandbyOnlyWithTheArbiter() {
+        Outage standby = new Outage(List.of(World.host(1)), Outage.Plane.POWER, List.of(), true, false, true);
+        Prediction played = whatIf().play(standby);
+        assertThat(played.timeline().getFirst().message()).isEqualTo(Message.PLAYED_WITHOUT_STANDBY);
+        assertThat(played.vms()).hasSize(2).allMatch(vm -> vm.to() != null);
+        Outage both = new Outage(standby.hosts(), Outage.Plane.POWER, List.of(), true, true, true);
+        assertThat(whatIf().play(both).vms()).hasSize(2).allMatch(vm -> vm.to() == null);
+        pair = new ManagerFacts.Pair(true, false);
+        assertThat(whatIf().play(standby).vms()).hasSize(2).allMatch(vm -> vm.to() == null);
+    }
+
+    @Test
+    void aHostBehindADeadSwitchLosesItsVmsWithItsLease() {
+        Outage outage = ofHost1(Outage.Plane.NETWORKS, false, false);
+        assertThat(whatIf().play(outage).vms()).hasSize(2).allMatch(vm -> vm.to() != null && vm.downMillis() > 10_000);
+        pair = null;
+        nodes = Set.of(World.host(1));
+        assertThat(whatIf().play(outage).vms()).hasSize(2).allMatch(vm -> vm.to() == null);
+    }
+
+    @Test
     void theOnlyManagerDiesWithItsHost() {
         pair = null;
         nodes = Set.of(World.host(1));

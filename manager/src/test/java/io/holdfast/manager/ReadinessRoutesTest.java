@@ -182,12 +182,16 @@ class ReadinessRoutesTest {
             JsonNode storage = manager.post(path, "{\"plane\": \"storage\", \"datastore\": \"shared\"}")
                     .body();
             assertThat(storage.at("/vms/0/staysDown/text/en").asText()).contains("datastore shared");
+            JsonNode cut = manager.post(path, "{\"plane\": \"networks\", \"rack\": \"a\"}")
+                    .body();
+            assertThat(cut.at("/vms/0/from/name").asText()).isEqualTo(host);
             List<String> wrong = new ArrayList<>();
             List.of(rack, storage).forEach(answer -> new ApiDocument().check("Prediction", answer, wrong));
             assertThat(wrong).isEmpty();
             for (String bad : List.of(
                     "{}",
                     "{\"rack\": \"b\"}",
+                    "{\"standby\": true}",
                     "{\"rack\": \"a\", \"datastore\": \"shared\"}",
                     "{\"withoutRules\": [\"none\"]}")) {
                 assertThat(manager.post(path, bad).status()).as(bad).isBetween(400, 422);

@@ -8,6 +8,10 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.readiness.Prediction;
+import io.holdfast.simulator.world.SimHost;
+import io.holdfast.simulator.world.World;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,6 +19,34 @@ import org.junit.jupiter.api.Test;
 
 /** The stand-ins of a what-if are simple. The simulator's hosts are not, and come to the same end. */
 class WhatIfTest {
+    @Test
+    void aPlayedLossOfASwitchEndsAsTheSimulatedOne() {
+        for (long seed : List.of(101L, 102L, 105L)) {
+            FullCluster cluster = new FullCluster(seed);
+            HostId lost = Collections.max(
+                    cluster.state().hosts().keySet(),
+                    Comparator.comparingInt(id -> cluster.state().liveOn(id).size()));
+            List<Prediction.OfVm> back = new WhatIf(cluster.state(), cluster.now(), FullCluster.PAIR)
+                    .play(new Outage(List.of(lost), Outage.Plane.NETWORKS, "", false, false)).vms().stream()
+                            .filter(vm -> vm.to() != null)
+                            .toList();
+            World world = cluster.world;
+            SimHost host = world.host(lost);
+            host.lastFaultAt = world.now();
+            host.bmc.dead(true);
+            host.business(true);
+            world.network.cut(host.index, true, true, true);
+            world.storages().forEach(storage -> storage.cut(host.index, true));
+            long playedNanos =
+                    back.stream().mapToLong(Prediction.OfVm::downMillis).max().orElseThrow() * 1_000_000;
+            world.runUntil(world.now() + playedNanos / 2);
+            assertThat(cluster.state().liveOn(lost)).as("seed %d", seed).isNotEmpty();
+            world.runUntil(world.now() + playedNanos);
+            assertThat(host.processes()).as("seed %d", seed).isEmpty();
+            assertThat(cluster.down()).as("seed %d", seed).isEmpty();
+        }
+    }
+
     @Test
     void aPlayedPowerCutEndsAsTheSimulatedOne() {
         int same = 0;

@@ -179,6 +179,7 @@ public enum Message implements Wording {
 
     // What if
     PLAYED_TAKEOVER("The standby takes the lead.", "备用管理节点接管。"),
+    PLAYED_WITHOUT_STANDBY("The leader goes on without a standby.", "主管理节点继续工作，但已没有备用管理节点。"),
     PLAYED_NO_MANAGER("No manager is left, so nothing is restarted.", "已无可用的管理节点，虚拟机不会重新启动。"),
     PLAYED_LEFT_ALONE("its priority, the policy or the HA mode leaves it as it is", "受优先级、策略或高可用模式限制，不会自动恢复"),
 

@@ -46,8 +46,11 @@ public final class WhatIfRoutes {
         Outage outage = outage(fields, state);
         List<Request> changes = changes(fields, state);
         fields.end();
-        if (outage.hosts().isEmpty() && !outage.leader() && changes.isEmpty()) {
+        if (!outage.any() && changes.isEmpty()) {
             throw ProblemException.about("hosts", ProblemText.FIELD_REQUIRED, "hosts");
+        }
+        if (outage.standby() && desk.facts(state).pair() == null) {
+            throw ProblemException.about("standby", ProblemText.NOT_FOUND, "management node", "standby");
         }
         if (ReserveCheck.failoverUnderWay(state) || !playing.tryAcquire()) {
             throw ProblemException.of(Rejected.reject(Rejected.Code.NOT_NOW, "", Refusal.REJECT_PLAY_NOW));
@@ -86,7 +89,12 @@ public final class WhatIfRoutes {
             hosts.addAll(state.hosts().keySet());
         }
         return new Outage(
-                List.copyOf(hosts), plane, only, fields.flag("bmcSurvives", false), fields.flag("leader", false));
+                List.copyOf(hosts),
+                plane,
+                only,
+                fields.flag("bmcSurvives", false),
+                fields.flag("leader", false),
+                fields.flag("standby", false));
     }
 
     private static List<String> parts(Fields fields, State state, Outage.Plane plane) {

@@ -54,7 +54,7 @@ final class PlayedHost {
     }
 
     boolean bmcDead() {
-        return outage != null && outage.plane() == Outage.Plane.POWER && !outage.bmcSurvives();
+        return outage != null && outage.silences() && !outage.bmcSurvives();
     }
 
     boolean reachable() {

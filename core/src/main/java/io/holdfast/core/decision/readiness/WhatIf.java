@@ -93,13 +93,13 @@ public final class WhatIf {
                         .orElse(null)
                 : null;
         long zero = begin.wallMillis();
-        if (outage.leader() || !outage.hosts().isEmpty()) {
+        if (outage.any()) {
             zero += millis;
             cluster.suffer(outage);
-            if (outage.leader()
-                    || (outage.plane() == Outage.Plane.POWER
-                            && outage.hosts().stream().anyMatch(facts.nodes()::contains))) {
-                loseLeader();
+            if (outage.leader() || (outage.silences() && outage.hosts().stream().anyMatch(facts.nodes()::contains))) {
+                loseLeader(!outage.standby());
+            } else if (outage.standby()) {
+                loseStandby();
             }
             complete &= runUntilCalm();
         }
@@ -123,22 +123,33 @@ public final class WhatIf {
                 == Mark.OK;
     }
 
-    private void loseLeader() {
+    /** The leader needs a second vote to go on. */
+    private void loseStandby() {
+        if (facts.pair() instanceof ManagerFacts.Pair pair && !Boolean.TRUE.equals(pair.arbiterCounts())) {
+            loseLeader(false);
+        } else {
+            note(Message.PLAYED_WITHOUT_STANDBY);
+        }
+    }
+
+    private void note(Message message) {
+        timeline.add(TimelineEntry.of(now().wallMillis(), message, About.CLUSTER, List.of()));
+    }
+
+    private void loseLeader(boolean otherNodeLives) {
         feed(new Event.LostLeadership(now()));
         ManagerFacts.Pair pair = facts.pair();
-        boolean standby =
-                pair != null && Boolean.TRUE.equals(pair.inSync()) && Boolean.TRUE.equals(pair.arbiterCounts());
+        boolean standby = otherNodeLives
+                && pair != null
+                && Boolean.TRUE.equals(pair.inSync())
+                && Boolean.TRUE.equals(pair.arbiterCounts());
         if (standby) {
             for (long waited = 0; waited < TAKEOVER_MILLIS; waited += TICK_MILLIS) {
                 tick();
             }
             state = state.reload(state.stored());
         }
-        timeline.add(TimelineEntry.of(
-                now().wallMillis(),
-                standby ? Message.PLAYED_TAKEOVER : Message.PLAYED_NO_MANAGER,
-                About.CLUSTER,
-                List.of()));
+        note(standby ? Message.PLAYED_TAKEOVER : Message.PLAYED_NO_MANAGER);
         if (standby) {
             feed(new Event.BecameLeader(now(), state.epoch() + 1));
         }
