@@ -13,6 +13,7 @@ export function ImportPage() {
   const words = useWords();
   usePageTitle(words.t("imports.title"));
   const isAdministrator = useMay("administrator");
+  const mayImport = useMay("operator", "some-cluster");
   return (
     <div className="page">
       <div className="page-head">
@@ -20,7 +21,12 @@ export function ImportPage() {
       </div>
       <Tabs
         items={[
-          { key: "file", label: words.t("imports.file"), children: <FileImport /> },
+          {
+            key: "file",
+            label: words.t("imports.file"),
+            children: mayImport ? <FileImport /> : null,
+            disabled: !mayImport,
+          },
           { key: "vsphere", label: words.t("imports.vsphere"), children: <Vsphere />, disabled: !isAdministrator },
         ]}
       />
