@@ -119,7 +119,10 @@ public final class NoPlacementWithoutProof implements Invariant {
                 }
             }
         }
-        List<String> writers = world.truth.writersOf(next.vm());
+        // An old database may truly learn that a run has ended while a later, forgotten one lives. It must not place
+        // the VM anew then.
+        List<String> writers =
+                replaced ? world.truth.writersOf(next.vm()) : world.truth.writersUpTo(next.vm(), former.highestRun());
         if (!writers.isEmpty()) {
             throw violated(next.vm() + " run " + former.run() + " counts as ended by " + proofs + ", but " + writers
                     + " can still write");

@@ -42,7 +42,13 @@ public final class Truth {
 
     /** Hosts with a process of this VM that can write, or with writes of it in flight. */
     public List<String> writersOf(VmId vm) {
+        return writersUpTo(vm, Long.MAX_VALUE);
+    }
+
+    /** The same without the runs after this one. */
+    public List<String> writersUpTo(VmId vm, long run) {
         return writers.getOrDefault(vm, List.of()).stream()
+                .filter(writer -> writer.process.run <= run)
                 .map(writer -> writer.host.id + (writer.flying ? " (in flight)" : ""))
                 .toList();
     }
