@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -36,7 +37,7 @@ final class HostUpgrade {
 
     /** Nothing is left to do there. */
     boolean isDone(JsonNode host) {
-        return hasVersion(host) && !isOurs(host) && !getsReboot();
+        return hasVersion(host) && !isOurs(host);
     }
 
     private boolean hasVersion(JsonNode host) {
@@ -52,7 +53,16 @@ final class HostUpgrade {
         return !shell.isHere() && shell.holds("test -e /run/reboot-required");
     }
 
-    /** @param drain its virtual machines leave first, also if it needs no reboot */
+    /** No virtual machine has to be stopped to empty it, and no operator is working on it. */
+    boolean canBeEmptiedLive() {
+        JsonNode vms = session.api().read(ApiClient.query("/vms", Map.of("host", name)));
+        return !look().path("maintenance").asBoolean()
+                && vms.path("items")
+                        .valueStream()
+                        .allMatch(vm -> vm.path("liveMigration").asBoolean());
+    }
+
+    /** @param drain its virtual machines leave first, and it gets the reboot that Debian asks for */
     void run(boolean drain, Progress.Step step) throws IOException {
         boolean ours = isOurs(look());
         if (drain) {
@@ -62,8 +72,7 @@ final class HostUpgrade {
             step.detail(session.words().of("upgrade.installing"));
             packages.installOn(shell);
         }
-        if (getsReboot()) {
-            ours |= empty(step);
+        if (drain && getsReboot()) {
             if (shell.holds("test -e /etc/ceph/ceph.conf")) {
                 awaitMaintenance(step); // Ceph may have lost replicas since the maintenance began.
             }

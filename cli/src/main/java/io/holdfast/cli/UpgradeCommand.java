@@ -1,6 +1,8 @@
 package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -78,6 +80,7 @@ final class UpgradeCommand implements Callable<Integer> {
         Terminal terminal = session.json()
                 ? Terminal.plain(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8))
                 : session.terminal();
+        ObjectNode result = Json.object().put("version", packages.version());
         try (Progress progress = new Progress(terminal)) {
             if (managerToo) {
                 if (!isWell(session, progress)) {
@@ -99,12 +102,35 @@ final class UpgradeCommand implements Callable<Integer> {
                 HostUpgrade upgrade = new HostUpgrade(session, packages, host, root::environment);
                 step(progress, Json.string(host, "name"), step -> upgrade.run(drain, step));
             }
-            if (!isWell(session, progress)) {
+            if (!reboots(session, packages, progress, result.putArray("rebootLeftOut"))) {
                 return ExitCode.NOT_WELL;
             }
         }
-        return session.done(
-                Json.object().put("version", packages.version()).toString(), "upgrade.done", packages.version());
+        return session.done(result.toString(), "upgrade.done", packages.version());
+    }
+
+    /**
+     * Reboots come last, so a host that can't be emptied keeps no other one from its update. False: something is not
+     * well.
+     */
+    private boolean reboots(Session session, UpgradePackages packages, Progress progress, ArrayNode leftOut)
+            throws IOException {
+        boolean well = isWell(session, progress);
+        for (JsonNode host : NameOrder.byName(session.api().read("/hosts").path("items"))) {
+            String name = Json.string(host, "name");
+            HostUpgrade upgrade = new HostUpgrade(session, packages, host, root::environment);
+            if (!well || !upgrade.getsReboot()) {
+                continue;
+            }
+            if (drain || upgrade.canBeEmptiedLive()) {
+                step(progress, name, step -> upgrade.run(true, step));
+                well = isWell(session, progress);
+            } else {
+                leftOut.add(name);
+                progress.line(session.words().of("upgrade.rebootLeftOut", name));
+            }
+        }
+        return well;
     }
 
     /** Both management nodes go first. */
@@ -148,15 +174,21 @@ final class UpgradeCommand implements Callable<Integer> {
             session.terminal().line("  " + words.of("upgrade.manager"));
         }
         for (JsonNode host : hosts) {
-            boolean reboot = new HostUpgrade(session, packages, host, root::environment).getsReboot();
             session.terminal()
                     .line("  "
                             + words.of(
-                                    reboot ? "upgrade.hostRebooted" : drain ? "upgrade.hostDrained" : "upgrade.host",
+                                    drain ? "upgrade.hostDrained" : "upgrade.host",
                                     Json.string(host, "name"),
                                     Json.string(host, "agent", "version"),
                                     packages.version(),
                                     Json.string(host, "vmCount")));
+        }
+        for (JsonNode host : NameOrder.byName(session.api().read("/hosts").path("items"))) {
+            HostUpgrade upgrade = new HostUpgrade(session, packages, host, root::environment);
+            if (upgrade.getsReboot()) {
+                String key = drain || upgrade.canBeEmptiedLive() ? "upgrade.reboot" : "upgrade.rebootLeftOut";
+                session.terminal().line("  " + words.of(key, Json.string(host, "name")));
+            }
         }
         List<String> problems = problems(session);
         problems.forEach(problem -> session.terminal().line(words.of("ha.refused", problem)));

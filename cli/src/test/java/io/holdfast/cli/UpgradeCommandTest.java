@@ -149,9 +149,27 @@ class UpgradeCommandTest {
         assertThat(upgrade().err()).contains("of one version, but holds");
     }
 
+    private void asksForReboot(boolean live) throws IOException {
+        Files.createFile(folder.resolve("203.0.113.2.reboot"));
+        server.http()
+                .createContext(
+                        "/api/v1/vms", exchange -> answer(exchange, "{\"items\":[{\"liveMigration\":" + live + "}]}"));
+    }
+
+    @Test
+    void noVmIsStoppedForARebootUnlessSomebodySaysSo() throws IOException {
+        asksForReboot(false);
+
+        Run run = upgrade();
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out()).contains("host2 needs a reboot but gets none");
+        assertThat(Files.readAllLines(typed)).containsExactly("install 203.0.113.1", "install 203.0.113.2");
+    }
+
     @Test
     void onlyAHostThatAsksForARebootIsEmptiedAndBooted() throws IOException {
-        Files.createFile(folder.resolve("203.0.113.2.reboot"));
+        asksForReboot(true);
         server.http().createContext("/api/v1/hosts/host2/actions/maintenance", exchange -> {
             boolean on = Json.parse(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))
                     .path("enabled")
