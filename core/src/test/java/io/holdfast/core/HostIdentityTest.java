@@ -188,6 +188,9 @@ class HostIdentityTest {
     @Test
     void hardwareIsReplacedOnlyWhenTheFormerMachineShowsNoSignOfLife() {
         assertThat(whyNotReplaced()).isEqualTo(Refusal.REJECT_REPLACE_REPORTS);
+        world.restartManager();
+        assertThat(whyNotReplaced()).isEqualTo(Refusal.REJECT_REPLACE_UNKNOWN);
+        world.run(2000);
         partition();
         assertThat(whyNotReplaced()).isEqualTo(Refusal.REJECT_REPLACE_RENEWS);
         world.at(1).powerOff();

@@ -225,6 +225,9 @@ public enum Refusal implements Text {
     REJECT_REPLACE_RENEWS(
             "Host {0} cannot be replaced: it still renews its lease on datastore {1}. Switch the former machine off.",
             "无法更换主机 {0}：它仍在数据存储 {1} 上续约。请先关闭原来的机器。"),
+    REJECT_REPLACE_UNKNOWN(
+            "Host {0} cannot be replaced yet: the manager has just started, and does not know whether it lives. Try again in a minute.",
+            "暂时无法更换主机 {0}：管理节点刚刚启动，尚不清楚该主机是否存活。请一分钟后重试。"),
     REJECT_REPLACE_RUNS(
             "Host {0} cannot be replaced: it may still run {1}. See what the failover waits for, and try again afterwards.",
             "无法更换主机 {0}：它可能仍在运行 {1}。请查看故障切换在等待什么，待其完成后重试。"),

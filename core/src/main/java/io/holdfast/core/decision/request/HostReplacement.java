@@ -46,8 +46,12 @@ final class HostReplacement {
         if (health.connected() && suspicion == null) {
             return notNow(Refusal.REJECT_REPLACE_REPORTS, turn.name(id));
         }
-        SignsOfLife.Sign sign =
-                SignsOfLife.sign(turn, id, LeaseView.of(turn, id), SignsOfLife.stillMillis(LeaseInForce.of(turn, id)));
+        LeaseView leases = LeaseView.of(turn, id);
+        // A manager that has just started knows nothing yet, and that is no sign of death.
+        if (suspicion == null && leases.newest().isEmpty() && turn.nanos() <= health.graceUntilNanos()) {
+            return notNow(Refusal.REJECT_REPLACE_UNKNOWN, turn.name(id));
+        }
+        SignsOfLife.Sign sign = SignsOfLife.sign(turn, id, leases, SignsOfLife.stillMillis(LeaseInForce.of(turn, id)));
         if (sign == null) {
             return null;
         }
