@@ -200,6 +200,15 @@ class HistoriesTest {
     }
 
     @Test
+    void aGuestGoesOnByAnOrderOfBeforeTheRestore() {
+        Schedule schedule = Schedule.parse("690578/operator-maintenance@187950+54674:0.0,"
+                + "agent-stopped@188422+33826:2.1,database-restored@211596+0:0.0");
+        History.Outcome outcome = History.run(8_074_952, Options.DEFAULT, ProductRules.REAL, schedule, true);
+        assertThat(outcome.trace()).containsSubsequence("is put back", "lets vm5 run 2 run");
+        assertThat(outcome.violation()).isNull();
+    }
+
+    @Test
     void aHostWithoutItsLeaseConfirmsNoShorterTimes() {
         String faults = "811216/storage-silent@236816+21644:1.0,operator-changes-lease@237359+15456:0.1";
         Schedule schedule = Schedule.parse(faults);

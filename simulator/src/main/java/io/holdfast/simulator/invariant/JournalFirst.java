@@ -8,12 +8,26 @@ import io.holdfast.simulator.world.SimHost;
 import io.holdfast.simulator.world.SimManager;
 import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.World;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Section 1: a placement is committed before any agent hears of it; a guest goes on at another host only when the end
  * of its source is committed.
  */
 public final class JournalFirst implements Invariant {
+    private record Run(VmId vm, long run) {}
+
+    /** Runs that a manager has rightly ordered to go on. */
+    private final Set<Run> resumed = new HashSet<>();
+    /** Those of them that a backup may have made the journal forget. Their order can still arrive. */
+    private final Set<Run> forgotten = new HashSet<>();
+
+    @Override
+    public void restored(World world) {
+        forgotten.addAll(resumed);
+    }
+
     @Override
     public void commanded(World world, SimManager manager, Command command) {
         switch (command) {
@@ -21,7 +35,10 @@ public final class JournalFirst implements Invariant {
             case Command.PrepareIncoming prepare ->
                 committed(world, prepare.vm().id(), prepare.run(), command);
             case Command.MigrateVm migrate -> committed(world, migrate.vm(), migrate.targetRun(), command);
-            case Command.ResumeVm resume -> sourceEnded(world, resume.vm(), resume.run(), command);
+            case Command.ResumeVm resume -> {
+                sourceEnded(world, resume.vm(), resume.run(), command);
+                resumed.add(new Run(resume.vm(), resume.run()));
+            }
             default -> {}
         }
     }
@@ -42,6 +59,8 @@ public final class JournalFirst implements Invariant {
 
     @Override
     public void continued(World world, SimProcess process, SimHost host) {
-        sourceEnded(world, process.vm.id(), process.run, host.id);
+        if (!forgotten.contains(new Run(process.vm.id(), process.run))) {
+            sourceEnded(world, process.vm.id(), process.run, host.id);
+        }
     }
 }
