@@ -102,10 +102,11 @@ public final class Links {
         } catch (IOException unreadable) {
             return Trouble.NONE;
         }
-        if (!bond.idle().isEmpty()) {
-            return new Trouble(Kind.MEMBER_DOWN, String.join(", ", bond.idle()));
+        // Without a partner Linux uses one member only. The cables of the others are not to blame.
+        if (!bond.partner() && bond.members().stream().anyMatch(Bond.Member::carries)) {
+            return new Trouble(Kind.NO_PARTNER, "");
         }
-        return bond.partner() ? Trouble.NONE : new Trouble(Kind.NO_PARTNER, "");
+        return bond.idle().isEmpty() ? Trouble.NONE : new Trouble(Kind.MEMBER_DOWN, String.join(", ", bond.idle()));
     }
 
     private Trouble errors(String name, long nowNanos) {

@@ -63,6 +63,26 @@ class LinksTest {
         assertThat(links.look("eth0", S).kind()).as("nothing stands below it").isEqualTo(Kind.NONE);
     }
 
+    /** The lines are those of Linux 6.1 in the lab's small VM. */
+    @Test
+    void lacpWithoutAPartnerBlamesNoCable() throws IOException {
+        Files.writeString(bonds.resolve("bond0"), """
+                Bonding Mode: IEEE 802.3ad Dynamic link aggregation
+                Active Aggregator Info:
+                \tAggregator ID: 1
+                \tPartner Mac Address: 00:00:00:00:00:00
+
+                Slave Interface: nic1
+                MII Status: up
+                Aggregator ID: 1
+
+                Slave Interface: nic2
+                MII Status: up
+                Aggregator ID: 2
+                """);
+        assertThat(links.look("bond0", S).kind()).isEqualTo(Kind.NO_PARTNER);
+    }
+
     @Test
     void aBondCountsTheCablesThatCarry() throws IOException {
         assertThat(links.members("vlan7")).isEqualTo(2);
