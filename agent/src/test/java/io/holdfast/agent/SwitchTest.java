@@ -157,6 +157,12 @@ class SwitchTest {
         String trace = "ovs-appctl ofproto/trace hfp-office in_port=db,dl_src=52:54:00:00:00:0";
         assertThat(run(trace + 4)).doesNotEndWith("drop");
         assertThat(run(trace + 3)).as("a forged MAC address").endsWith("drop");
+        String advertise = "ovs-appctl ofproto/trace hfp-office in_port=web,dl_src=52:54:00:00:00:03,"
+                + "icmp6,icmpv6_type=136,ipv6_src=fe80::5054:ff:fe00:3,nd_target=";
+        assertThat(run(advertise + "fe80::5054:ff:fe00:3")).doesNotEndWith("drop");
+        assertThat(run(advertise + "fe80::1"))
+                .as("the router's link-local address")
+                .endsWith("drop");
     }
 
     @Test

@@ -87,7 +87,7 @@ final class PortFilter {
                 .forEach(match -> add(1, 2, own + match, pass));
         // Router and neighbour advertisements, and redirects, draw the traffic of others.
         List.of(134, 136, 137).forEach(type -> add(1, 3, own + "icmp6,icmp_type=" + type, "drop"));
-        allowed.add("fe80::/64");
+        allowed.add(linkLocal(guest.mac()));
         for (String address : allowed) {
             if (address.contains(":")) {
                 add(1, 2, own + "ipv6,ipv6_src=" + address, pass);
@@ -97,6 +97,13 @@ final class PortFilter {
                 add(1, 2, own + "arp,arp_spa=" + address, pass);
             }
         }
+    }
+
+    /** The address that follows from a MAC address (RFC 4291, appendix A). Any other one may be the router's. */
+    private static String linkLocal(String mac) {
+        String[] bytes = mac.split(":", -1);
+        int first = Integer.parseInt(bytes[0], 16) ^ 2;
+        return "fe80::%x%s:%sff:fe%s:%s%s".formatted(first, bytes[1], bytes[2], bytes[3], bytes[4], bytes[5]);
     }
 
     private void firewall(Guest guest, int table, Predicate<FilterRule> direction, String pass) {
