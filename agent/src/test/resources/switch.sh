@@ -1,10 +1,13 @@
 #!/bin/bash
 # switch.sh COMMAND: runs inside a test host. Open vSwitch uses its userspace datapath, and also plays the physical
 # switch "tor". Cards nic1 and nic2 lead to its ports p1 and p2; nic3 has a link, and leads nowhere.
+# TEST_DATAPATH=system takes the kernel's datapath instead, as in the lab's small VM.
 set -e
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
 background() { setsid --fork "$@" </dev/null >/dev/null 2>&1; }
-vswitchd() { ovs-vswitchd --disable-system --pidfile --detach --log-file=/run/vswitchd.log -vconsole:off; }
+datapath=${TEST_DATAPATH:-netdev} options=()
+[ "$datapath" = system ] || options=(--disable-system)
+vswitchd() { ovs-vswitchd "${options[@]}" --pidfile --detach --log-file=/run/vswitchd.log -vconsole:off; }
 
 # machine NAME NUMBER: a namespace at 10.98.0.NUMBER that answers on three TCP ports. Its cable is called NAME.
 machine() {
@@ -27,7 +30,7 @@ case $1 in
     vswitchd
     for n in 1 2 3; do ip link add "p$n" up type veth peer name "nic$n"; done
     machine far 2
-    ovs-vsctl add-br tor -- set Bridge tor datapath_type=netdev -- add-port tor p1 -- add-port tor p2 -- add-port tor far tag=20
+    ovs-vsctl add-br tor -- set Bridge tor "datapath_type=$datapath" -- add-port tor p1 -- add-port tor p2 -- add-port tor far tag=20
     printf 'configure system hostname tor\nconfigure lldp tx-interval 1\n' >/run/lldpd.conf
     background lldpd -d -O /run/lldpd.conf -I 'nic*,p*'
     ;;

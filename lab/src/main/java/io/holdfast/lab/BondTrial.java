@@ -3,8 +3,6 @@ package io.holdfast.lab;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Breaks each member of a distributed switch's bond in turn, and measures the longest gap in a ping every 2 ms. In each
@@ -14,8 +12,7 @@ final class BondTrial {
     static final List<String> CASES =
             List.of("active-backup-carrier", "active-backup-silent", "lacp-carrier", "lacp-silent");
 
-    private static final String SWITCH = "/clusters/default/switches/bench";
-    private static final Pattern REPLY = Pattern.compile("\\[([\\d.]+)] \\d+ bytes");
+    static final String SWITCH = "/clusters/default/switches/bench";
 
     /** Each cable passes the bridge "wire", which can lose every frame while both ends keep their link. */
     private static final String CABLING = """
@@ -38,15 +35,8 @@ final class BondTrial {
             ovs-vsctl add-port tor leaf
             """;
 
-    private static final String ENDS = """
-            for n in 1 2; do
-              ip netns add end$n
-              ip link add end$n up type veth peer name eth0 netns end$n
-              ip -n end$n address add 10.98.0.$n/24 dev eth0
-              ip -n end$n link set eth0 up
-            done
-            ovs-vsctl add-port $(ovs-vsctl list-br | grep hfp-) end1 -- add-port tor end2 tag=20
-            """;
+    private static final String ENDS =
+            PingGap.ENDS + "ovs-vsctl add-port $(ovs-vsctl list-br | grep hfp-) end1 -- add-port tor end2 tag=20";
 
     private final Lab lab;
     private String mode = "";
@@ -69,7 +59,7 @@ final class BondTrial {
                                     "ovs-ofctl mod-port wire $end forward")
                             : gapMillis(member, 3, "ip link set $end down", "ip link set $end up"));
         }
-        return new PlanesBench.Outcome("traffic went on", Set.of(), longest, true);
+        return new PlanesBench.Outcome("traffic went on", Set.of(), longest, 0, true);
     }
 
     private long gapMillis(int member, int seconds, String fault, String repair) {
@@ -80,25 +70,15 @@ final class BondTrial {
                 120_000,
                 () -> "the bond is not whole again");
         String bothEnds = "for end in a" + member + " b" + member + "; do ";
-        String printed = shell(
-                lab.hosts().getFirst(),
-                "sleep 3; ip netns exec end1 ping -D -i 0.002 -w " + seconds + " 10.98.0.2 >/run/ping & sleep 0.5; "
-                        + bothEnds + fault + "; done; wait; " + bothEnds + repair + "; done; cat /run/ping");
-        double[] replies = REPLY.matcher(printed)
-                .results()
-                .mapToDouble(reply -> Double.parseDouble(reply.group(1)))
-                .toArray();
-        if (replies.length == 0 || replies[replies.length - 1] - replies[0] < seconds - 0.5) {
-            throw new LabException("traffic did not flow both before and after the loss of member " + member);
-        }
-        return Math.round(1000
-                * IntStream.range(1, replies.length)
-                        .mapToDouble(at -> replies[at] - replies[at - 1])
-                        .max()
-                        .orElseThrow());
+        return PingGap.millis(
+                script -> shell(lab.hosts().getFirst(), script),
+                seconds,
+                bothEnds + fault + "; done",
+                bothEnds + repair + "; done");
     }
 
-    private void setUp(String wanted) {
+    /** Gives every host the switch with this kind of bond. */
+    void setUp(String wanted) {
         if (wanted.equals(mode)) {
             return;
         }
@@ -107,29 +87,32 @@ final class BondTrial {
                         ? "add-bond tor lag p1 p2 bond_mode=balance-tcp lacp=passive other_config:lacp-time=fast"
                         : "add-port tor p1 -- add-port tor p2");
         lab.hosts().forEach(host -> shell(host, (mode.isEmpty() ? CABLING : "") + ports));
-        lab.client()
-                .put(
-                        SWITCH,
-                        Map.of(
-                                "uplinks",
-                                List.of("nic1", "nic2"),
-                                "bond",
-                                wanted,
-                                "portGroups",
-                                List.of(Map.of("name", "bench", "vlan", 20))));
-        Waiting.until(
-                () -> lab.client().get(SWITCH).findValuesAsText("state").stream()
-                        .allMatch("applied"::equals),
-                300,
-                120_000,
-                () -> "the switch is not applied: " + lab.client().get(SWITCH));
+        define(wanted, List.of());
+        awaitApplied();
         if (mode.isEmpty()) {
             shell(lab.hosts().getFirst(), ENDS);
         }
         mode = wanted;
     }
 
-    private static String shell(LabHost host, String script) {
+    /** Stores the switch, and the manager begins to roll it out. */
+    void define(String bond, List<Map<String, ?>> hostUplinks) {
+        List<?> groups = List.of(Map.of("name", "bench", "vlan", 20));
+        List<String> cards = List.of("nic1", "nic2");
+        lab.client()
+                .put(SWITCH, Map.of("uplinks", cards, "hostUplinks", hostUplinks, "bond", bond, "portGroups", groups));
+    }
+
+    void awaitApplied() {
+        Waiting.until(
+                () -> lab.client().get(SWITCH).findValuesAsText("state").stream()
+                        .allMatch("applied"::equals),
+                300,
+                120_000,
+                () -> "the switch is not applied: " + lab.client().get(SWITCH));
+    }
+
+    static String shell(LabHost host, String script) {
         return host.run("sh", "-ec", "export PATH=/usr/sbin:/usr/bin:/sbin:/bin; " + script);
     }
 }

@@ -144,6 +144,13 @@ public final class Cluster {
     }
 
     private void addDatastore() {
+        if (lab.options().ceph()) {
+            lab.ceph().start();
+            client.post(
+                    "/datastores",
+                    Map.of("name", DATASTORE, "ceph", CephServer.access(CephServer.POOL, CephServer.USER)));
+            return;
+        }
         client.post(
                 "/datastores",
                 Map.of(
@@ -190,15 +197,12 @@ public final class Cluster {
             body.put("cluster", CLUSTER);
             body.put("cpuCores", 1);
             body.put("memoryBytes", VM_MEMORY_BYTES);
+            String volume = lab.options().ceph()
+                    ? lab.ceph().makeImage(number)
+                    : String.valueOf(StorageServer.FIRST_VOLUME_LUN + number);
             body.put(
                     "disks",
-                    List.of(Map.of(
-                            "datastore",
-                            DATASTORE,
-                            "volume",
-                            String.valueOf(StorageServer.FIRST_VOLUME_LUN + number),
-                            "sizeBytes",
-                            StorageServer.VOLUME_BYTES)));
+                    List.of(Map.of("datastore", DATASTORE, "volume", volume, "sizeBytes", StorageServer.VOLUME_BYTES)));
             body.put(
                     "nics",
                     List.of(Map.of(
@@ -279,6 +283,9 @@ public final class Cluster {
         Waiting.until(
                 () -> {
                     missing.clear();
+                    lab.journals().stream()
+                            .filter(journal -> journal.lastGrownNanos() <= sinceNanos)
+                            .forEach(DiskJournal::refresh);
                     Map<String, JsonNode> vms = vms();
                     lab.journals().stream()
                             .filter(journal -> journal.lastGrownNanos() <= sinceNanos
@@ -291,7 +298,7 @@ public final class Cluster {
                             + lab.journals().size());
                     return missing.isEmpty();
                 },
-                LOOK_EVERY_MILLIS,
+                lab.options().ceph() ? CephServer.COPY_EVERY_MILLIS : LOOK_EVERY_MILLIS,
                 RUNNING_LIMIT_MILLIS,
                 () -> "these virtual machines do not run or write: "
                         + missing.stream()

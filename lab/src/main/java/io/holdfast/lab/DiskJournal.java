@@ -28,7 +28,9 @@ final class DiskJournal {
     private final Path volume;
     private final long begin;
     private final Map<String, Boot> boots = new LinkedHashMap<>();
+    private final Runnable fetch;
     private long next;
+    private long longestPauseNanos;
     private long lastGrownNanos;
 
     /**
@@ -45,6 +47,12 @@ final class DiskJournal {
 
     /** @param begin where the journal begins on the volume, in bytes */
     DiskJournal(String vm, Path volume, long begin) {
+        this(vm, volume, begin, () -> {});
+    }
+
+    /** @param fetch brings the file up to date, where that is only a copy of the volume */
+    DiskJournal(String vm, Path volume, long begin, Runnable fetch) {
+        this.fetch = fetch;
         this.vm = vm;
         this.volume = volume;
         this.begin = begin;
@@ -74,8 +82,22 @@ final class DiskJournal {
         }
     }
 
+    /** Like {@link #look}, but also sees what a copy of the volume still lacks. */
+    void refresh() {
+        fetch.run();
+        look();
+    }
+
+    /** The longest time between two records since the last call. It means nothing for a copy of the volume. */
+    synchronized long takeLongestPauseNanos() {
+        long longest = longestPauseNanos;
+        longestPauseNanos = 0;
+        return longest;
+    }
+
     private void note(JournalRecord record) {
         long now = Clock.bootNanos();
+        longestPauseNanos = Math.max(longestPauseNanos, now - lastGrownNanos);
         lastGrownNanos = now;
         boots.compute(
                 record.boot(),
@@ -96,6 +118,7 @@ final class DiskJournal {
     JournalCheck check(Path hosts) {
         // The consoles first: a record that is acknowledged later can't be missed on the disk.
         Map<String, Long> acknowledged = acknowledged(hosts);
+        fetch.run();
         return JournalCheck.of(vm, read(), acknowledged);
     }
 

@@ -32,6 +32,7 @@ public final class Lab {
     private final LabPaths paths;
     private final Fabric fabric = new Fabric();
     private final StorageServer storage;
+    private final CephServer ceph;
     private final Management manager;
     private final ManagerClient client;
     private final List<LabHost> hosts;
@@ -50,6 +51,7 @@ public final class Lab {
         this.paths = paths;
         this.programs = programs;
         this.storage = new StorageServer(paths, fabric, options.vms());
+        this.ceph = new CephServer(storage, programs.home());
         this.manager =
                 options.pair() ? new ManagementPair(paths, fabric, programs) : new ManagerNode(paths, fabric, programs);
         this.client = new ManagerClient(manager.address());
@@ -60,7 +62,7 @@ public final class Lab {
                 .map(host -> new BmcSimulator(host.number(), paths, fabric))
                 .toList();
         this.journals = IntStream.rangeClosed(1, options.vms())
-                .mapToObj(vm -> new DiskJournal(vmName(vm), storage.volume(vm)))
+                .mapToObj(vm -> options.ceph() ? ceph.journal(vm) : new DiskJournal(vmName(vm), storage.volume(vm)))
                 .toList();
     }
 
@@ -312,6 +314,11 @@ public final class Lab {
     /** The storage server. */
     public StorageServer storage() {
         return storage;
+    }
+
+    /** The Ceph that the storage server can run. */
+    CephServer ceph() {
+        return ceph;
     }
 
     /** The journals, one a VM, in the order of the VMs. */

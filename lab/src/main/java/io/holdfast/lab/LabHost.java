@@ -208,7 +208,8 @@ public final class LabHost {
                         () -> new LabException(name() + " has no power; switch it on first (power-on " + name() + ")"));
     }
 
-    private String port() {
+    /** Its name in the ports of the switches. */
+    String port() {
         return "h" + number;
     }
 

@@ -8,8 +8,9 @@ package io.holdfast.lab;
  * @param bmc whether the hosts have a BMC in the inventory; without, only the lease is left as proof
  * @param profile lease profile of the cluster: {@code standard} or {@code fast}
  * @param pair two management nodes and an arbiter instead of one manager
+ * @param ceph leases and disks lie on Ceph instead of iSCSI
  */
-public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolean pair) {
+public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolean pair, boolean ceph) {
 
     static final String SINGLE = "single";
     static final String PAIR = "pair";
@@ -34,7 +35,12 @@ public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolea
         }
     }
 
-    /** With one manager. */
+    /** On iSCSI. */
+    public LabOptions(int hosts, int vms, boolean bmc, String profile, boolean pair) {
+        this(hosts, vms, bmc, profile, pair, false);
+    }
+
+    /** With one manager, on iSCSI. */
     public LabOptions(int hosts, int vms, boolean bmc, String profile) {
         this(hosts, vms, bmc, profile, false);
     }
@@ -44,7 +50,15 @@ public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolea
         if (!management.equals(SINGLE) && !management.equals(PAIR)) {
             throw new LabException("--management " + management + ": it is " + SINGLE + " or " + PAIR);
         }
-        return new LabOptions(hosts, vms, bmc, profile, management.equals(PAIR));
+        return new LabOptions(hosts, vms, bmc, profile, management.equals(PAIR), ceph);
+    }
+
+    /** The same on that storage. @throws LabException when it is neither {@code iscsi} nor {@code ceph} */
+    LabOptions on(String storage) {
+        if (!storage.equals("iscsi") && !storage.equals("ceph")) {
+            throw new LabException("--storage " + storage + ": it is iscsi or ceph");
+        }
+        return new LabOptions(hosts, vms, bmc, profile, pair, storage.equals("ceph"));
     }
 
     /** The watchdogs' time-out W. */

@@ -6,6 +6,7 @@ import io.holdfast.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,14 +29,30 @@ import picocli.CommandLine.Option;
 @Command(
         name = "planes",
         mixinStandardHelpOptions = true,
-        description = "What follows when cables of a host fail: each row of the policy table, and members of a bond.")
+        description = "What follows when cables of a host fail: rows of the policy table, bonds, a bad change.")
 final class PlanesBench implements Callable<Integer> {
-    /** Rows first: some reboot a host, and a lab host loses its Open vSwitch then. */
-    private static final List<String> CASES =
-            Stream.concat(PolicyTrial.ROWS.stream(), BondTrial.CASES.stream()).toList();
+    /**
+     * The small VM goes first, while no lab runs beside it. The rows follow: some reboot a host, and a lab host loses
+     * its Open vSwitch then. The last case leaves a host's management on the switch.
+     */
+    private static final List<String> CASES = Stream.of(
+                    LinuxBondTrial.CASES, PolicyTrial.ROWS, BondTrial.CASES, List.of(RollbackTrial.CASE))
+            .flatMap(List::stream)
+            .toList();
+
+    private static final String STORAGE = "where leases and disks lie: iscsi (default) or ceph";
+
+    private final Map<String, Object> figures = new LinkedHashMap<>();
+    private final Table table = Table.of("CASE", "WHAT", "PROOF", ">MIN", ">MEDIAN", ">MAX", ">GUEST PAUSE");
+    private final Terminal terminal = Terminal.standard();
+    private final Set<String> judged = new HashSet<>();
+    private boolean well = true;
 
     @Mixin
     LabLauncher.Size size = new LabLauncher.Size();
+
+    @Option(names = "--storage", description = STORAGE)
+    String storage = "iscsi";
 
     @Option(names = "--trials", description = "trials of each case (default 5)")
     int trials = 5;
@@ -46,8 +64,11 @@ final class PlanesBench implements Callable<Integer> {
     @Option(names = "--cases", split = ",", description = "which cases (default: ${DEFAULT-VALUE})")
     List<String> cases = CASES;
 
-    /** @param millis until the last VM runs elsewhere, or the gap in the traffic; 0: nothing moved */
-    record Outcome(String done, Set<String> proofs, long millis, boolean asExpected) {}
+    /**
+     * @param millis until the last VM runs elsewhere, or the gap in the traffic; 0: nothing moved
+     * @param pauseMillis the longest time without a write of a guest that was not restarted; 0: not measured
+     */
+    record Outcome(String done, Set<String> proofs, long millis, long pauseMillis, boolean asExpected) {}
 
     /** {@code ./holdfast lab run}. */
     @Command(name = "run", mixinStandardHelpOptions = true, description = "Plays a scenario once.")
@@ -56,9 +77,12 @@ final class PlanesBench implements Callable<Integer> {
                 name = "policy-table",
                 mixinStandardHelpOptions = true,
                 description = "All eight rows with real faults: what is done, by which proof, in what time.")
-        int policyTable(@Mixin LabLauncher.Size size) {
+        int policyTable(
+                @Mixin LabLauncher.Size size,
+                @Option(names = "--storage", defaultValue = "iscsi", description = STORAGE) String storage) {
             PlanesBench bench = new PlanesBench();
             bench.size = size;
+            bench.storage = storage;
             bench.trials = 1;
             bench.cases = PolicyTrial.ROWS;
             return bench.call();
@@ -67,7 +91,7 @@ final class PlanesBench implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        LabOptions options = size.options(true);
+        LabOptions options = size.options(true).on(storage);
         if (trials < 1 || trials > 1000) {
             throw new LabException("--trials " + trials + ": 1 to 1000");
         }
@@ -77,64 +101,99 @@ final class PlanesBench implements Callable<Integer> {
         if (!CASES.containsAll(cases)) {
             throw new LabException("--cases " + String.join(",", cases) + ": there are: " + String.join(", ", CASES));
         }
-        Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
-        file.ifPresent(DemoCommand::checkWritable);
-        return LabLauncher.inside()
-                ? measure(Session.begin(options, Terminal.standard()), file)
-                : Instance.launch(size.keep, options.pair());
+        Optional.ofNullable(json).map(Path::toAbsolutePath).ifPresent(DemoCommand::checkWritable);
+        return LabLauncher.inside() ? measure(options) : Instance.launch(size.keep, options.pair());
     }
 
-    private int measure(Session session, Optional<Path> file) {
-        Terminal terminal = Terminal.standard();
-        BondTrial bond = new BondTrial(session.lab());
-        Table table = Table.of("CASE", "WHAT", "PROOF", ">MIN", ">MEDIAN", ">MAX");
-        Map<String, Object> figures = new LinkedHashMap<>();
-        boolean well = true;
-        for (String name : CASES.stream().filter(cases::contains).toList()) {
-            Set<String> done = new TreeSet<>();
-            Set<String> proofs = new TreeSet<>();
-            List<Long> millis = new ArrayList<>();
-            for (int trial = 1; trial <= trials; trial++) {
-                Outcome outcome = BondTrial.CASES.contains(name) ? bond.run(name) : new PolicyTrial(session).run(name);
-                terminal.line(name + " " + trial + " of " + trials + ": " + outcome.done() + " "
-                        + seconds(outcome.millis()) + (outcome.asExpected() ? "" : "  NOT AS EXPECTED"));
-                well &= outcome.asExpected();
-                done.add(outcome.done());
-                proofs.addAll(outcome.proofs());
-                millis.add(outcome.millis());
+    private int measure(LabOptions options) {
+        if (!chosen(LinuxBondTrial.CASES).isEmpty()) {
+            try (SmallVm vm = new SmallVm(Programs.here())) {
+                chosen(LinuxBondTrial.CASES)
+                        .forEach(name -> repeat(name, new LinuxBondTrial(vm)::run, proofs -> Map.of()));
             }
-            WriterCheck check = session.lab().check();
-            figures.put(
-                    name,
-                    new TreeMap<>(Map.of(
-                            "trials",
-                            trials,
-                            "done",
-                            done,
-                            "proofs",
-                            proofs,
-                            BondTrial.CASES.contains(name) ? "gapMillis" : "cutToRunningMillis",
-                            millis,
-                            "twoWriters",
-                            check.twoWriters().size(),
-                            "lostWrites",
-                            check.lostWrites().size())));
-            file.ifPresent(path -> write(path, figures));
-            List<Long> sorted = millis.stream().sorted().toList();
-            table.row(
-                    name,
-                    String.join(", ", done),
-                    String.join(", ", proofs),
-                    seconds(sorted.getFirst()),
-                    seconds(FailoverBench.median(sorted)),
-                    seconds(sorted.getLast()));
+        }
+        if (!LinuxBondTrial.CASES.containsAll(cases)) {
+            measureIn(Session.begin(options, terminal));
         }
         terminal.line("");
         table.print(terminal, "");
-        WriterCheck check = session.lab().check();
-        terminal.line("two writers " + check.twoWriters().size() + ", lost writes "
-                + check.lostWrites().size());
-        return well && check.clean() ? 0 : 1;
+        return well ? 0 : 1;
+    }
+
+    private void measureIn(Session session) {
+        Function<Set<String>, Map<String, ?>> harm = proofs -> harm(session.lab(), proofs);
+        BondTrial bond = new BondTrial(session.lab());
+        RollbackTrial rollback = new RollbackTrial(session, bond);
+        chosen(PolicyTrial.ROWS).forEach(name -> repeat(name, new PolicyTrial(session)::run, harm));
+        chosen(BondTrial.CASES).forEach(name -> repeat(name, bond::run, harm));
+        chosen(List.of(RollbackTrial.CASE)).forEach(name -> repeat(name, unused -> rollback.run(), harm));
+    }
+
+    /**
+     * A host that Ceph has locked out keeps its QEMU processes for some seconds (docs/ceph.md). Those are counted
+     * apart, and only the disks' journals tell whether they have written.
+     */
+    private Map<String, ?> harm(Lab lab, Set<String> proofs) {
+        WriterCheck check = lab.check();
+        List<String> writers = new ArrayList<>(check.twoWriters());
+        writers.removeAll(judged);
+        judged.addAll(writers);
+        List<String> lockedOut = proofs.equals(Set.of("locked-out"))
+                ? writers.stream().filter(lab.qemus().overlaps()::contains).toList()
+                : List.of();
+        writers.removeAll(lockedOut);
+        well &= writers.isEmpty() && check.lostWrites().isEmpty();
+        writers.forEach(terminal::line);
+        int lost = check.lostWrites().size();
+        terminal.line("two writers " + writers.size() + ", lost writes " + lost
+                + (lockedOut.isEmpty() ? "" : "; " + lockedOut.size() + " locked-out guests outlived their restart"));
+        return Map.of(
+                "storage",
+                storage,
+                "twoWriters",
+                writers.size(),
+                "lostWrites",
+                lost,
+                "lockedOutGuests",
+                lockedOut.size());
+    }
+
+    private List<String> chosen(List<String> names) {
+        return names.stream().filter(cases::contains).toList();
+    }
+
+    /** @param afterwards gives further figures from the proofs, when the trials are over */
+    private void repeat(String name, Function<String, Outcome> one, Function<Set<String>, Map<String, ?>> afterwards) {
+        Set<String> done = new TreeSet<>();
+        Set<String> proofs = new TreeSet<>();
+        List<Long> millis = new ArrayList<>();
+        List<Long> pauses = new ArrayList<>();
+        for (int trial = 1; trial <= trials; trial++) {
+            Outcome outcome = one.apply(name);
+            terminal.line(name + " " + trial + " of " + trials + ": " + outcome.done() + " " + seconds(outcome.millis())
+                    + (outcome.asExpected() ? "" : "  NOT AS EXPECTED"));
+            well &= outcome.asExpected();
+            done.add(outcome.done());
+            proofs.addAll(outcome.proofs());
+            millis.add(outcome.millis());
+            if (outcome.pauseMillis() > 0) {
+                pauses.add(outcome.pauseMillis());
+            }
+        }
+        Map<String, Object> all = new TreeMap<>(afterwards.apply(proofs));
+        all.putAll(Map.of("trials", trials, "done", done, "proofs", proofs, "pauseMillis", pauses));
+        all.put(PolicyTrial.ROWS.contains(name) ? "cutToRunningMillis" : "gapMillis", millis);
+        figures.put(name, all);
+        Optional.ofNullable(json).ifPresent(path -> write(path, figures));
+        List<Long> sorted = millis.stream().sorted().toList();
+        table.row(
+                name,
+                String.join(", ", done),
+                String.join(", ", proofs),
+                seconds(sorted.getFirst()),
+                seconds(FailoverBench.median(sorted)),
+                seconds(sorted.getLast()),
+                seconds(pauses.stream().max(Long::compare).orElse(0L)));
     }
 
     private static String seconds(long millis) {

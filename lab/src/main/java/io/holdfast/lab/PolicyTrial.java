@@ -54,6 +54,7 @@ final class PolicyTrial {
                 Comparator.comparingInt(one -> cluster.vmsOn(one.name()).size()));
         List<String> vms = cluster.vmsOn(host.name());
         int boots = boots();
+        longestPauseMillis(vms);
         Instant began = Instant.now();
         long cut = cables.length == 0 ? lab.clock() : host.pull(cables);
         if (expected.equals("kept")) {
@@ -73,8 +74,21 @@ final class PolicyTrial {
                         .allMatch(vm -> lab.qemus().startsAfter(vm, cut).isEmpty());
         int booted = boots() - boots;
         String done = untouched ? "kept" : booted == 0 ? "moved live" : "restarted";
+        boolean paused = booted == 0 && !lab.options().ceph();
         return new PlanesBench.Outcome(
-                done, proofs(began), untouched ? 0 : millis, done.equals(expected) && booted <= vms.size());
+                done,
+                proofs(began),
+                untouched ? 0 : millis,
+                paused ? longestPauseMillis(vms) : 0,
+                done.equals(expected) && booted <= vms.size());
+    }
+
+    /** Since the last call. */
+    private long longestPauseMillis(List<String> vms) {
+        return TimeUnit.NANOSECONDS.toMillis(vms.stream()
+                .mapToLong(vm -> lab.journal(vm).takeLongestPauseNanos())
+                .max()
+                .orElse(0));
     }
 
     private boolean runsElsewhere(String vm, LabHost host) {
@@ -100,13 +114,16 @@ final class PolicyTrial {
         return kinds;
     }
 
-    private void restore() {
+    /** Puts all cables in, and waits until every host is well and every guest writes. */
+    void restore() {
         lab.restore();
         try (Progress quiet = new Progress(Terminal.plain(new PrintStream(OutputStream.nullOutputStream())))) {
             Progress.Step step = quiet.begin("back");
             cluster.awaitHosts(step);
             cluster.awaitLeases(step);
             cluster.liftHolds();
+            // Records from before the repair must not count as new ones.
+            lab.journals().forEach(DiskJournal::refresh);
             cluster.awaitWriting(step, lab.clock());
         }
     }

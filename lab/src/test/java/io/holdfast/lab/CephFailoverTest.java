@@ -18,20 +18,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The real manager and agents on a real Ceph, from adding the pool to a failover by lock-out. */
 @ExtendWith(SharedLab.class)
 final class CephFailoverTest {
-    /** The agent's tests own the small Ceph and the smallest guest. */
+    /** The agent's tests own the smallest guest. */
     private static final Path RESOURCES = Path.of("../agent/src/test/resources").toAbsolutePath();
 
-    private static final String KEY = "AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ==";
-    private static final String MONITOR = Network.STORAGE.address(2);
+    private static final String KEY = CephServer.KEY;
     private static final String VM = "squid";
     private static final long LIMIT_MILLIS = 90_000;
 
     @BeforeEach
     void startCeph() {
-        ceph(RESOURCES.resolve("ceph.sh") + " " + MONITOR);
-        // Counting needs none of the Python modules, and loading them is most of the cost.
-        ceph(
-                "ceph-mgr -i a --mgr-module-path /run/ceph-test/no-modules --keyring /run/ceph-test/keyring >/dev/null 2>&1");
+        SharedLab.lab().ceph().start();
     }
 
     @AfterEach
@@ -118,15 +114,7 @@ final class CephFailoverTest {
     }
 
     private static void add(String pool, String user) {
-        SharedLab.lab()
-                .client()
-                .post(
-                        "/datastores",
-                        Map.of(
-                                "name",
-                                "fast",
-                                "ceph",
-                                Map.of("monitors", List.of(MONITOR), "pool", pool, "username", user, "key", KEY)));
+        SharedLab.lab().client().post("/datastores", Map.of("name", "fast", "ceph", CephServer.access(pool, user)));
     }
 
     private static void awaitLeases() {
@@ -153,7 +141,7 @@ final class CephFailoverTest {
     }
 
     private static void ceph(String command) {
-        SharedLab.lab().storage().administer("export CEPH_CONF=/run/ceph-test/ceph.conf; " + command);
+        SharedLab.lab().ceph().administer(command);
     }
 
     private static void await(String what, BooleanSupplier condition) {

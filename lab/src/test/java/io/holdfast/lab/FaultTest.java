@@ -62,6 +62,8 @@ final class FaultTest {
         assertThatThrownBy(() -> new LabOptions(0, 6, true, "standard")).hasMessageContaining("--hosts 0");
         assertThatThrownBy(() -> new LabOptions(3, 0, true, "standard")).hasMessageContaining("--vms 0");
         assertThatThrownBy(() -> new LabOptions(3, 6, true, "slow")).hasMessageContaining("--profile slow");
+        assertThatThrownBy(() -> new LabOptions(3, 6, true, "standard").on("nfs"))
+                .hasMessageContaining("--storage nfs");
         assertThatThrownBy(() -> new LabOptions(3, 6, true, "standard").with("triple"))
                 .hasMessageContaining("--management triple");
     }

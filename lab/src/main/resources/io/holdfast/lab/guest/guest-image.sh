@@ -64,5 +64,7 @@ done
 (cd root && find . | cpio -o -H newc --quiet) >initrd
 # For guests that boot from their disk.
 cp "$image" "$target/vmlinuz"
+# For the small VM, which needs all modules. Beside the target, because each lab copies that.
+mv linux-image-*.deb "$target.deb"
 mv vmlinux initrd "$target/"
 echo "$made_of" >"$target/made-of"

@@ -1,0 +1,61 @@
+package io.holdfast.lab;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** A small real Ceph on the lab's storage server. It keeps its data in memory, and ends with the server's power. */
+final class CephServer {
+    static final String POOL = "vms";
+    static final String USER = "holdfast";
+    static final String KEY = "AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ==";
+
+    /** Each copy of an image starts a program, which takes processor time from the guests. */
+    static final long COPY_EVERY_MILLIS = 2_000;
+
+    private static final String MONITOR = Network.STORAGE.address(2);
+
+    private final StorageServer server;
+    private final Path script;
+
+    /** @param home the repository, in which the agent's tests own the script that makes the Ceph */
+    CephServer(StorageServer server, Path home) {
+        this.server = server;
+        script = home.toAbsolutePath().resolve("agent/src/test/resources/ceph.sh");
+    }
+
+    /** Returns when the pool serves. */
+    void start() {
+        administer(Programs.quoted(List.of(script.toString(), MONITOR)));
+        // Counting needs none of the Python modules, and loading them is most of the cost.
+        administer("ceph-mgr -i a --mgr-module-path /run/ceph-test/no-modules --keyring /run/ceph-test/keyring"
+                + " >/dev/null 2>&1");
+    }
+
+    /** The field {@code ceph} of a new datastore. */
+    static Map<String, ?> access(String pool, String user) {
+        return Map.of("monitors", List.of(MONITOR), "pool", pool, "username", user, "key", KEY);
+    }
+
+    /** Makes the disk of VM N, and gives its name. */
+    String makeImage(int vm) {
+        administer("rbd create --size " + StorageServer.VOLUME_BYTES + "B " + image(vm));
+        return Lab.vmName(vm);
+    }
+
+    /** The journal of VM N, read from a copy of its image. An export takes no lock, so the guest does not notice it. */
+    DiskJournal journal(int vm) {
+        Path copy = server.volume(vm);
+        String export = "rbd export --no-progress " + image(vm) + " " + copy + ".new; mv " + copy + ".new " + copy;
+        return new DiskJournal(Lab.vmName(vm), copy, 0, () -> administer(export));
+    }
+
+    /** Runs commands with the administrator's key. */
+    void administer(String commands) {
+        server.administer("export CEPH_CONF=/run/ceph-test/ceph.conf; " + commands);
+    }
+
+    private static String image(int vm) {
+        return POOL + "/" + Lab.vmName(vm);
+    }
+}

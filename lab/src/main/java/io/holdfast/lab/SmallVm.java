@@ -1,0 +1,60 @@
+package io.holdfast.lab;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A VM with Debian's kernel and this machine's programs ({@code guest/small-vm.sh}), for what the kernel here lacks.
+ */
+final class SmallVm implements AutoCloseable {
+    private static final String END = "small-vm-exit-code ";
+    private static final String LIMIT_SECONDS = "120";
+
+    private final Process process;
+    private final Writer input;
+    private final BufferedReader output;
+
+    /** Boots it. The first script waits for the boot. */
+    SmallVm(Programs programs) {
+        Path tools = programs.home().resolve(".tools/lab");
+        String script = tools.resolve("guest-source/small-vm.sh").toString();
+        try {
+            process = new ProcessBuilder("bash", script, tools.resolve("guest").toString())
+                    .redirectErrorStream(true)
+                    .start();
+        } catch (IOException e) {
+            throw new LabException("the small VM can't be started: " + e.getMessage(), e);
+        }
+        input = process.outputWriter(StandardCharsets.UTF_8);
+        output = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /** Runs a script in the VM, and gives what it has printed. @throws LabException when it fails */
+    String run(String script) {
+        StringBuilder printed = new StringBuilder();
+        try {
+            input.write(Programs.quoted(List.of("timeout", LIMIT_SECONDS, "sh", "-ec", script))
+                    + " </dev/null; printf '\\n" + END + "%s\\n' $?\n");
+            input.flush();
+            String line = output.readLine();
+            for (; line != null && !line.startsWith(END); line = output.readLine()) {
+                printed.append(line).append('\n');
+            }
+            if (!(END + 0).equals(line)) {
+                throw new LabException("the small VM has failed at '" + script + "': " + printed);
+            }
+            return printed.toString();
+        } catch (IOException e) {
+            throw new LabException("the small VM has ended: " + printed, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+}

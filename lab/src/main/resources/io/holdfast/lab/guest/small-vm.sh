@@ -1,0 +1,54 @@
+#!/bin/bash
+# small-vm.sh GUEST [MEBIBYTES]: a VM for the parts of Linux that this machine's kernel may lack, such as bonding.
+# GUEST is the target of guest-image.sh. The VM has no network card. It sees this machine's programs, and what it writes
+# stays in its memory. Standard input and output are a shell in the VM; "exit" ends it. Keep the input open.
+set -euo pipefail
+[ -n "${SMALL_VM_INSIDE:-}" ] || SMALL_VM_INSIDE=1 exec setpriv --pdeathsig KILL \
+  unshare --mount --pid --net --fork --kill-child=KILL --mount-proc bash "$0" "$@"
+export PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/lib/qemu:/usr/libexec
+guest=$(readlink -f "$1") memory=${2:-384}M
+mount -t tmpfs tmpfs /run
+mkdir -p /run/{share,boot/{bin,dev,ro,rw,new}}
+cd /run
+dpkg-deb -x "$guest.deb" kernel
+version=$(ls kernel/lib/modules)
+depmod -b kernel "$version"
+
+# The initial file system carries the few modules that reach this machine's files.
+cp /bin/busybox boot/bin/
+modules=$(modprobe -d /run/kernel -S "$version" --show-depends -a virtio_pci virtio_console virtiofs overlay |
+  awk '$1 == "insmod" && !seen[$2]++ { print $2 }')
+for module in $modules; do cp "$module" boot/ && basename "$module"; done >boot/order
+cat >boot/init <<'X'
+#!/bin/busybox sh
+set -e
+/bin/busybox --install -s /bin
+for module in $(cat /order); do insmod "/$module"; done
+mount -t virtiofs machine /ro
+mount -t tmpfs tmpfs /rw
+mkdir /rw/upper /rw/work
+mount -t overlay -o lowerdir=/ro,upperdir=/rw/upper,workdir=/rw/work overlay /new
+mkdir -p /new/lib/modules
+mount --bind /ro/run/lib/modules /new/usr/lib/modules
+mount -t devtmpfs dev /new/dev
+mount -t proc proc /new/proc
+mount -t sysfs sysfs /new/sys
+mount -t tmpfs tmpfs /new/run
+ln -s /proc/self/fd /new/dev/fd
+until [ -e /new/dev/vport*p1 ]; do sleep 0.1; done
+export PATH=/usr/sbin:/usr/bin:/sbin:/bin
+exec switch_root /new /bin/bash -c 'ip link set lo up; sh <>"$(echo /dev/vport*p1)" >&0 2>&0; busybox poweroff -f'
+X
+chmod 755 boot/init
+(cd boot && find . | cpio -o -H newc --quiet) >initrd
+
+mount --bind -o ro / share
+mount --bind -o ro kernel share/run
+virtiofsd --socket-path=/run/files -o source=/run/share -o cache=always -o sandbox=chroot </dev/null 2>virtiofsd.log &
+until [ -S files ]; do kill -0 $! && sleep 0.05 || exit; done
+qemu-system-x86_64 -machine q35,memory-backend=memory -accel tcg -cpu max -nodefaults -display none -no-reboot \
+  -m "$memory" -object "memory-backend-memfd,id=memory,size=$memory,share=on" \
+  -kernel "$guest/vmlinux" -initrd initrd -append 'console=ttyS0 quiet cryptomgr.notests mitigations=off panic=-1' \
+  -chardev socket,id=files,path=files -device vhost-user-fs-pci,chardev=files,tag=machine \
+  -chardev stdio,id=shell -device virtio-serial-pci -device virtserialport,chardev=shell -serial file:console
+cat virtiofsd.log console >&2
