@@ -128,8 +128,21 @@ class IsolationTest {
         script.answer(PowerState.ON);
         silence(STILL, 3);
         script.answer(PowerState.OFF);
+        silence(STILL, 1);
         assertThat(script.proven()).as("a row of two, not two of three").isFalse();
         script.answer(PowerState.OFF);
+        assertThat(script.restarted()).isTrue();
+    }
+
+    @Test
+    void standstillOfBeforeTheBmcWasAskedMustBeSeenAgain() {
+        silence(STILL, 3);
+        script.answer(PowerState.ON);
+        silence(STILL, 3);
+        script.answer(PowerState.OFF);
+        script.answer(PowerState.OFF);
+        assertThat(script.proven()).isFalse();
+        silence(STILL, 2);
         assertThat(script.restarted()).isTrue();
     }
 

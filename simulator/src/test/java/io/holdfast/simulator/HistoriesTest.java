@@ -208,6 +208,16 @@ class HistoriesTest {
         assertThat(outcome.violation()).isNull();
     }
 
+    /** The BMC errs just after the lease keeper is back, while the reports still show its pause. */
+    @Test
+    void aStandstillOfBeforeTheBmcWasAskedIsNoLastLook() {
+        Schedule schedule = Schedule.parse("631451/database-restored@143039+0:0.1,management-cut-in@257357+5974:0.0,"
+                + "bmc-says-off@259101+24372:0.1,keeper-killed@259809+0:0.0");
+        History.Outcome outcome = History.run(9_063_343, Options.DEFAULT, ProductRules.REAL, schedule, true);
+        assertThat(outcome.violation()).isNull();
+        assertThat(outcome.trace()).doesNotContain("proof=PoweredOff");
+    }
+
     @Test
     void aHostWithoutItsLeaseConfirmsNoShorterTimes() {
         String faults = "811216/storage-silent@236816+21644:1.0,operator-changes-lease@237359+15456:0.1";

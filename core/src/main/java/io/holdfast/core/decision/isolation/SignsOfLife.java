@@ -100,7 +100,24 @@ public final class SignsOfLife {
                 && alive <= power.firstOffAskedNanos()
                 && suspicion.peers().heard(turn.nanos(), PATIENCE_NANOS)
                 && sign(turn, host, leases, stillMillis(LeaseInForce.of(turn, host))) == null
+                && stillAfter(power.firstOffAskedNanos(), leases, LeaseInForce.of(turn, host))
                 && (!power.readBack() || rightMachine(turn, host, power));
+    }
+
+    /**
+     * A standstill from before the BMC was asked may be over by now, as after a restart of the lease keeper. It counts
+     * when a later read has seen it too. The read behind a report is up to one renewal old.
+     */
+    private static boolean stillAfter(long askedNanos, LeaseView leases, LeaseProfile lease) {
+        long stillNanos = 1_000_000L * stillMillis(lease);
+        long readAgainNanos = askedNanos + 1_000_000L * lease.renewMillis();
+        return leases.newest().stream()
+                .filter(seen -> seen.changedNanos() + stillNanos <= askedNanos)
+                .allMatch(early -> leases.newest().stream()
+                        .anyMatch(seen -> seen.heardNanos() >= readAgainNanos
+                                && seen.observation()
+                                        .datastore()
+                                        .equals(early.observation().datastore())));
     }
 
     /**
