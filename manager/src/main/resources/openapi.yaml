@@ -937,7 +937,7 @@ paths:
       operationId: replaceHost
       x-role: administrator
       summary: New hardware takes over the host's identity, lease slot and settings
-      description: Refused while the former machine answers, renews a lease, or may still run a VM. The body names what differs on the new machine. Without `bmc`, the host has none. Enrol the host afterwards.
+      description: Refused while the former machine answers, renews a lease, or may still run a VM. The body names what differs on the new machine. Without `bmc`, the host has none. Enrol the host afterwards. Like the enrolment, it is answered only on the management node itself.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true

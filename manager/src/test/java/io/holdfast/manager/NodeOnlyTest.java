@@ -49,6 +49,8 @@ class NodeOnlyTest {
             }
             assertThat(ask(process, ELSEWHERE, "GET", "/management/ha")).startsWith("403");
             assertThat(ask(process, "127.0.0.1", "GET", "/management/ha")).startsWith("200");
+            assertThat(ask(process, ELSEWHERE, "POST", "/hosts/h1/actions/replace", "-d", "{}"))
+                    .startsWith("403");
             String enrolment = "/hosts/h1/enrolment";
             assertThat(ask(process, ELSEWHERE, "POST", enrolment))
                     .startsWith("403")

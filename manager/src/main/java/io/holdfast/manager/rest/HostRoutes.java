@@ -81,7 +81,9 @@ public final class HostRoutes {
                 Route.get("/hosts/{host}", this::show),
                 Route.patch("/hosts/{host}", context -> change(context, false)),
                 Route.delete("/hosts/{host}", this::remove),
-                Route.post("/hosts/{host}/actions/replace", context -> change(context, true)),
+                // As the enrolment that follows: a replacement must not stop halfway.
+                Route.post("/hosts/{host}/actions/replace", context -> change(context, true))
+                        .onNode(),
                 Route.post("/hosts/{host}/actions/maintenance", context -> maintenance(context, ceph)),
                 Route.post("/hosts/{host}/actions/shutdown", context -> shutdown(context, ceph)),
                 Route.post("/hosts/{host}/actions/lift-hold", this::liftHold),
