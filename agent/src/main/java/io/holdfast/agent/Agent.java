@@ -478,7 +478,14 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
-            case OPEN_SCREEN, RECEIVE_VOLUME, SEND_VOLUME, COPY_VOLUME, CONVERT_GUEST, BACKUP_WORK, KIND_NOT_SET ->
+            case OPEN_SCREEN,
+                    RECEIVE_VOLUME,
+                    SEND_VOLUME,
+                    COPY_VOLUME,
+                    CONVERT_GUEST,
+                    BACKUP_WORK,
+                    WAKE_VM,
+                    KIND_NOT_SET ->
                 new CommandDesk.Work(
                         Runnable::run,
                         c -> Results.refused(

@@ -155,7 +155,7 @@ public final class AgentReports {
             case VM_MIGRATING -> VmState.MIGRATING;
             case VM_INCOMING -> VmState.INCOMING;
             case VM_ENDED -> VmState.ENDED;
-            case VM_STATE_UNKNOWN, UNRECOGNIZED -> VmState.UNKNOWN;
+            case VM_PARKED, VM_STATE_UNKNOWN, UNRECOGNIZED -> VmState.UNKNOWN;
         };
     }
 
