@@ -1,5 +1,5 @@
 #!/bin/bash
-# Type check, Biome, Vitest, and the built console in real Chromium against a mock. The last line is "N passed, N failed"; the exit code is 1 when something failed.
+# The contract, type check, Biome, Vitest, and the built console in real Chromium against a mock. The last line is "N passed, N failed"; the exit code is 1 when something failed.
 set -uo pipefail
 export NO_COLOR=1
 cd "$(dirname "$0")" || exit 1
@@ -14,6 +14,7 @@ step() {
   if "$@"; then passed=$((passed + 1)); echo "console: $name passed"; else failed=$((failed + 1)); echo "console: $name FAILED"; fi
 }
 
+step "contract" $node e2e/contract.mjs
 step "type check" $node node_modules/typescript/bin/tsc --noEmit
 step "biome" node_modules/@biomejs/cli-linux-x64/biome check --colors=off
 

@@ -300,7 +300,7 @@ paths:
               type: object
               properties:
                 roles: {type: array, items: {$ref: '#/components/schemas/Grant'}}
-                enabled: {type: boolean, description: Switched off, its sessions end}
+                enabled: {type: boolean, description: "Switched off, its sessions end"}
                 locked: {type: boolean, description: false unlocks it}
                 password: {type: string}
             examples:
@@ -2550,7 +2550,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
-    key: {type: http, scheme: bearer, description: A token, or what root on a management node reads in `root.key`}
+    key: {type: http, scheme: bearer, description: "A token, or what root on a management node reads in `root.key`"}
     session: {type: apiKey, in: cookie, name: holdfast-session}
   parameters:
     Account: {name: account, in: path, required: true, schema: {type: string}, description: Its name}
@@ -2783,7 +2783,7 @@ components:
       required: [datastore, volume]
       properties:
         datastore: {type: string}
-        volume: {type: string, description: Name of an image, or of a file in the datastore's directory}
+        volume: {type: string, description: "Name of an image, or of a file in the datastore's directory"}
     Hardware:
       type: object
       required: [machine, firmware, drive, discFirst, disc, tpm, bootOrder, cpuModel]
