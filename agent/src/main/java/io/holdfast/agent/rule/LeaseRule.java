@@ -11,21 +11,49 @@ import static java.util.Objects.requireNonNull;
  * age from its <em>start</em> makes the host's count run ahead of every observer's. Counting from the acknowledgement,
  * or letting a late acknowledgement revive a lost lease, would break that.
  *
+ * <p>A lease has two legs, and holds while one of them is younger than F. The storage leg counts from the start of the
+ * last acknowledged renewal. The manager leg counts from the instant at which the host sent the latest report that the
+ * leader answered with a grant: that was before the grant was given. Either leg keeps runs alive. Whatever begins
+ * something on the datastore needs {@link #storageHeld}.
+ *
  * <pre>
- * NONE      begin                                  -> BEGINNING
- * BEGINNING acknowledged, age below F              -> HELD
- * BEGINNING acknowledged, age F or more            -> LOST
- * HELD      acknowledged before age F              -> HELD with the later start
- * HELD      any event at age F or more             -> LOST
- * HELD      own slot shows a later generation      -> LOST
- * LOST      acknowledged                           -> LOST (never revived)
- * LOST      begin, generation higher, no VM alive  -> BEGINNING
+ * NONE      begin                                    -> BEGINNING
+ * BEGINNING acknowledged, age below F                -> HELD, without a manager leg
+ * BEGINNING acknowledged, age F or more              -> LOST
+ * HELD      acknowledged while a leg is below F      -> HELD with the later start
+ * HELD      granted while a leg is below F           -> HELD with the later grant
+ * HELD      any event when both legs are F or more   -> LOST
+ * HELD      own slot shows a later generation        -> LOST
+ * LOST      acknowledged                             -> LOST (never revived)
+ * not HELD  granted                                  -> unchanged (a grant begins and revives nothing)
+ * LOST      begin, generation higher, no writer left -> BEGINNING
  * </pre>
  *
  * @param generation 0 in phase NONE, else positive and growing with each beginning
  * @param lastStartNanos start of the last acknowledged renewal; meaningless before the first one
+ * @param grantedNanos when the report behind the latest grant of this generation was sent, or {@link #NEVER}
+ * @param pauses of the renewals, also across generations
  */
-public record LeaseRule(LeaseTimes times, Phase phase, long generation, long lastStartNanos) {
+public record LeaseRule(
+        LeaseTimes times, Phase phase, long generation, long lastStartNanos, long grantedNanos, Pauses pauses) {
+    /** An instant before all others. */
+    public static final long NEVER = Long.MIN_VALUE;
+
+    /**
+     * A pause is four renewal periods or more without an acknowledged renewal.
+     *
+     * @param acknowledgedNanos when the latest renewal was acknowledged, or {@link #NEVER}
+     * @param endedNanos when the latest pause ended, or {@link #NEVER}
+     */
+    public record Pauses(long acknowledgedNanos, long endedNanos) {
+        public static final Pauses NONE = new Pauses(NEVER, NEVER);
+
+        Pauses acknowledged(LeaseTimes times, long nowNanos) {
+            boolean paused = acknowledgedNanos != NEVER && nowNanos - acknowledgedNanos >= 4 * times.renewNanos();
+            return new Pauses(nowNanos, paused ? nowNanos : endedNanos);
+        }
+    }
+
     /** See the transition table above. */
     public enum Phase {
         NONE,
@@ -37,7 +65,7 @@ public record LeaseRule(LeaseTimes times, Phase phase, long generation, long las
     /**
      * What the host owes now.
      *
-     * @param kill every VM with a disk on this datastore must be killed and reaped
+     * @param kill every VM with a disk on this datastore must be parked, or killed and reaped
      * @param feedWatchdog as far as this datastore is concerned, the watchdog may be fed
      */
     public record Duty(boolean kill, boolean feedWatchdog) {}
@@ -47,22 +75,35 @@ public record LeaseRule(LeaseTimes times, Phase phase, long generation, long las
         requireNonNull(phase, "phase is null");
     }
 
+    /** Without a manager leg, and with no pause seen. */
+    public LeaseRule(LeaseTimes times, Phase phase, long generation, long lastStartNanos) {
+        this(times, phase, generation, lastStartNanos, NEVER, Pauses.NONE);
+    }
+
     /** Nothing is held yet in this boot. */
     public static LeaseRule none(LeaseTimes times) {
         return new LeaseRule(times, Phase.NONE, 0, 0);
     }
 
     /**
-     * After a restart of the agent in the same boot, from its memory-backed record: kept only if the age shows to be
-     * below F.
+     * After a restart of the keeper in the same boot, from its memory-backed record: kept only if a leg shows to be
+     * younger than F.
      */
+    public static LeaseRule restored(
+            LeaseTimes times, long generation, long lastStartNanos, long grantedNanos, long nowNanos) {
+        return new LeaseRule(
+                        times, Phase.HELD, generation, lastStartNanos, grantedNanos, new Pauses(lastStartNanos, NEVER))
+                .tick(nowNanos);
+    }
+
+    /** The same from a record without a grant. */
     public static LeaseRule restored(LeaseTimes times, long generation, long lastStartNanos, long nowNanos) {
-        return new LeaseRule(times, Phase.HELD, generation, lastStartNanos).tick(nowNanos);
+        return restored(times, generation, lastStartNanos, NEVER, nowNanos);
     }
 
     /**
      * A VM process with a disk there may not be alive: its writes would be covered by no lease until the first
-     * acknowledgement.
+     * acknowledgement. A parked run does not count.
      */
     public LeaseRule begin(long newGeneration, boolean vmsAlive) {
         if (vmsAlive) {
@@ -74,7 +115,7 @@ public record LeaseRule(LeaseTimes times, Phase phase, long generation, long las
         if (newGeneration <= generation) {
             throw new IllegalArgumentException("generation " + newGeneration + " is not above " + generation);
         }
-        return new LeaseRule(times, Phase.BEGINNING, newGeneration, 0);
+        return new LeaseRule(times, Phase.BEGINNING, newGeneration, 0, NEVER, pauses);
     }
 
     /** A renewal of {@code ofGeneration} that was started at {@code startNanos} has been acknowledged. */
@@ -86,7 +127,24 @@ public record LeaseRule(LeaseTimes times, Phase phase, long generation, long las
         if (current.phase == Phase.HELD && startNanos <= lastStartNanos) {
             return current;
         }
-        return new LeaseRule(times, Phase.HELD, generation, startNanos).tick(nowNanos);
+        return new LeaseRule(
+                        times, Phase.HELD, generation, startNanos, grantedNanos, pauses.acknowledged(times, nowNanos))
+                .tick(nowNanos);
+    }
+
+    /**
+     * A grant for {@code ofGeneration} has reached this host at {@code nowNanos}. It answers the report that was sent
+     * at {@code sentNanos}.
+     */
+    public LeaseRule granted(long ofGeneration, long sentNanos, long nowNanos) {
+        LeaseRule current = tick(nowNanos);
+        if (ofGeneration != generation
+                || current.phase != Phase.HELD
+                || sentNanos <= grantedNanos
+                || sentNanos > nowNanos) {
+            return current;
+        }
+        return new LeaseRule(times, Phase.HELD, generation, lastStartNanos, sentNanos, pauses);
     }
 
     /**
@@ -94,19 +152,30 @@ public record LeaseRule(LeaseTimes times, Phase phase, long generation, long las
      * ended, so the host must make that true.
      */
     public LeaseRule slotRead(long slotGeneration) {
-        return phase == Phase.HELD && slotGeneration > generation
-                ? new LeaseRule(times, Phase.LOST, generation, lastStartNanos)
-                : this;
+        return phase == Phase.HELD && slotGeneration > generation ? lost() : this;
     }
 
     public LeaseRule tick(long nowNanos) {
-        boolean over = phase == Phase.HELD && nowNanos - lastStartNanos >= times.lossNanos();
-        return over ? new LeaseRule(times, Phase.LOST, generation, lastStartNanos) : this;
+        return phase == Phase.HELD && nowNanos >= lossNanos() ? lost() : this;
     }
 
-    /** VMs may run on this datastore. */
+    private LeaseRule lost() {
+        return new LeaseRule(times, Phase.LOST, generation, lastStartNanos, grantedNanos, pauses);
+    }
+
+    /** VMs may go on running on this datastore: one of the legs holds. */
     public boolean held(long nowNanos) {
         return tick(nowNanos).phase == Phase.HELD;
+    }
+
+    /** The storage leg holds. It may lapse and come back within one generation, while grants carry the lease. */
+    public boolean storageHeld(long nowNanos) {
+        return phase == Phase.HELD && nowNanos - lastStartNanos < times.lossNanos();
+    }
+
+    /** Time since the end of the latest pause of the renewals; -1 when none has ended. */
+    public long sincePauseNanos(long nowNanos) {
+        return pauses.endedNanos() == NEVER ? -1 : nowNanos - pauses.endedNanos();
     }
 
     /** Time since the start of the last acknowledged renewal; -1 when there was none in this generation. */
@@ -114,9 +183,9 @@ public record LeaseRule(LeaseTimes times, Phase phase, long generation, long las
         return phase == Phase.NONE || phase == Phase.BEGINNING ? -1 : nowNanos - lastStartNanos;
     }
 
-    /** When this lease is lost unless a renewal is acknowledged before; Long.MAX_VALUE when nothing is held. */
+    /** When this lease is lost unless a renewal or a grant comes before; Long.MAX_VALUE when nothing is held. */
     public long lossNanos() {
-        return phase == Phase.HELD ? lastStartNanos + times.lossNanos() : Long.MAX_VALUE;
+        return phase == Phase.HELD ? Math.max(lastStartNanos, grantedNanos) + times.lossNanos() : Long.MAX_VALUE;
     }
 
     public Duty duty(boolean vmsAlive, long nowNanos) {

@@ -82,4 +82,48 @@ class LeaseRuleTest {
         assertThat(expired.read("b", 28 * S, 28 * S).unchangedNanos()).isZero();
         assertThat(first.readNanos(TIMES.expiryNanos())).isEqualTo(26 * S);
     }
+
+    @Test
+    void grantsCarryTheLeaseFromTheSendingOfTheReportWhileTheStorageLegLapses() {
+        LeaseRule granted = HELD.granted(4, 13 * S, 14 * S).granted(4, 16 * S, 17 * S);
+        assertThat(granted.lossNanos()).isEqualTo(21 * S);
+        assertThat(granted.duty(true, 21 * S - 1)).isEqualTo(new LeaseRule.Duty(false, true));
+        assertThat(granted.duty(true, 21 * S)).isEqualTo(new LeaseRule.Duty(true, false));
+        assertThat(granted.storageHeld(15 * S - 1)).isTrue();
+        assertThat(granted.storageHeld(15 * S)).isFalse();
+        LeaseRule late = granted.renewAcknowledged(4, 11 * S, 18 * S);
+        assertThat(late.held(18 * S)).isTrue();
+        assertThat(late.storageHeld(18 * S)).isFalse();
+        assertThat(late.renewAcknowledged(4, 18 * S, 19 * S).storageHeld(22 * S))
+                .isTrue();
+    }
+
+    @Test
+    void aGrantBeginsNothingRevivesNothingAndServesOneGeneration() {
+        assertThat(HELD.granted(4, 14 * S, 15 * S).phase()).isEqualTo(Phase.LOST);
+        assertThat(HELD.granted(3, 12 * S, 12 * S)).isEqualTo(HELD);
+        assertThat(HELD.granted(4, 13 * S, 12 * S)).as("not sent yet").isEqualTo(HELD);
+        LeaseRule granted = HELD.granted(4, 14 * S, 14 * S);
+        assertThat(granted.granted(4, 13 * S, 14 * S)).isEqualTo(granted);
+        LeaseRule next = granted.slotRead(5).begin(6, false);
+        assertThat(next.granted(6, 14 * S, 14 * S)).isEqualTo(next);
+        assertThat(next.renewAcknowledged(6, 12 * S, 14 * S).lossNanos()).isEqualTo(17 * S);
+    }
+
+    @Test
+    void aRestartedKeeperKeepsAGenerationThatOnlyAGrantHolds() {
+        assertThat(LeaseRule.restored(TIMES, 4, 10 * S, 60 * S, 65 * S - 1).phase())
+                .isEqualTo(Phase.HELD);
+        assertThat(LeaseRule.restored(TIMES, 4, 10 * S, 60 * S, 65 * S).phase()).isEqualTo(Phase.LOST);
+    }
+
+    @Test
+    void aPauseEndsWithTheNextAcknowledgementAlsoInALaterGeneration() {
+        assertThat(HELD.renewAcknowledged(4, 12 * S, 13 * S - 1).sincePauseNanos(14 * S))
+                .isEqualTo(-1);
+        LeaseRule back = HELD.renewAcknowledged(4, 12 * S, 13 * S).renewAcknowledged(4, 13 * S, 14 * S);
+        assertThat(back.sincePauseNanos(16 * S)).isEqualTo(3 * S);
+        LeaseRule next = back.tick(30 * S).begin(5, false).renewAcknowledged(5, 40 * S, 41 * S);
+        assertThat(next.sincePauseNanos(42 * S)).isEqualTo(S);
+    }
 }
