@@ -9,7 +9,7 @@
 set -euo pipefail
 home=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 out=$(readlink -f "$1")
-version=${2:-$(sed -n '0,/<version>/s/.*<version>\(.*\)<\/version>.*/\1/p' "$home/pom.xml")}
+version=${2:-$("$home/packaging/version.sh")}
 tree=$out/holdfast-$version
 repository=$out/packages
 work=$(mktemp -d "$out/debian.XXXXXX")

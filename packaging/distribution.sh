@@ -4,7 +4,7 @@
 #   man/ and completion/ (manual pages, completion for bash),
 #   java/ (the Java runtime of JAVA_HOME, as much of it as is needed), console/, systemd/ (units), monitoring/ (for Prometheus and Grafana), doc/, debian-packages.txt,
 #   components.cdx.json (the list of parts, as CycloneDX, with licences)
-# The version is that of the build unless another one is given (tests of upgrades do).
+# The version is that of the build (version.sh) unless another one is given (tests of upgrades do).
 # Runtime and caches are made once for each build, in target/distribution; a minute of a processor.
 set -euo pipefail
 home=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
@@ -13,7 +13,7 @@ archive=1
 mkdir -p "$1"
 out=$(readlink -f "$1")
 built=$(sed -n '0,/<version>/s/.*<version>\(.*\)<\/version>.*/\1/p' "$home/pom.xml")
-version=${2:-$built}
+version=${2:-$("$home/packaging/version.sh")}
 tree=$out/holdfast-$version
 kept=$home/target/distribution
 # What the programs' jars ask for, and what only shows when they run: TLS with elliptic curves, DNS, zip files.
@@ -58,6 +58,7 @@ cache() {
 
 [ -x "${JAVA_HOME:-}/bin/jlink" ] || fail "JAVA_HOME must name a JDK 25"
 rm -rf "$tree" "$tree.tar.gz"
+[ -n "${2:-}" ] || rm -rf "$out/holdfast-$built"+*
 mkdir -p "$tree"/{bin,lib,systemd,doc} "$kept"
 exec {lock}>"$kept/lock"
 flock "$lock"
@@ -75,7 +76,7 @@ for jar in "$tree"/lib/cli/picocli-*.jar "$tree"/lib/manager/unboundid-ldapsdk-*
   [ "$kept_jar" -nt "$home/packaging/StackMaps.java" ] || { "$JAVA_HOME/bin/java" "$home/packaging/StackMaps.java" "$jar" "$kept_jar.new" && mv "$kept_jar.new" "$kept_jar"; }
   cp -p "$kept_jar" "$jar"
 done
-cp -r "$home/README.md" "$home/docs" "$tree/doc/"
+cp -r "$home/README.md" "$home/CHANGELOG.md" "$home/docs" "$tree/doc/"
 cache manager holdfast-manager &
 cache cli holdfast
 "$tree/bin/holdfast" --manual "$tree"

@@ -62,7 +62,7 @@ done
 mkdir -p "$base" /etc/holdfast
 in_use=$(readlink "$base/current" || true)
 if [ "$here" != "$base/$version" ] && ! cmp -s "$base/$version/SHA256SUMS" "$here/SHA256SUMS"; then
-  [ "$in_use" != "$version" ] || refuse "another build of version $version is in use here; give each build a version of its own"
+  [ "$in_use" != "$version" ] || refuse "other files of version $version are in use here; the same sources were packed twice, so keep those, or take a later build"
   # A full disk, or an end in the middle: nothing stays but what was there.
   trap 'rm -rf "$base/.$version.new"' EXIT
   rm -rf "$base/.$version.new"

@@ -142,7 +142,7 @@ command_package() {
   build cli manager supervisor agent
   mkdir -p "$out"
   watched "archive" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/distribution.sh" "$out" || exit "$EXIT_FAILED"
-  say "$out/holdfast-$(product_version).tar.gz"
+  say "$out/holdfast-$(build_version).tar.gz"
   [ "${1:-}" != --archive-only ] || return 0
   watched "Debian packages" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/debian.sh" "$out" || exit "$EXIT_FAILED"
   say "$out/packages: take this folder to your servers (docs/installing.md)"
@@ -153,8 +153,10 @@ command_install() {
   require_jdk
   [ "$(id -u)" -eq 0 ] || fail "$EXIT_FAILED" "installing needs root." "Run: sudo $0 install"
   command_package --archive-only
-  exec "$HOLDFAST_HOME/target/holdfast-$(product_version)/install.sh" "$@"
+  exec "$HOLDFAST_HOME/target/holdfast-$(build_version)/install.sh" "$@"
 }
+
+build_version() { "$HOLDFAST_HOME/packaging/version.sh"; }
 
 print_version() { printf 'holdfast %s\n' "$(product_version)"; }
 

@@ -10,8 +10,8 @@ import java.io.IOException;
 
 /** What the agent says first to each manager: which host and machine this is, and what the agent can do. */
 final class Greeting {
-    /** The start script reads the version from the installation; a build that is not installed has none. */
-    private static final String VERSION = System.getProperty("holdfast.version", "0.1.0");
+    /** The start script reads the version from the installation or the checkout. */
+    private static final String VERSION = System.getProperty("holdfast.version", "unknown");
 
     private Greeting() {}
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "holdfast",
         mixinStandardHelpOptions = true,
-        version = "holdfast 0.1.0",
+        version = "holdfast ${sys:holdfast.version:-unknown}",
         scope = ScopeType.INHERIT,
         sortOptions = false,
         description = "Works with a Holdfast manager over its REST API.",

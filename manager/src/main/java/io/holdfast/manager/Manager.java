@@ -379,12 +379,9 @@ public final class Manager implements AutoCloseable {
         return world.clock().get().wallMillis();
     }
 
-    /**
-     * As its start script has read it from the installation's file VERSION; {@code 0.1.0} of a build that isn't
-     * installed.
-     */
+    /** As its start script has read it from the installation or the checkout. */
     static String version() {
-        return System.getProperty("holdfast.version", "0.1.0");
+        return System.getProperty("holdfast.version", "unknown");
     }
 
     @Override
