@@ -29,6 +29,8 @@ public final class ManagementText {
                     "无法按规则恢复数据库，需要操作员决定"),
             alarm("not-durable", "A received database copy is not on disk yet", "收到的数据库副本尚未落盘"),
             alarm("service-flapping", "A service was restarted too often", "有服务重启过于频繁"),
+            alarm("service-restarted", "A service was restarted again and again within an hour", "有服务在一小时内被反复重启"),
+            alarm("manager-slow", "The manager of this node answers too slowly", "本节点的管理进程应答过慢"),
             alarm("vip-flapping", "The virtual IP came back to this node too often", "虚拟 IP 切回本节点过于频繁"),
             alarm("peer-silent", "Another node does not answer", "另一个节点无应答"),
             alarm("probably-isolated", "This node is probably cut off from the network", "本节点很可能已与网络隔离"),

@@ -23,6 +23,7 @@ final class Prober {
     static final Duration MANAGER_EVERY = Duration.ofMillis(100);
 
     static final Duration CONSOLE_EVERY = Duration.ofMillis(500);
+    static final Duration PATIENTLY_EVERY = Duration.ofSeconds(5);
     static final Duration DATABASE_EVERY = Duration.ofMillis(100);
     static final Duration KEEPALIVED_EVERY = Duration.ofMillis(100);
     static final Duration PEER_EVERY = Duration.ofMillis(150);
@@ -51,6 +52,8 @@ final class Prober {
                 new DatabaseProbe(settings.databaseSocket(), settings.databaseUser(), database::alive);
         prober.loop("manager", MANAGER_EVERY, () -> probes.manager(services.of(Service.MANAGER)));
         prober.loop("console", CONSOLE_EVERY, () -> probes.console(services.of(Service.CONSOLE)));
+        prober.loop("manager-patiently", PATIENTLY_EVERY, () -> probes.patiently(Service.MANAGER));
+        prober.loop("console-patiently", PATIENTLY_EVERY, () -> probes.patiently(Service.CONSOLE));
         prober.loop("database", DATABASE_EVERY, () -> {
             DatabaseView view = databaseProbe.probe();
             return now -> new Observation.DatabaseSeen(view, now);

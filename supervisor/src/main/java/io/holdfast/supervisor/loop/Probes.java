@@ -12,6 +12,7 @@ import io.holdfast.supervisor.rule.Observation;
 import io.holdfast.supervisor.rule.PeerReport;
 import io.holdfast.supervisor.rule.ProbeOutcome;
 import io.holdfast.supervisor.rule.Service;
+import io.holdfast.supervisor.rule.ServiceWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,6 +38,9 @@ final class Probes {
     static final Duration MANAGER_LIMIT = Duration.ofMillis(400);
 
     static final Duration HTTP_LIMIT = Duration.ofMillis(800);
+    /** Below {@link ServiceWatch#HUNG_AFTER}, so that a service this slow is never taken for hung. */
+    static final Duration PATIENT_LIMIT = Duration.ofSeconds(20);
+
     static final Duration PEER_LIMIT = Duration.ofMillis(700);
     static final Duration EVIDENCE_LIMIT = Duration.ofMillis(500);
 
@@ -87,12 +91,20 @@ final class Probes {
         return service(Service.CONSOLE, result, control, Optional.empty());
     }
 
+    /** Asks the manager or the console, and waits long. */
+    Seen patiently(Service service) throws InterruptedException {
+        URI address = service == Service.MANAGER ? settings.managerStatus() : settings.console();
+        return http.get(settings.ownManager(), address, PATIENT_LIMIT) instanceof HttpProbe.Result.Answer
+                ? now -> new Observation.AnsweredLate(service, now)
+                : Observation.Tick::new;
+    }
+
     private static Seen service(
             Service service, HttpProbe.Result result, ServiceControl control, Optional<ManagerAnswer> answer) {
         ProbeOutcome outcome = switch (result) {
             case HttpProbe.Result.Answer(int status, String _) -> status == 200 ? ProbeOutcome.GOOD : ProbeOutcome.BAD;
             case HttpProbe.Result.Refused _ -> control.alive() ? ProbeOutcome.REFUSED : ProbeOutcome.GONE;
-            case HttpProbe.Result.Silent _ -> ProbeOutcome.SILENT;
+            case HttpProbe.Result.Silent _ -> control.stopped() ? ProbeOutcome.STOPPED : ProbeOutcome.SILENT;
         };
         String detail = switch (result) {
             case HttpProbe.Result.Answer(int status, String _) ->
@@ -101,7 +113,10 @@ final class Probes {
                                 .orElse("");
             case HttpProbe.Result.Refused(String why) ->
                 outcome == ProbeOutcome.GONE ? "process gone" : "refused: " + why;
-            case HttpProbe.Result.Silent(Duration limit) -> "no answer within " + limit.toMillis() + " ms";
+            case HttpProbe.Result.Silent(Duration limit) ->
+                outcome == ProbeOutcome.STOPPED
+                        ? "no answer: its process is stopped"
+                        : "no answer within " + limit.toMillis() + " ms";
         };
         return now -> new Observation.ServiceSeen(service, outcome, detail, answer, now);
     }
@@ -136,11 +151,11 @@ final class Probes {
         boolean alive = id.isPresent() && ProcessIds.alive(id.getAsLong());
         ProbeOutcome outcome = !alive
                 ? ProbeOutcome.GONE
-                : ProcessIds.stopped(id.getAsLong()) ? ProbeOutcome.SILENT : ProbeOutcome.GOOD;
+                : ProcessIds.stopped(id.getAsLong()) ? ProbeOutcome.STOPPED : ProbeOutcome.GOOD;
         String detail = switch (outcome) {
             case GONE -> "process gone";
-            case SILENT -> "process " + id.getAsLong() + " is stopped";
-            case GOOD, BAD, REFUSED -> "process " + id.getAsLong();
+            case STOPPED -> "process " + id.getAsLong() + " is stopped";
+            case GOOD, BAD, REFUSED, SILENT -> "process " + id.getAsLong();
         };
         return now -> new Observation.ServiceSeen(Service.KEEPALIVED, outcome, detail, Optional.empty(), now);
     }

@@ -36,6 +36,11 @@ public final class CommandControl implements ServiceControl {
         return id.isPresent() && ProcessIds.alive(id.getAsLong());
     }
 
+    @Override
+    public boolean stopped() {
+        return id().stream().anyMatch(ProcessIds::stopped);
+    }
+
     public OptionalLong id() {
         return ProcessIds.read(pidFile);
     }

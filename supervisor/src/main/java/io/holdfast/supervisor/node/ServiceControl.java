@@ -10,6 +10,9 @@ public interface ServiceControl {
     /** Whether its process exists. */
     boolean alive();
 
+    /** Whether its process is known to be stopped by a signal. */
+    boolean stopped();
+
     /** Ends it by force and waits until it's gone. */
     void end() throws IOException, InterruptedException;
 

@@ -43,6 +43,18 @@ final class UnitControl implements ServiceControl {
         }
     }
 
+    /** By the unit's control group: asking systemd would take long on just the machine that is overloaded. */
+    @Override
+    public boolean stopped() {
+        String name = unit.endsWith(".service") ? unit : unit + ".service";
+        try {
+            return Files.readAllLines(Path.of("/sys/fs/cgroup/system.slice", name, "cgroup.procs")).stream()
+                    .anyMatch(id -> ProcessIds.stopped(Long.parseLong(id)));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** A start that still waits in systemd's queue leaves the unit "inactive", with a job. */
     static boolean alive(String properties) {
         return ALIVE.matcher(properties).find();

@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.rule;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,10 @@ public final class Alarms {
         NOT_DURABLE,
         /** A service was restarted as often as the flap limit allows. */
         SERVICE_FLAPPING,
+        /** A service that had worked was restarted again and again within an hour. */
+        SERVICE_RESTARTED,
+        /** The manager answers, but later than a probe waits. */
+        MANAGER_SLOW,
         /** The VIP has come back to this node too often. */
         VIP_FLAPPING,
         /** The peer's supervisor doesn't answer. */
@@ -51,6 +56,9 @@ public final class Alarms {
 
     /** The operator's command of {@link Code#RECOVERY_NEEDS_OPERATOR}, to be given on one node. */
     public static final String OPERATOR_COMMAND = "holdfast-supervisor serve-with-this-copy";
+
+    private static final int RESTARTS_THAT_ALARM = 3;
+    private static final Duration SLOW_FOR = Duration.ofSeconds(10);
 
     private Alarms() {}
 
@@ -128,6 +136,22 @@ public final class Alarms {
                         "%s was started %d times within %d s and is left alone for now"
                                 .formatted(Watched.of(service).label(), FlapLimit.MOST, FlapLimit.WINDOW.toSeconds())));
             }
+            ServiceHistory history = state.service(service).history();
+            if (history.restarts(nowNanos) >= RESTARTS_THAT_ALARM) {
+                alarms.add(new Alarm(
+                        Code.SERVICE_RESTARTED,
+                        "%s was restarted %d times within an hour; the last cause: %s"
+                                .formatted(
+                                        Watched.of(service).label(), history.restarts(nowNanos), history.lastCause())));
+            }
+        }
+        ServiceWatch manager = state.service(Service.MANAGER);
+        Duration late = manager.history().unfitFor(nowNanos);
+        if (!manager.starting() && !manager.flapping() && late.compareTo(SLOW_FOR) >= 0) {
+            alarms.add(new Alarm(
+                    Code.MANAGER_SLOW,
+                    "the manager has not answered in time for %d s: the machine may lack processor time or memory"
+                            .formatted(late.toSeconds())));
         }
         if (state.database().flapping()) {
             alarms.add(new Alarm(

@@ -15,6 +15,9 @@ public sealed interface Observation {
             Service service, ProbeOutcome outcome, String detail, Optional<ManagerAnswer> answer, long nowNanos)
             implements Observation {}
 
+    /** A service has answered a question that waits far longer than a probe: it may be slow, but does not hang. */
+    record AnsweredLate(Service service, long nowNanos) implements Observation {}
+
     /** {@link Action.Restart} is done, or has failed. */
     record Restarted(Service service, long nowNanos) implements Observation {}
 

@@ -10,6 +10,8 @@ public enum ProbeOutcome {
     REFUSED,
     /** No answer within the probe's time limit: hung, or the machine is overloaded. */
     SILENT,
+    /** Its process is stopped by a signal: it is not slow, and no waiting helps. */
+    STOPPED,
     /** Its process doesn't exist. */
     GONE
 }

@@ -36,9 +36,7 @@ public enum Service {
         return missesUntilUnfit;
     }
 
-    /**
-     * So many probes without an answer in a row mean that it hangs and is restarted, which costs more than a moved VIP.
-     */
+    /** So many probes in a row that find it stopped, or are refused, mean that it is restarted. */
     public int missesUntilHung() {
         return missesUntilHung;
     }

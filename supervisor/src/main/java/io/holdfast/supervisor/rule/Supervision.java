@@ -110,6 +110,10 @@ public final class Supervision {
         SupervisionState seen = switch (observation) {
             case Observation.Tick _ -> state;
             case Observation.ServiceSeen service -> service(state, service, actions);
+            case Observation.AnsweredLate late -> {
+                ServiceWatch watch = state.service(late.service());
+                yield state.with(watch.with(watch.history().answeredLate()));
+            }
             case Observation.Restarted restarted -> restarted(state, restarted);
             case Observation.DatabaseSeen database -> database(state, database, actions);
             case Observation.PositionRead read ->
@@ -165,7 +169,9 @@ public final class Supervision {
     private static SupervisionState service(
             SupervisionState state, Observation.ServiceSeen seen, List<Action> actions) {
         boolean shared = seen.service() == Service.CONSOLE && state.start().managerServesConsole();
-        ServiceWatch.Verdict verdict = state.service(seen.service()).on(seen.outcome(), seen.nowNanos());
+        ServiceWatch before = state.service(seen.service());
+        boolean last = state.freshPeer(seen.nowNanos()).filter(PeerReport::fit).isEmpty();
+        ServiceWatch.Verdict verdict = before.on(seen.outcome(), last, seen.nowNanos());
         SupervisionState next = state;
         if (verdict.restart() && shared && !state.service(Service.MANAGER).fit()) {
             // The manager's own probe restarts it; twice would end what has just been started.
@@ -175,8 +181,16 @@ public final class Supervision {
             if (verdict.restart()) {
                 Service restarted = shared ? Service.MANAGER : seen.service();
                 next = shared ? next.with(next.service(Service.MANAGER).started(seen.nowNanos())) : next;
+                String cause = seen.outcome() == ProbeOutcome.SILENT
+                        ? "no answer for "
+                                + before.history().unheardFor(seen.nowNanos()).toSeconds() + " s"
+                        : seen.detail();
+                if (!before.starting()) {
+                    ServiceWatch watch = next.service(restarted);
+                    next = next.with(watch.with(watch.history().restarted(cause, seen.nowNanos())));
+                }
                 actions.add(
-                        new Action.Note("restarting " + Watched.of(restarted).label() + ": " + seen.detail()));
+                        new Action.Note("restarting " + Watched.of(restarted).label() + ": " + cause));
                 actions.add(new Action.Restart(restarted));
             }
         }

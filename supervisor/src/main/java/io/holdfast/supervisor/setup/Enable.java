@@ -308,7 +308,7 @@ final class Enable {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.holds()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException("not within " + limit.toSeconds() + " s: " + what);
+                throw new IOException("waited " + limit.toSeconds() + " s in vain for this: " + what);
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }

@@ -448,7 +448,7 @@ final class Upgrade {
                 return;
             }
             if (now - deadline > 0) {
-                throw new IOException("not within " + limit.toSeconds() + " s: " + what);
+                throw new IOException("waited " + limit.toSeconds() + " s in vain for this: " + what);
             }
             progress.touch();
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);

@@ -10,6 +10,7 @@ class ServiceWatchTest {
 
     private ServiceWatch watch = ServiceWatch.unknown(Service.MANAGER);
     private long nowNanos;
+    private boolean last;
 
     @Test
     void aGoodAnswerMakesItFit() {
@@ -28,14 +29,37 @@ class ServiceWatchTest {
     }
 
     @Test
-    void oneSilenceIsAPauseTwoMoveTheVipAndFourAreAHungManager() {
+    void oneSilenceIsAPauseTwoMoveTheVipAndOnlyALongOneIsAHungManager() {
         on(ProbeOutcome.GOOD);
         assertThat(on(ProbeOutcome.SILENT)).isFalse();
         assertThat(watch.fit()).isTrue();
         assertThat(on(ProbeOutcome.SILENT)).isFalse();
         assertThat(watch.fit()).isFalse();
+        later(ServiceWatch.HUNG_AFTER.minusMillis(1));
         assertThat(on(ProbeOutcome.SILENT)).isFalse();
+        assertThat(on(ProbeOutcome.SILENT)).isFalse();
+        later(Duration.ofMillis(1));
         assertThat(on(ProbeOutcome.SILENT)).isTrue();
+    }
+
+    @Test
+    void aStoppedProcessIsNotWaitedFor() {
+        last = true;
+        on(ProbeOutcome.GOOD);
+        for (int probe = 1; probe < Service.MANAGER.missesUntilHung(); probe++) {
+            assertThat(on(ProbeOutcome.STOPPED)).isFalse();
+        }
+        assertThat(on(ProbeOutcome.STOPPED)).isTrue();
+    }
+
+    @Test
+    void theLastManagerHasMinutesToStartAlsoWhenAnotherSupervisorStartedIt() {
+        last = true;
+        for (int second = 0; second < ServiceWatch.LAST_HUNG_AFTER.toSeconds(); second++) {
+            assertThat(on(ProbeOutcome.REFUSED)).isFalse();
+            later(Duration.ofSeconds(1));
+        }
+        assertThat(on(ProbeOutcome.REFUSED)).isTrue();
     }
 
     @Test
@@ -98,7 +122,7 @@ class ServiceWatchTest {
 
     @Test
     void aRestartThatTakesLongIsNotOrderedTwice() {
-        watch = watch.on(ProbeOutcome.GONE, nowNanos).watch();
+        watch = watch.on(ProbeOutcome.GONE, last, nowNanos).watch();
         later(Duration.ofSeconds(10));
         assertThat(on(ProbeOutcome.GONE)).isFalse();
         watch = watch.restarted(nowNanos);
@@ -108,7 +132,7 @@ class ServiceWatchTest {
     }
 
     private boolean on(ProbeOutcome outcome) {
-        ServiceWatch.Verdict verdict = watch.on(outcome, nowNanos);
+        ServiceWatch.Verdict verdict = watch.on(outcome, last, nowNanos);
         watch = verdict.restart() ? verdict.watch().restarted(nowNanos) : verdict.watch();
         return verdict.restart();
     }
