@@ -46,6 +46,8 @@
     <slf4j.version>2.0.18</slf4j.version>
     <jackson.version>2.22.4</jackson.version>
     <surefire.argLine></surefire.argLine>
+    <!-- Surefire leaves out the tests with this JUnit tag. ./holdfast test with its option "all" empties it. -->
+    <excludedGroups>long</excludedGroups>
   </properties>
 
   <dependencyManagement>

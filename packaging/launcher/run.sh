@@ -166,7 +166,8 @@ Holdfast: virtual machines that survive any single failure and never have two wr
 
   ./holdfast demo              three hosts and six virtual machines on this machine (root); cuts one host's power,
                                shows the failover as it happens; --once ends after the summary
-  ./holdfast test              installs what is missing and runs every test (root); --fast without the lab
+  ./holdfast test              installs what is missing and runs the tests (root); --all with the long stories,
+                               --fast without the lab
   ./holdfast lab …             the lab: faults, benchmarks; ./holdfast lab --help
   ./holdfast simulate …        seeded histories of faults against the decision core
   ./holdfast bench …           how fast the decision core is, each figure beside its target

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./holdfast test: installs what is missing, runs every test there is, and closes with "N passed, N failed".
+# ./holdfast test: installs what is missing, runs the tests, and closes with "N passed, N failed".
 
 TEST_LOGS=$TOOLS/log/test
 INSTALLED_MODULES=${HOME:-/root}/.m2/repository/io/holdfast
@@ -7,10 +7,13 @@ STAGE_NAMES=() STAGE_RESULTS=() STAGE_SECONDS=()
 # What runs beside something else: name to process group.
 declare -A ASIDE=()
 TOTAL_PASSED=0 TOTAL_FAILED=0 TOTAL_SKIPPED=0
+# Not empty: the tests with the JUnit tag "long" run too.
+WITH_LONG=''
 
 test_usage() {
   cat <<'HELP'
-./holdfast test [--only MODULE] [--fast]
+./holdfast test [--all] [--only MODULE] [--fast]
+  --all           also the long stories (JUnit tag "long"), such as the installation on Debian 12
   --only MODULE   this module's tests and those of the modules it needs; "console" for the web console
   --fast          without the lab's end-to-end tests (which take most of the time)
 Runs formatting, scripts, console, the tests of every module, then the lab's end-to-end tests, and closes with a line
@@ -31,6 +34,7 @@ command_test() {
           ;;
         esac
         ;;
+      --all) WITH_LONG=1 ;;
       --fast) fast=1 ;;
       --help | -h) test_usage && return 0 ;;
       *) fail "$EXIT_USAGE" "'$1' is not an option of ./holdfast test." "See ./holdfast test --help" ;;
@@ -160,6 +164,7 @@ print_stages() {
   done
   printf 'Whole run: %s\n' "$(elapsed "$1")"
   print_slowest 5
+  [ -n "$WITH_LONG" ] || echo 'The long stories were left out; ./holdfast test --all runs them too.'
   if [ "$TOTAL_SKIPPED" -gt 0 ]; then
     # No test is skipped silently: a skipped one counts as failed.
     printf '%s tests were skipped; each counts as failed.\n' "$TOTAL_SKIPPED"
@@ -245,7 +250,8 @@ module_tests() {
 
 # What the tests of installed servers need. Made here, it takes processor time that would lie idle.
 prepare_installation() {
-  (run_java lab io.holdfast.lab.LabLauncher -- installation --prepare --release trixie) &&
+  (run_java lab io.holdfast.lab.LabLauncher -- installation --prepare --release trixie) || return
+  [ -z "$WITH_LONG" ] ||
     (run_java lab io.holdfast.lab.LabLauncher -- installation --prepare --release bookworm --packages "$HOLDFAST_HOME/target/packages")
 }
 
@@ -280,7 +286,7 @@ link_modules() {
 run_surefire() {
   local log=$1 code
   shift
-  maven -Dmaven.test.failure.ignore=true "-Dmaven.repo.local.tail=$TOOLS/modules" "$@" 2>&1 | tee "$log" |
+  maven -Dmaven.test.failure.ignore=true ${WITH_LONG:+-DexcludedGroups=} "-Dmaven.repo.local.tail=$TOOLS/modules" "$@" 2>&1 | tee "$log" |
     grep --line-buffered -aE '^\[(INFO|WARNING|ERROR)\] (Tests run:|Running |  [A-Z]|BUILD|Building holdfast)|^\[ERROR\]|<<< (FAILURE|ERROR)'
   code=${PIPESTATUS[0]}
   [ "$code" -eq 0 ] || echo "Maven ended with exit code $code; the whole log is $log"
@@ -302,12 +308,23 @@ count_reports() {
     while IFS= read -r class; do
       name=${class#"$HOLDFAST_HOME/$module/src/test/java/"}
       name=${name%.java}
-      if [ ! -f "$HOLDFAST_HOME/$module/target/surefire-reports/TEST-${name//\//.}.xml" ]; then
+      if [ -f "$HOLDFAST_HOME/$module/target/surefire-reports/TEST-${name//\//.}.xml" ]; then continue; fi
+      if [ -z "$WITH_LONG" ] && only_long "$class"; then
+        echo "$module: ${name//\//.} is left to --all"
+      else
         echo "$module: ${name//\//.} was not run"
         failed=$((failed + 1))
       fi
     done < <(find "$HOLDFAST_HOME/$module/src/test/java" -name '*Test.java' 2>/dev/null)
   done
+}
+
+# only_long FILE: the class has the tag "long", or each of its tests has.
+only_long() {
+  local tags
+  grep -q '^@Tag("long")' "$1" && return
+  tags=$(grep -c '^ *@Tag("long")' "$1") || return
+  [ "$tags" -ge "$(grep -cE '^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory)\b' "$1")" ]
 }
 
 attribute() { sed -n "s/.*[^a-z]$1=\"\([0-9]*\)\".*/\1/p" <<<"$2"; }

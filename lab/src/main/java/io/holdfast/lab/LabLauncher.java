@@ -1,7 +1,9 @@
 package io.holdfast.lab;
 
 import io.holdfast.cli.Terminal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -34,10 +36,26 @@ import picocli.CommandLine.Parameters;
         })
 public final class LabLauncher {
 
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help. Each command has its own.")
+    boolean help;
+
     private LabLauncher() {}
 
     /** Started by the launcher. */
     public static void main(String[] arguments) {
+        CommandLine commands = commands();
+        if (arguments.length == 0) {
+            commands.usage(System.out);
+            System.exit(2);
+        }
+        Instance.arguments(arguments);
+        System.exit(commands.execute(arguments));
+    }
+
+    static CommandLine commands() {
         CommandLine commands = new CommandLine(new LabLauncher())
                 .setCommandName("holdfast lab")
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
@@ -47,12 +65,26 @@ public final class LabLauncher {
                     System.err.println("holdfast: " + failure.getMessage());
                     return 1;
                 });
-        if (arguments.length == 0) {
-            commands.usage(System.out);
-            System.exit(2);
-        }
-        Instance.arguments(arguments);
-        System.exit(commands.execute(arguments));
+        commands.getHelpSectionMap()
+                .put(
+                        CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        help -> help.createTextTable(leaves("", commands)).toString());
+        return commands;
+    }
+
+    /** Each command that does something, by its whole name, with its description. */
+    private static Map<String, String> leaves(String prefix, CommandLine parent) {
+        Map<String, String> leaves = new LinkedHashMap<>();
+        parent.getSubcommands().forEach((name, command) -> {
+            if (command.getSubcommands().isEmpty()) {
+                CommandLine.Model.UsageMessageSpec usage =
+                        command.getCommandSpec().usageMessage();
+                leaves.put(prefix + name, usage.header().length > 0 ? usage.header()[0] : usage.description()[0]);
+            } else {
+                leaves.putAll(leaves(prefix + name + " ", command));
+            }
+        });
+        return leaves;
     }
 
     /** True in the lab's own namespaces. */

@@ -3,6 +3,8 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,15 @@ final class FaultTest {
                 .hasMessageContaining("--storage nfs");
         assertThatThrownBy(() -> new LabOptions(3, 6, true, "standard").with("triple"))
                 .hasMessageContaining("--management triple");
+    }
+
+    @Test
+    void theHelpNamesEachCommandAlsoThoseOfBenchAndRun() {
+        StringWriter help = new StringWriter();
+
+        assertThat(LabLauncher.commands().setOut(new PrintWriter(help)).execute("--help"))
+                .isZero();
+        assertThat(help.toString()).contains("demo", "fault", "bench failover", "bench storage", "run policy-table");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,26 +31,32 @@ final class InstallationTest {
     private Path folder = Path.of("");
 
     @Test
-    void theInstallationPageLeadsToAProtectedVmOnEachDebianAndTheOthersKeepIt() throws Exception {
+    void theInstallationPageLeadsToAProtectedVmOnDebian13AndTheOthersKeepIt() throws Exception {
+        typePages("trixie");
+    }
+
+    @Test
+    @Tag("long")
+    void theInstallationPageLeadsToAProtectedVmOnDebian12AndTheOthersKeepIt() throws Exception {
+        typePages("bookworm");
+    }
+
+    private void typePages(String release) throws Exception {
         Programs programs = Programs.here();
         Parallel.run(List.of(
                 () -> {
                     InstallationCommand.makePackages(programs);
-                    InstallationCommand.makeNext(programs);
+                    if (FURTHER_PAGES.getOrDefault(release, List.of()).contains(Installation.UPGRADE_PAGE.toString())) {
+                        InstallationCommand.makeNext(programs);
+                    }
                 },
-                () -> InstallationCommand.makeDebian(programs, "trixie", List.of()),
-                () -> InstallationCommand.makeDebian(programs, "bookworm", List.of())));
-        // Both at once: each waits for its own disks, boots and leases most of the time.
-        Parallel.run(FURTHER_PAGES.keySet().stream()
-                .<Runnable>map(release -> () -> install(programs.home(), release))
-                .toList());
-        for (String release : FURTHER_PAGES.keySet()) {
-            JsonNode result = new ObjectMapper().readTree(Files.readString(folder.resolve(release + ".json")));
-            System.out.println(result);
-            assertThat(result.path("release").asText()).isEqualTo(release);
-            assertThat(result.path("vmRestarted").asBoolean()).isTrue();
-            assertThat(result.path("commands").asInt()).isBetween(1, MOST_COMMANDS);
-        }
+                () -> InstallationCommand.makeDebian(programs, release, List.of())));
+        install(programs.home(), release);
+        JsonNode result = new ObjectMapper().readTree(Files.readString(folder.resolve(release + ".json")));
+        System.out.println(result);
+        assertThat(result.path("release").asText()).isEqualTo(release);
+        assertThat(result.path("vmRestarted").asBoolean()).isTrue();
+        assertThat(result.path("commands").asInt()).isBetween(1, MOST_COMMANDS);
     }
 
     private void install(Path home, String release) {
