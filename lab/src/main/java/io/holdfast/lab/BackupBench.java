@@ -49,7 +49,7 @@ final class BackupBench implements Callable<Integer> {
             return Instance.launch(keep, false);
         }
         Terminal terminal = Terminal.standard();
-        Session session = Session.begin(new LabOptions(2, 1, true, "standard"), terminal);
+        Session session = Session.begin(new LabOptions(2, 1, true, LabOptions.DEFAULT_PROFILE), terminal);
         BackupTrials bench = new BackupTrials(session);
         List<Fault> faults =
                 List.of(Fault.POWER_CUT, Fault.AGENT_KILL, Fault.POWER_CUT, Fault.MANAGER_KILL, Fault.POWER_CUT);

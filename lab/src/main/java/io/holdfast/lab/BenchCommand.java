@@ -36,7 +36,7 @@ final class BenchCommand implements Callable<Integer> {
             name = "failover",
             mixinStandardHelpOptions = true,
             description =
-                    "How long from a host's power cut to the start of its virtual machines elsewhere, and to their first disk write.")
+                    "How long from a host's failure to the start of its virtual machines elsewhere, and to their first disk write.")
     static final class Failover implements Callable<Integer> {
         @Mixin
         LabLauncher.Size size = new LabLauncher.Size();
@@ -51,21 +51,30 @@ final class BenchCommand implements Callable<Integer> {
         @Option(
                 names = "--cases",
                 split = ",",
-                defaultValue = "bmc,lease-only,agent-killed",
-                description = "which cases (default: ${DEFAULT-VALUE})")
+                description =
+                        "which cases (default: all). On iscsi: bmc, hang, lease-only, agent-killed. On ceph: lock-out")
         List<String> cases = List.of();
+
+        @Option(names = "--storage", description = "iscsi (default) or ceph")
+        String storage = "iscsi";
 
         @Override
         public Integer call() {
-            LabOptions options = size.options(true);
+            LabOptions options = size.options(true).on(storage);
             if (trials < 1 || trials > 1000) {
                 throw new LabException("--trials " + trials + ": 1 to 1000");
             }
             if (options.hosts() < 2) {
                 throw new LabException("--hosts " + options.hosts() + ": a failover needs two hosts or more");
             }
-            List<FailoverBench.Case> chosen =
-                    cases.stream().map(FailoverBench.Case::named).toList();
+            List<FailoverBench.Case> possible = FailoverBench.Case.on(options);
+            List<FailoverBench.Case> chosen = cases.isEmpty()
+                    ? possible
+                    : cases.stream().map(FailoverBench.Case::named).toList();
+            if (!possible.containsAll(chosen)) {
+                throw new LabException("--cases " + String.join(",", cases)
+                        + ": lock-out needs --storage ceph, and the other cases need --storage iscsi");
+            }
             Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
             file.ifPresent(DemoCommand::checkWritable);
             return LabLauncher.inside()
@@ -145,7 +154,7 @@ final class BenchCommand implements Callable<Integer> {
 
         @Override
         public Integer call() {
-            LabOptions options = new LabOptions(hosts, vms, true, "standard", true);
+            LabOptions options = new LabOptions(hosts, vms, true, LabOptions.DEFAULT_PROFILE, true);
             if (trials < 1 || trials > 1000) {
                 throw new LabException("--trials " + trials + ": 1 to 1000");
             }

@@ -12,6 +12,7 @@ final class BmcSimulator {
     private final int number;
     private final LabPaths paths;
     private final Fabric fabric;
+    private volatile boolean unpowered;
 
     /** @param number of its host, which the lab calls {@code host<number>} */
     BmcSimulator(int number, LabPaths paths, Fabric fabric) {
@@ -33,13 +34,27 @@ final class BmcSimulator {
         fabric.plug(machine.pid(), port(), Network.MANAGEMENT, FIRST_ADDRESS + number);
     }
 
-    /** It answers nobody any more, as after the power cut that killed its host too. */
+    /** It answers nobody any more. */
     void die() {
         fabric.pull(port(), Network.MANAGEMENT);
     }
 
+    /** The same until {@link #getPower}. */
+    void losePower() {
+        unpowered = true;
+        die();
+    }
+
+    /** Its host's cords are plugged in. That does not help one that has died for another reason. */
+    void getPower() {
+        if (unpowered) {
+            comeBack();
+        }
+    }
+
     /** It answers again. */
     void comeBack() {
+        unpowered = false;
         fabric.insert(port(), Network.MANAGEMENT);
     }
 

@@ -63,7 +63,7 @@ public final class Cluster {
                 LOOK_EVERY_MILLIS,
                 CONNECT_LIMIT_MILLIS,
                 () -> "the manager does not answer; see " + lab.manager().log());
-        if (!lab.options().profile().equals("standard")) {
+        if (!lab.options().profile().equals(LabOptions.DEFAULT_PROFILE)) {
             client.patch(
                     "/clusters/" + CLUSTER,
                     Map.of("lease", Map.of("profile", lab.options().profile())));

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A server with a Debian of its own, as an administrator gets it: systemd, ssh, cables in three switches, a BMC;
- * nothing of Holdfast. Thread-safe.
+ * A server with a Debian of its own, as an administrator gets it: systemd, ssh, cables in three switches, a BMC, a
+ * watchdog; nothing of Holdfast. Thread-safe.
  */
 final class DebianServer {
 
@@ -20,6 +20,8 @@ final class DebianServer {
     private final String layers;
     private final LabPaths paths;
     private final Fabric fabric;
+    private final BmcSimulator bmc;
+    private final WatchdogTimer watchdog;
     private Optional<Machine> machine = Optional.empty();
     /** Where root logs in to this server from, since it has had a kernel of its own. */
     private Optional<DebianServer> desk = Optional.empty();
@@ -30,7 +32,17 @@ final class DebianServer {
         this.layers = layers;
         this.paths = paths;
         this.fabric = fabric;
+        this.bmc = new BmcSimulator(number, paths, fabric);
         writePower(false);
+        this.watchdog = new WatchdogTimer(
+                folder().resolve("watchdog"), LabOptions.watchdogMillis(LabOptions.DEFAULT_PROFILE), () -> {
+                    powerCut();
+                    powerOn();
+                });
+    }
+
+    BmcSimulator bmc() {
+        return bmc;
     }
 
     /** Its host name, {@code server<N>}. */
@@ -109,6 +121,7 @@ final class DebianServer {
      */
     synchronized long powerCut() {
         long before = Clock.bootNanos();
+        watchdog.disarm();
         machine.filter(Machine::alive).ifPresent(running -> {
             fabric.pull(port(), Network.values());
             running.kill();

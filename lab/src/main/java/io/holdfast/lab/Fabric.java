@@ -64,6 +64,13 @@ final class Fabric {
                 .toList());
     }
 
+    /** The switches pass nothing on from or to these ports, which keep their carrier. */
+    void mute(String machine, Network... networks) {
+        batch(Arrays.stream(networks)
+                .map(network -> "link set " + network.port(machine) + " nomaster")
+                .toList());
+    }
+
     /**
      * Takes the cables away for good. The kernel ends a namespace some time after its last process: without this the
      * next power-on would find the old ports still there.

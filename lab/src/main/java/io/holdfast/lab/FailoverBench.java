@@ -39,12 +39,29 @@ final class FailoverBench {
 
     /** What is measured. */
     enum Case {
-        /** A power cut; the BMC answers. */
-        BMC,
-        /** A power cut that takes the BMC with it. */
-        LEASE_ONLY,
+        /** The host is switched off; its BMC answers. */
+        BMC(Fault.POWER_CUT),
+        /** The host is frozen; its BMC says on. */
+        HANG(Fault.HANG),
+        /** Host and BMC lose their power, on iSCSI. */
+        LEASE_ONLY(Fault.POWER_LOSS),
+        /** The same on Ceph, which can lock a host out. */
+        LOCK_OUT(Fault.POWER_LOSS),
         /** SIGKILL to the agent of a healthy host. */
-        AGENT_KILLED;
+        AGENT_KILLED(Fault.AGENT_KILL);
+
+        private final Fault fault;
+
+        Case(Fault fault) {
+            this.fault = fault;
+        }
+
+        /** Those that are measured on this storage. */
+        static List<Case> on(LabOptions options) {
+            return Arrays.stream(values())
+                    .filter(one -> (one == LOCK_OUT) == options.ceph())
+                    .toList();
+        }
 
         String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -97,20 +114,10 @@ final class FailoverBench {
 
     private String trial(Session session, Case one) {
         LabHost host = busiest(session);
-        TrialResult result = switch (one) {
-            case BMC -> trial(session).run(call(Fault.POWER_CUT, host));
-            case LEASE_ONLY ->
-                trial(session)
-                        .run(call(Fault.POWER_CUT, host), () -> session.lab().apply(call(Fault.BMC_DEAD, host)));
-            case AGENT_KILLED -> trial(session).run(call(Fault.AGENT_KILL, host));
-        };
+        TrialResult result = new Trial(session.lab(), session.cluster(), line -> {}).run(call(one.fault, host));
         note(session, one, host, result);
         restore(session, one, host);
         return describe(one, host, result);
-    }
-
-    private static Trial trial(Session session) {
-        return new Trial(session.lab(), session.cluster(), line -> {});
     }
 
     private static Fault.Call call(Fault fault, LabHost host) {
@@ -167,10 +174,8 @@ final class FailoverBench {
         if (one == Case.AGENT_KILLED) {
             return;
         }
+        host.endHang();
         session.lab().apply(call(Fault.POWER_ON, host));
-        if (one == Case.LEASE_ONLY) {
-            session.lab().apply(call(Fault.BMC_BACK, host));
-        }
         try (Progress quiet = new Progress(Terminal.plain(new PrintStream(OutputStream.nullOutputStream())))) {
             Progress.Step step = quiet.begin("back");
             session.cluster().awaitHosts(step);
@@ -198,7 +203,7 @@ final class FailoverBench {
 
     private static String seconds(Optional<Long> millis) {
         return millis.map(value -> String.format(Locale.ROOT, "%.2f s", value / 1000.0))
-                .orElse("never");
+                .orElse("not seen");
     }
 
     private void print() {

@@ -12,8 +12,10 @@ public enum Fault {
     POWER_CUT(
             Target.HOST,
             false,
-            "the machine's power goes: all cables dead, every process gone, nothing said to anybody"),
-    POWER_ON(Target.HOST, false, "the machine's power button: it boots"),
+            "the machine is switched off: all cables dead, every process gone; its BMC lives, and says off"),
+    POWER_LOSS(Target.HOST, false, "the host's power cords are pulled: as power-cut, and its BMC is dead too"),
+    HANG(Target.HOST, false, "the host freezes: silent on all networks, with carrier; its BMC says on"),
+    POWER_ON(Target.HOST, false, "the machine gets power, and its button is pressed: it boots"),
     BMC_DEAD(Target.HOST, false, "the host's BMC answers nobody"),
     BMC_BACK(Target.HOST, false, "the host's BMC answers again"),
     CABLE_OUT(Target.HOST, true, "the machine's cable of that network is pulled"),

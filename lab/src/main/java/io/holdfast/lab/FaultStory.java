@@ -24,7 +24,7 @@ record FaultStory(boolean restarts, long watchMillis, Optional<Fault.Call> repai
                     + " do it to a running lab (lab up --management pair) or measure it (lab bench management)");
         }
         return switch (call.fault()) {
-            case POWER_CUT, KEEPER_STOP, QEMU_KILL -> new FaultStory(true, 0, Optional.empty());
+            case POWER_CUT, POWER_LOSS, HANG, KEEPER_STOP, QEMU_KILL -> new FaultStory(true, 0, Optional.empty());
             case CABLE_OUT -> cable(call);
             case AGENT_STOP -> new FaultStory(false, QUIET_MILLIS, repair(call, Fault.AGENT_KILL));
             case AGENT_KILL, KEEPER_KILL, LIBVIRTD_KILL, BMC_DEAD ->

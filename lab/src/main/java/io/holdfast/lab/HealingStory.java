@@ -37,8 +37,8 @@ final class HealingStory implements Callable<Integer> {
         if (!LabLauncher.inside()) {
             return Instance.launch(keep, true);
         }
-        Session session =
-                Session.begin(new Lab(new LabOptions(3, 3, true, "standard"), EnabledPair::new), Terminal.standard());
+        Session session = Session.begin(
+                new Lab(new LabOptions(3, 3, true, LabOptions.DEFAULT_PROFILE), EnabledPair::new), Terminal.standard());
         session.lab().client().post("/clusters", Map.of("name", WriteClient.CLUSTER));
         try (Progress progress = new Progress(Terminal.standard());
                 WriteClient writes = WriteClient.start(session.lab().manager().address())) {

@@ -129,8 +129,11 @@ final class Installation {
             step(progress, "each agent speaks over the management network", this::linksOverManagement);
             leaveTheManager();
             DebianServer victim = host();
+            // The page says to pull the cord, so the BMC can prove nothing.
+            victim.bmc().losePower();
             long cut = victim.powerCut();
-            step(progress, "power cut of " + victim.name() + ": it writes again", () -> awaitWriting(cut));
+            step(progress, victim.name() + " and its BMC lose power: it writes again", () -> awaitWriting(cut));
+            victim.bmc().getPower();
             if (update) {
                 step(progress, "its host is updated: it runs on", this::update);
             }
@@ -186,7 +189,7 @@ final class Installation {
         storage.start();
         Parallel.run(servers.stream()
                 .<Runnable>map(server -> () -> {
-                    new BmcSimulator(server.number(), paths, fabric).start();
+                    server.bmc().start();
                     server.powerOn();
                     server.awaitBoot();
                 })

@@ -194,7 +194,15 @@ public final class Lab {
         }
         return switch (call.fault()) {
             case POWER_CUT -> host(call).powerCut();
-            case POWER_ON -> then(now, host(call)::powerOn);
+            case POWER_LOSS -> {
+                bmc(call).losePower();
+                yield host(call).powerCut();
+            }
+            case HANG -> host(call).hang();
+            case POWER_ON -> {
+                bmc(call).getPower();
+                yield then(now, host(call)::powerOn);
+            }
             case BMC_DEAD -> then(now, bmc(call)::die);
             case BMC_BACK -> then(now, bmc(call)::comeBack);
             case CABLE_OUT -> host(call).pull(network(call));
@@ -282,6 +290,7 @@ public final class Lab {
         }
         manager.start();
         for (LabHost host : hosts) {
+            host.endHang();
             if (host.poweredOn()) {
                 host.insert(Network.values());
                 host.agent().ifPresent(agent -> ProcessTable.signal(agent.pid(), "CONT"));

@@ -28,15 +28,15 @@ public final class LabHost {
     private final Fabric fabric;
     private final WatchdogTimer watchdog;
     private Optional<Machine> machine = Optional.empty();
+    private boolean hung;
+    private int boots;
 
     LabHost(int number, LabPaths paths, Fabric fabric, long watchdogMillis) {
         this.number = number;
         this.paths = paths;
         this.fabric = fabric;
-        Path fifo = folder().resolve("watchdog");
-        Shell.run("sh", "-c", "[ -p " + fifo + " ] || mkfifo " + fifo);
         writePower(false);
-        this.watchdog = new WatchdogTimer(fifo, watchdogMillis, this::reset);
+        this.watchdog = new WatchdogTimer(folder().resolve("watchdog"), watchdogMillis, this::reset);
     }
 
     /** Its name, {@code host<N>}. */
@@ -84,6 +84,7 @@ public final class LabHost {
             fabric.plug(booted.pid(), port(), network, FIRST_ADDRESS + number);
         }
         machine = Optional.of(booted);
+        boots++;
         writePower(true);
         write(folder().resolve("cabled"), "");
     }
@@ -102,8 +103,36 @@ public final class LabHost {
             fabric.remove(port(), ALL);
         });
         machine = Optional.empty();
+        hung = false;
         writePower(false);
         return before;
+    }
+
+    /**
+     * It freezes, as in a kernel panic. The switches mute it, because the kernel that all lab hosts share would go on
+     * answering for it. Only its BMC or its watchdog ends that.
+     *
+     * @return CLOCK_BOOTTIME just before, in nanoseconds
+     */
+    synchronized long hang() {
+        Machine running = requirePower();
+        long before = Clock.bootNanos();
+        fabric.mute(port(), ALL);
+        ProcessTable.stopAll(running.pidNamespace());
+        hung = true;
+        return before;
+    }
+
+    /** Resets it if it hangs. */
+    synchronized void endHang() {
+        if (hung) {
+            reset();
+        }
+    }
+
+    /** Which of its boots runs, from 1; 0 while it has no power. */
+    synchronized int boot() {
+        return poweredOn() ? boots : 0;
     }
 
     /** A hardware reset: the power goes and comes back. */

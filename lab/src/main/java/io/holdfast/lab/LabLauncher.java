@@ -102,9 +102,9 @@ public final class LabLauncher {
 
         @Option(
                 names = "--profile",
-                defaultValue = "standard",
+                defaultValue = LabOptions.DEFAULT_PROFILE,
                 description = "lease profile: standard (expiry 15 s) or fast (8 s)")
-        String profile = "standard";
+        String profile = LabOptions.DEFAULT_PROFILE;
 
         @Option(
                 names = "--management",

@@ -14,6 +14,9 @@ package io.holdfast.lab;
  */
 public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolean pair, boolean ceph, boolean guarded) {
 
+    /** The lease profile that a new cluster has by itself. */
+    static final String DEFAULT_PROFILE = "standard";
+
     static final String SINGLE = "single";
     static final String PAIR = "pair";
 
@@ -70,6 +73,10 @@ public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolea
 
     /** The watchdogs' time-out W. */
     long watchdogMillis() {
+        return watchdogMillis(profile);
+    }
+
+    static long watchdogMillis(String profile) {
         return profile.equals("fast") ? FAST_WATCHDOG_MILLIS : STANDARD_WATCHDOG_MILLIS;
     }
 }

@@ -39,7 +39,7 @@ final class NodesStory implements Callable<Integer> {
             return Instance.launch(keep, true);
         }
         Lab lab = new Lab(
-                new LabOptions(2, 1, true, "standard"),
+                new LabOptions(2, 1, true, LabOptions.DEFAULT_PROFILE),
                 (paths, fabric, programs) -> new EnabledPair(paths, fabric, programs, 2));
         Session session = Session.begin(lab, Terminal.standard());
         lab.client().post("/clusters", Map.of("name", WriteClient.CLUSTER));

@@ -40,7 +40,7 @@ final class PeersBench implements Callable<Integer> {
     }
 
     private int measure(Optional<Path> file, Terminal terminal) {
-        Session session = Session.begin(new LabOptions(3, 1, true, "standard"), terminal);
+        Session session = Session.begin(new LabOptions(3, 1, true, LabOptions.DEFAULT_PROFILE), terminal);
         Lab.install(session.lab().paths(), "pacemaker.sh");
         List<Long> holdfast = new ArrayList<>();
         List<Long> pacemaker = new ArrayList<>();

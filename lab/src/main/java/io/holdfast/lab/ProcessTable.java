@@ -6,8 +6,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The lab's processes as /proc shows them to the lab's own pid namespace, which sees into every host. */
@@ -91,6 +93,23 @@ final class ProcessTable {
             if (entry(pid).isPresent()) {
                 throw e;
             }
+        }
+    }
+
+    /** Stops every process of that namespace, also those that are born meanwhile. */
+    static void stopAll(String pidNamespace) {
+        Set<Entry> stopped = new HashSet<>();
+        while (true) {
+            List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -STOP \"$@\" 2>/dev/null || true", "sh"));
+            List<String> more = live().stream()
+                    .filter(entry -> pidNamespace(entry.pid()).equals(pidNamespace) && stopped.add(entry))
+                    .map(entry -> String.valueOf(entry.pid()))
+                    .toList();
+            if (more.isEmpty()) {
+                return;
+            }
+            command.addAll(more);
+            Shell.feed("", command);
         }
     }
 

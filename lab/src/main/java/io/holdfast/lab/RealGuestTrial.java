@@ -18,7 +18,7 @@ final class RealGuestTrial {
     private static final String NOTE = "/var/lab-note";
 
     private final Terminal terminal = Terminal.standard();
-    private final Session session = Session.begin(new LabOptions(2, 1, true, "standard"), terminal);
+    private final Session session = Session.begin(new LabOptions(2, 1, true, LabOptions.DEFAULT_PROFILE), terminal);
     private final Lab lab = session.lab();
     private final Path store = lab.paths().root().resolve("store");
 

@@ -29,7 +29,7 @@ final class SanTrials implements AutoCloseable {
     private static final int OF_ONE_HOST = 3;
     private static final int OF_ONE_NETWORK = 4;
 
-    private final Lab lab = new Lab(new LabOptions(2, 1, false, "standard"));
+    private final Lab lab = new Lab(new LabOptions(2, 1, false, LabOptions.DEFAULT_PROFILE));
     private final Cluster cluster = new Cluster(lab);
     private final ManagerClient api = lab.client();
     private final Terminal terminal;

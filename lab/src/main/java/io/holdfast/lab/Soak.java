@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
 final class Soak implements Callable<Integer> {
     private static final List<String> FAULTS = List.of(
             "power-cut",
-            "bmc-dead, power-cut",
+            "power-loss",
+            "hang",
             "cable-out management",
             "cable-out storage",
             "cable-out business",

@@ -102,8 +102,8 @@ final class StorageBench implements Callable<Integer> {
     }
 
     private int measure() throws IOException {
-        StorageTrials bench =
-                new StorageTrials(Session.begin(new LabOptions(3, 1, true, "standard").on("ceph"), terminal));
+        StorageTrials bench = new StorageTrials(
+                Session.begin(new LabOptions(3, 1, true, LabOptions.DEFAULT_PROFILE).on("ceph"), terminal));
         boolean clean = true;
         for (String name : chosen(StorageTrials.CASES)) {
             List<Long> millis = repeat(name, trial -> bench.run(name, trial));

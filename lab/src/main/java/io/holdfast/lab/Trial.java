@@ -20,7 +20,7 @@ final class Trial {
     private static final long LOOK_EVERY_MILLIS = 100;
     private static final long BACK_LIMIT_MILLIS = 90_000;
     /** A guest writes each 200 ms; a machine under load may be late. */
-    private static final long STILL_WRITING_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long STILL_WRITING_MILLIS = 4_000;
 
     private final Lab lab;
     private final Cluster cluster;
@@ -106,7 +106,11 @@ final class Trial {
     }
 
     private void awaitBack(List<String> affected) {
-        waitUntil(() -> affected.stream().allMatch(vm -> restarted(vm) && well(vm)));
+        // Nothing is copied from Ceph before that: it would slow down what is measured.
+        waitUntil(() -> affected.stream()
+                .noneMatch(vm -> lab.qemus().startsAfter(vm, cutNanos).isEmpty()));
+        waitUntil(
+                () -> affected.stream().allMatch(vm -> well(vm) && firstBoot(vm).isPresent()));
     }
 
     private void awaitWell() {
@@ -118,7 +122,7 @@ final class Trial {
         long limit = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACK_LIMIT_MILLIS);
         while (System.nanoTime() < limit && !holds(condition)) {
             showEvents();
-            Waiting.pause(LOOK_EVERY_MILLIS);
+            Waiting.pause(lab.options().ceph() ? CephServer.COPY_EVERY_MILLIS : LOOK_EVERY_MILLIS);
         }
     }
 
@@ -130,14 +134,16 @@ final class Trial {
         }
     }
 
-    private boolean restarted(String vm) {
-        return firstBoot(vm).isPresent()
-                && !lab.qemus().startsAfter(vm, cutNanos).isEmpty();
+    private boolean well(String vm) {
+        if (millisSinceGrown(vm) > CephServer.COPY_EVERY_MILLIS) {
+            lab.journal(vm).refresh();
+        }
+        return millisSinceGrown(vm) < STILL_WRITING_MILLIS
+                && lab.client().vm(vm).path("state").asText("").equals("running");
     }
 
-    private boolean well(String vm) {
-        return lab.clock() - lab.journal(vm).lastGrownNanos() < STILL_WRITING_NANOS
-                && lab.client().vm(vm).path("state").asText("").equals("running");
+    private long millisSinceGrown(String vm) {
+        return TimeUnit.NANOSECONDS.toMillis(lab.clock() - lab.journal(vm).lastGrownNanos());
     }
 
     private Optional<DiskJournal.Boot> firstBoot(String vm) {
@@ -185,7 +191,10 @@ final class Trial {
                 lab.hostOf(vm),
                 proofs,
                 start.map(begun -> millisSinceCut(begun.startNanos())),
-                start.flatMap(begun -> firstBoot(vm)).map(boot -> millisSinceCut(boot.firstSeenNanos())),
+                // A copy from Ceph does not tell when a record was written.
+                start.filter(begun -> !lab.options().ceph())
+                        .flatMap(begun -> firstBoot(vm))
+                        .map(boot -> millisSinceCut(boot.firstSeenNanos())),
                 starts.size(),
                 well);
     }

@@ -26,6 +26,7 @@ final class WatchdogTimer {
 
     /** Starts at once, disarmed. Its threads end with the lab. */
     WatchdogTimer(Path fifo, long timeoutMillis, Runnable reset) {
+        Shell.run("sh", "-c", "[ -p " + fifo + " ] || mkfifo " + fifo);
         this.fifo = fifo;
         this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         this.reset = reset;

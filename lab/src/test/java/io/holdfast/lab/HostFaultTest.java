@@ -25,13 +25,22 @@ final class HostFaultTest {
 
     @Test
     void powerCutThatTakesTheBmcWithItWaitsForTheLeaseToExpire() {
-        LabHost host = SharedLab.busiest();
-        TrialResult result = SharedLab.after(
-                SharedLab.call(Fault.POWER_CUT, host),
-                () -> SharedLab.lab().apply(SharedLab.call(Fault.BMC_DEAD, host)));
+        TrialResult result = SharedLab.after(SharedLab.call(Fault.POWER_LOSS, SharedLab.busiest()));
 
         Expect.restartedElsewhere(result, LEASE_START_LIMIT_MILLIS);
         Expect.proof(result, "LeaseExpired");
+    }
+
+    @Test
+    void frozenHostIsSwitchedOffOrResetAndItsVmsComeBack() {
+        LabHost host = SharedLab.busiest();
+        int boot = host.boot();
+        TrialResult result = SharedLab.after(SharedLab.call(Fault.HANG, host));
+
+        Expect.allWell(result);
+        assertThat(result.hit()).isNotEmpty().allMatch(vm -> vm.starts() == 1);
+        assertThat(result.spared()).noneMatch(VmOutcome::restarted);
+        assertThat(host.boot()).isNotEqualTo(boot);
     }
 
     @Test

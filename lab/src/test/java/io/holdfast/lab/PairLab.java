@@ -29,7 +29,8 @@ final class PairLab implements BeforeEachCallback, AfterAllCallback, TestWatcher
     private static Session session() {
         Session known = session;
         if (known == null) {
-            known = Session.begin(new LabOptions(2, 3, true, "standard", true), Terminal.plain(System.out));
+            known = Session.begin(
+                    new LabOptions(2, 3, true, LabOptions.DEFAULT_PROFILE, true), Terminal.plain(System.out));
             session = known;
             known.lab().client().post("/clusters", Map.of("name", WriteClient.CLUSTER));
         }

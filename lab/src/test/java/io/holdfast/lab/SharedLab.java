@@ -28,7 +28,7 @@ final class SharedLab implements BeforeEachCallback, AfterEachCallback, TestWatc
     static Session session() {
         Session running = session;
         if (running == null) {
-            running = Session.begin(new LabOptions(3, 6, true, "standard"), Terminal.plain(System.out));
+            running = Session.begin(new LabOptions(3, 6, true, LabOptions.DEFAULT_PROFILE), Terminal.plain(System.out));
             session = running;
         }
         return running;

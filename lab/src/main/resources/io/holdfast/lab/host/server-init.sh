@@ -18,6 +18,8 @@ mknod -m 666 dev/tty c 5 0
 mkdir dev/shm dev/pts dev/net run/old media/holdfast mnt/backup 2>/dev/null || true
 mknod -m 666 dev/net/tun c 10 200
 [ ! -e /dev/kvm ] || mknod -m 666 dev/kvm c 10 232
+: >dev/watchdog
+mount --bind "/run/lab/hosts/host$n/watchdog" dev/watchdog
 # Empty disks, where the lab has some for this server.
 for name in sdb sdc; do
   disk=$(cat "$here.$name.device" 2>/dev/null) || continue
