@@ -25,6 +25,7 @@ describe("the state of a VM's tile", () => {
     ["starting", "starting", "starting"],
     ["stopped", null, "stopped"],
     ["paused", null, "paused"],
+    ["parked", null, "parked"],
     ["io-error", null, "ioError"],
     ["io-error", "starting", "ioError"],
     ["stopping", null, "stopping"],

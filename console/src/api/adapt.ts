@@ -178,6 +178,7 @@ function vmLight(source: Schemas["Vm"]): VmLight {
           : "recovering"
         : "stopped";
     case "paused":
+    case "parked":
     case "stopping":
       return source.state;
     case "io-error":

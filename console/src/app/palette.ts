@@ -94,6 +94,7 @@ export const vmTone: Record<VmLight, "ok" | "busy" | "degraded" | "unknown" | "f
   waiting: "fault",
   paused: "degraded",
   ioError: "fault",
+  parked: "fault",
   stopping: "busy",
   stopped: "unknown",
   unknown: "unknown",

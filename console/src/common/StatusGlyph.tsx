@@ -64,6 +64,7 @@ const vmShapes: Record<VmLight, React.ReactNode> = {
   ),
   paused: <path d="M5.4 3.6v8.8M10.6 3.6v8.8" stroke="currentColor" strokeWidth="2.4" strokeLinecap="round" />,
   ioError: <path d="M5.4 3.6v8.8M10.6 3.6v8.8" stroke="currentColor" strokeWidth="2.4" strokeLinecap="round" />,
+  parked: <path d="M5.4 3.6v8.8M10.6 3.6v8.8" stroke="currentColor" strokeWidth="2.4" strokeLinecap="round" />,
   stopping: <rect x="4" y="4" width="8" height="8" rx="1" fill="none" stroke="currentColor" strokeWidth="1.8" />,
   stopped: <rect x="4" y="4" width="8" height="8" rx="1" fill="currentColor" />,
   unknown: shapes.unknown,

@@ -158,6 +158,7 @@ export const en = {
     waiting: "Waiting",
     paused: "Paused",
     ioError: "Paused (I/O error)",
+    parked: "Parked",
     stopping: "Stopping",
     stopped: "Stopped",
     unknown: "Unknown",

@@ -159,6 +159,7 @@ export const zh: Texts = {
     waiting: "等待",
     paused: "已暂停",
     ioError: "已暂停（I/O 错误）",
+    parked: "已冻结",
     stopping: "停止中",
     stopped: "已停止",
     unknown: "未知",

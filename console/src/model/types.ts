@@ -71,6 +71,7 @@ export type VmLight =
   | "waiting"
   | "paused"
   | "ioError"
+  | "parked"
   | "stopping"
   | "stopped"
   | "unknown";

@@ -94,7 +94,9 @@ export function DatastoreTable({
         <>
           <div>{words.t(`datastores.profiles.${store.leaseProfile ?? "custom"}`)}</div>
           <Typography.Text type="secondary">
-            {words.t("datastores.survives", { time: formats.age(store.survivesMillis ?? 0) })}
+            {store.survivesAnyPause
+              ? words.t("datastores.survivesAny")
+              : words.t("datastores.survives", { time: formats.age(store.survivesMillis ?? 0) })}
           </Typography.Text>
         </>
       ),

@@ -3327,6 +3327,7 @@ components:
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
         startTimeoutMillis: {type: integer, minimum: 1000, maximum: 600000, description: A start without an answer is sent again after this}
+        storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         placementScore: {$ref: '#/components/schemas/PlacementScore'}
@@ -3347,6 +3348,7 @@ components:
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
         startTimeoutMillis: {type: integer, minimum: 1000, maximum: 600000, description: A start without an answer is sent again after this}
+        storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         placementScore: {$ref: '#/components/schemas/PlacementScore'}
@@ -3391,6 +3393,7 @@ components:
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
         startTimeoutMillis: {type: integer, minimum: 1000, maximum: 600000, description: A start without an answer is sent again after this}
+        storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         placementScore: {$ref: '#/components/schemas/PlacementScore'}
@@ -3764,7 +3767,8 @@ components:
                     to: {type: string, description: "The portal's address for iSCSI, the array's port for Fibre Channel"}
                     up: {type: boolean}
         leaseProfile: {type: string, enum: [standard, fast, array, custom]}
-        survivesMillis: {type: integer, description: The pause of the storage that VMs survive under this profile}
+        survivesMillis: {type: integer, description: The pause of the storage that the leases outlast without a manager}
+        survivesAnyPause: {type: boolean, description: "Every host has a lease with two legs, so guests wait for this datastore for any length of time"}
         inFlightMillis: {type: integer, description: A restart waits this long after its proof}
     Chap:
       type: [object, 'null']
@@ -3873,8 +3877,8 @@ components:
         desired: {$ref: '#/components/schemas/RequestedState'}
         state:
           type: string
-          description: '`down`: should run but does not (see recovery). `io-error`: its guest is paused because a disk answers with errors; it does not run. `unknown`: placed on a host that has not reported it since the manager started.'
-          enum: [stopped, starting, running, paused, io-error, stopping, down, unknown]
+          description: '`down`: should run but does not (see recovery). `io-error`: its guest is paused because a disk answers with errors; it does not run. `parked`: frozen by its host, which lost storage and manager; it goes on when both are back. `unknown`: placed on a host that has not reported it since the manager started.'
+          enum: [stopped, starting, running, paused, io-error, parked, stopping, down, unknown]
         since: {type: [string, 'null'], format: date-time}
         run: {type: integer, description: Number of the latest run; 0 never placed}
         host:

@@ -222,6 +222,13 @@ final class ClusterCommands implements Runnable {
         @Nullable
         Integer startTimeoutMillis;
 
+        @Option(
+                names = "--storage-wait-millis",
+                paramLabel = "N",
+                description = "How long guests wait on a host that alone has lost a datastore")
+        @Nullable
+        Integer storageWaitMillis;
+
         @Option(names = "--cpu-overcommit", paramLabel = "RATIO", description = "Virtual cores per physical core")
         @Nullable
         Double cpuOvercommit;
@@ -272,6 +279,7 @@ final class ClusterCommands implements Runnable {
             put(body, "missedReports", missedReports);
             put(body, "startsPerHost", startsPerHost);
             put(body, "startTimeoutMillis", startTimeoutMillis);
+            put(body, "storageWaitMillis", storageWaitMillis);
             put(body, "cpuOvercommit", cpuOvercommit);
             put(body, "memoryOvercommit", memoryOvercommit);
             put(body, "placementScore", placementScore);
@@ -344,6 +352,7 @@ final class ClusterCommands implements Runnable {
                 .add("missedReports", Json.string(cluster, "missedReports"))
                 .add("startsPerHost", Json.string(cluster, "startsPerHost"))
                 .add("startTimeout", milliseconds(Json.string(cluster, "startTimeoutMillis")))
+                .add("storageWait", milliseconds(Json.string(cluster, "storageWaitMillis")))
                 .add("cpuOvercommit", Json.string(cluster, "cpuOvercommit"))
                 .add("memoryOvercommit", Json.string(cluster, "memoryOvercommit"))
                 .add("placementScore", View.code(session, cluster, "placementScore"))

@@ -295,7 +295,11 @@ final class DatastoreCommands implements Runnable {
                 .add("chapUsername", Json.string(datastore, "iscsi", "chapUsername"))
                 .add("cephUsername", Json.string(datastore, "ceph", "username"))
                 .add("leaseProfile", Json.string(datastore, "leaseProfile"))
-                .add("survivesMillis", Json.string(datastore, "survivesMillis"))
+                .add(
+                        "survivesMillis",
+                        datastore.path("survivesAnyPause").asBoolean()
+                                ? session.words().code("any-length")
+                                : Json.string(datastore, "survivesMillis"))
                 .add("restartWaitMillis", Json.string(datastore, "inFlightMillis"))
                 .print();
         session.terminal().line("");

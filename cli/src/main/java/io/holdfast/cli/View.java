@@ -29,6 +29,7 @@ final class View {
             "failed",
             "unreachable",
             "io-error",
+            "parked",
             "wrong-password",
             "blocked",
             "problem",

@@ -73,6 +73,35 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * The answer to a report: the second leg of these leases (safety argument, section 4). It is not stored, not
+     * answered, and never sent again.
+     *
+     * @param givenNanos by this leader's clock
+     * @param reportSentNanos by the host's clock; the leg counts from then
+     * @param leases empty: it only tells the leader's clock
+     */
+    record Grant(
+            long epoch, HostId host, long givenNanos, String bootId, long reportSentNanos, List<LeaseGeneration> leases)
+            implements ToAgent {
+        public Grant {
+            leases = List.copyOf(leases);
+        }
+
+        @Override
+        public OperationId operation() {
+            return OperationId.NOBODY;
+        }
+    }
+
+    /** Let a parked run go on. The placement names these generations by then. It is judged like a start. */
+    record WakeVm(OperationId operation, long epoch, HostId host, VmId vm, long run, List<LeaseGeneration> generations)
+            implements ToAgent {
+        public WakeVm {
+            generations = List.copyOf(generations);
+        }
+    }
+
     /** Stop one run of a VM: at once if forced, else by asking the guest and killing it after the grace. */
     record StopVm(OperationId operation, long epoch, HostId host, VmId vm, long run, boolean force, int graceMillis)
             implements ToAgent {}

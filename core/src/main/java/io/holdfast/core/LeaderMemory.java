@@ -39,6 +39,7 @@ import org.pcollections.TreePSet;
  * @param claims hosts under whose name another machine says Hello
  * @param unknownVms processes of VMs that the database does not know, and since when
  * @param examined leases, as host/datastore, whose holder has shown the slots of all other hosts there
+ * @param leases what this leader has granted, and seen of the hosts' storage legs
  */
 public record LeaderMemory(
         long lastEventNanos,
@@ -64,7 +65,8 @@ public record LeaderMemory(
         PSortedMap<String, LetIn> letIns,
         PSortedMap<HostId, Claim> claims,
         PSortedMap<RunKey, Long> unknownVms,
-        PSortedSet<String> examined) {
+        PSortedSet<String> examined,
+        LeaseMemory leases) {
     /** A new memory with the suspicions that a warm standby already has. */
     static LeaderMemory suspecting(Collection<HostId> hosts) {
         return new LeaderMemory(
@@ -91,7 +93,8 @@ public record LeaderMemory(
                 TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
-                TreePSet.empty());
+                TreePSet.empty(),
+                LeaseMemory.since(0));
     }
 
     /**

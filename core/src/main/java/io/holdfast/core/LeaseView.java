@@ -1,6 +1,7 @@
 package io.holdfast.core;
 
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PlaneState;
@@ -10,6 +11,7 @@ import io.holdfast.core.inventory.HostId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +28,12 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
 
     private static final int WITNESSES = 3;
 
-    /** One observation, who made it, and when its report came. */
-    public record Seen(HostId observer, LeaseObservation observation, long heardNanos) {
+    /**
+     * One observation, who made it, and when its report came.
+     *
+     * @param readNanos the read behind it began then or later, by this leader's clock; 0: not told
+     */
+    public record Seen(HostId observer, LeaseObservation observation, long heardNanos, long readNanos) {
         /** The slot changed to the value shown no later than this, by the manager's clock. */
         public long changedNanos() {
             return heardNanos - observation.unchangedMillis() * 1_000_000L;
@@ -69,7 +75,11 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
                     byDatastore = byDatastore == null ? new TreeMap<>() : byDatastore;
                     keepNewest(
                             byDatastore.computeIfAbsent(observation.datastore(), key -> new ArrayList<>()),
-                            new Seen(observer.host(), observation, observer.heardNanos()));
+                            new Seen(
+                                    observer.host(),
+                                    observation,
+                                    observer.heardNanos(),
+                                    readNanos(turn, observer, observation)));
                 }
             }
         }
@@ -91,7 +101,14 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
      */
     private static boolean counts(HostHealth observer, LeaseObservation observation) {
         LeaseStatus own = observation.observerHeld() ? observer.lease(observation.datastore()) : null;
-        return own != null && own.held();
+        return own != null && own.renews();
+    }
+
+    private static long readNanos(StepDraft turn, HostHealth observer, LeaseObservation observation) {
+        LeaderInstant read =
+                Objects.requireNonNull(observer.lease(observation.datastore())).readAfter();
+        // No read begins after its report has come. Such an instant is of another manager's clock.
+        return read.epoch() == turn.epoch() && read.nanos() <= observer.heardNanos() ? Math.max(0, read.nanos()) : 0;
     }
 
     private static List<Seen> longestFew(List<Seen> seen) {

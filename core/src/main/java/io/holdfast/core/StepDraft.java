@@ -83,6 +83,7 @@ public final class StepDraft {
     public PSortedMap<HostId, LeaderMemory.Claim> claims;
     public PSortedMap<RunKey, Long> unknownVms;
     public PSortedSet<String> examined;
+    public LeaseMemory leases;
     final List<Change> changes = new ArrayList<>();
     public final List<Command> commands = new ArrayList<>();
     /** Why a VM waits that is held back by a pause of HA. */
@@ -125,6 +126,7 @@ public final class StepDraft {
         claims = state.working.claims();
         unknownVms = state.working.unknownVms();
         examined = state.working.examined();
+        leases = state.working.leases();
         leading = leads && !databaseIsOld();
     }
 
@@ -153,7 +155,8 @@ public final class StepDraft {
                 letIns,
                 claims,
                 unknownVms,
-                examined);
+                examined,
+                leases);
     }
 
     /**
@@ -315,6 +318,17 @@ public final class StepDraft {
     public void guard(VmId vm, LeaseGeneration lease) {
         Placement before = Objects.requireNonNull(placements().get(vm));
         write(before, before.guardedBy(lease));
+    }
+
+    /** A parked run is to go on under later generations. From now on every proof against it must speak of those. */
+    public Placement renew(VmId vm, List<LeaseGeneration> later) {
+        Placement before = Objects.requireNonNull(placements().get(vm));
+        if (!before.live() || before.migrating()) {
+            throw new IllegalStateException("placement " + before + " must not get the generations " + later);
+        }
+        Placement after = before.under(later);
+        write(before, after);
+        return after;
     }
 
     private static boolean ends(Placement before, Placement value) {

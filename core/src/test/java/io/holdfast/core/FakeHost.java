@@ -3,6 +3,8 @@ package io.holdfast.core;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.Hello;
+import io.holdfast.core.health.LeaderInstant;
+import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
@@ -21,6 +23,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
+import io.holdfast.core.placement.LeaseGeneration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +62,26 @@ final class FakeHost {
     boolean uplinkDown;
     /** Of the business uplink, when it is a bond. */
     int uplinkMembers;
+
+    /** Its keeper takes grants and parks, and its agent tells when it has read the slots. */
+    boolean twoLegs;
+
+    /** Its keeper is an older one all the same. */
+    boolean olderKeeper;
+
+    boolean full;
+    boolean unboundedWrites;
+    /** Its runs hang in the kernel: they can't be parked or killed. */
+    boolean stuck;
+    /** It renews its lease, but its reads of the slots hang. */
+    boolean readsHang;
+
+    final TreeSet<VmId> parked = new TreeSet<>();
+    int watchdogMillis = 6000;
+    private long grantedNanos;
+    private long grantEpoch;
+    private long lookedNanos;
+    private long pauseEndedNanos;
 
     boolean storageSlow;
     boolean noCarrier;
@@ -168,13 +191,17 @@ final class FakeHost {
     }
 
     boolean runs(VmId vm) {
-        return power && running.containsKey(vm) && !incoming.contains(vm) && !working.contains(vm);
+        return power
+                && running.containsKey(vm)
+                && !incoming.contains(vm)
+                && !working.contains(vm)
+                && !parked.contains(vm);
     }
 
     /** VMs whose guest can write from here. */
     List<VmId> writers() {
         return running.keySet().stream()
-                .filter(vm -> !incoming.contains(vm) && !pausedForHandOver.contains(vm))
+                .filter(vm -> !incoming.contains(vm) && !pausedForHandOver.contains(vm) && !parked.contains(vm))
                 .toList();
     }
 
@@ -189,7 +216,7 @@ final class FakeHost {
             generation++;
             newGenerationTold = true;
         }
-        if (!power || !agent || storageCut || lockedOut || nanos < bootedNanos) {
+        if (!power || !agent || storageCut || full || lockedOut || nanos < bootedNanos) {
             return;
         }
         if (newGenerationTold) {
@@ -202,14 +229,36 @@ final class FakeHost {
         }
         sequence++;
         leftInSlot = null;
+        if (nanos - renewedNanos >= lease.pausedMillis() * World.MILLI && renewedNanos > bootedNanos) {
+            pauseEndedNanos = nanos;
+        }
         renewedNanos = nanos;
+    }
+
+    void granted(Command.Grant grant, long nanos) {
+        grantEpoch = grant.epoch();
+        guard(nanos);
+        if (held
+                && grant.bootId().equals(bootId())
+                && grant.leases().contains(new LeaseGeneration(STORE, generation))) {
+            grantedNanos = grant.reportSentNanos();
+        }
+    }
+
+    void wake(Command.WakeVm wake) {
+        if (held
+                && wake.generations().stream().allMatch(named -> named.generation() == generation)
+                && running.getOrDefault(wake.vm(), -1L) == wake.run()) {
+            parked.remove(wake.vm());
+        }
     }
 
     /** Reading of the others' leases, every r/2. */
     void look(long nanos, Iterable<FakeHost> others) {
-        if (!power || !agent || storageCut || lockedOut) {
+        if (!power || !agent || storageCut || lockedOut || readsHang) {
             return;
         }
+        lookedNanos = nanos;
         for (FakeHost other : others) {
             if (other != this) {
                 Seen before = seen.get(other.id);
@@ -247,20 +296,27 @@ final class FakeHost {
         long lossNanos = lease.lossMillis() * World.MILLI;
         long resetNanos = lossNanos + lease.watchdogMillis() * World.MILLI;
         secondHeld = nanos - Math.min(renewedNanos, secondLostNanos) < lossNanos;
-        if (!power || nanos - renewedNanos < lossNanos) {
+        long ageNanos = nanos - Math.max(renewedNanos, grantedNanos);
+        if (!power || ageNanos < lossNanos) {
             return;
         }
         if (agent && held) {
             held = false;
-            List.copyOf(running.keySet()).forEach(vm -> end(vm, EndCause.SELF_FENCED));
+            for (VmId vm : List.copyOf(running.keySet())) {
+                if (twoLegs && !olderKeeper && !stuck && !incoming.contains(vm)) {
+                    parked.add(vm);
+                } else {
+                    end(vm, EndCause.SELF_FENCED);
+                }
+            }
         }
-        if (!agent && watchdogArmed && !running.isEmpty() && nanos - renewedNanos >= resetNanos) {
+        if ((!agent || stuck) && watchdogArmed && !running.isEmpty() && ageNanos >= resetNanos) {
             reboot(nanos);
         }
     }
 
     void end(VmId vm, EndCause cause) {
-        Long run = running.remove(vm);
+        Long run = stuck ? null : running.remove(vm);
         if (run != null) {
             forget(vm);
             ended.put(vm, new VmStatus(vm, run, VmState.ENDED, cause, ""));
@@ -270,6 +326,7 @@ final class FakeHost {
 
     private void forget(VmId vm) {
         heartbeats.remove(vm);
+        parked.remove(vm);
         working.remove(vm);
         incoming.remove(vm);
         complete.remove(vm);
@@ -303,6 +360,9 @@ final class FakeHost {
         agent = true;
         connected = false;
         held = false;
+        stuck = false;
+        grantedNanos = 0;
+        pauseEndedNanos = 0;
         renewedNanos = nanos - 100_000_000_000L;
         bootedNanos = nanos + BOOT_NANOS;
         seen.clear();
@@ -330,6 +390,9 @@ final class FakeHost {
         if (usesSecond) {
             leases.add(lease(SECOND, nanos - Math.min(renewedNanos, secondLostNanos), held && secondHeld));
         }
+        if (twoLegs) {
+            leases.replaceAll(status -> status.with(legs(status, nanos), new LeaderInstant(grantEpoch, lookedNanos)));
+        }
         return new Report(
                 reportSequence,
                 leases,
@@ -337,14 +400,21 @@ final class FakeHost {
                 List.of(new UplinkStatus("b0", "net", !uplinkDown, true, trouble, "eth1", uplinkMembers)),
                 observations,
                 true,
-                new Watchdog(watchdogArmed, "/dev/watchdog", 6000),
+                new Watchdog(watchdogArmed, "/dev/watchdog", watchdogMillis),
                 highestEpoch,
                 running.size() + otherLoad,
                 0,
                 true,
                 List.of(new UplinkStatus("b1", "", true, true, managementTrouble, "eth3")),
                 highestCommit,
-                lease);
+                lease,
+                twoLegs ? nanos : 0);
+    }
+
+    private LeaseLegs legs(LeaseStatus status, long nanos) {
+        long sincePause = pauseEndedNanos == 0 ? 0 : 1 + (nanos - pauseEndedNanos) / World.MILLI;
+        boolean silent = status.held() && status.ageMillis() >= lease.lossMillis();
+        return olderKeeper ? LeaseLegs.ONE : new LeaseLegs(true, silent, sincePause, full, unboundedWrites);
     }
 
     private LeaseStatus lease(DatastoreId datastore, long ageNanos, boolean holds) {
@@ -378,7 +448,7 @@ final class FakeHost {
     }
 
     private VmState state(VmId vm) {
-        return working.contains(vm) ? VmState.STARTING : stateOfGuest(vm);
+        return parked.contains(vm) ? VmState.PARKED : working.contains(vm) ? VmState.STARTING : stateOfGuest(vm);
     }
 
     private VmState stateOfGuest(VmId vm) {

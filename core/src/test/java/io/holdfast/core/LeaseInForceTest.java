@@ -63,14 +63,19 @@ class LeaseInForceTest {
     }
 
     @Test
-    void watchdogThatKeepsItsTimeIsAnAlarmAndTheLeaseStaysAProof() {
+    void watchdogThatKeepsItsTimeLengthensTheExpiryOfItsHost() {
         change(LeaseProfile.FAST, 1, 2, 3, 4);
         world.run(20_000);
-        assertThat(world.state.alarms()).containsKey("ALARM_LEASE_PROFILE/host1");
-        assertThat(millisUntilRestartWithoutBmc()).isBetween(14_000L, 18_000L);
+        assertThat(world.state.alarms()).isEmpty();
+        // (3 + 0.5 + 6 + 1) s and the clocks' error, instead of 8 s.
+        assertThat(millisUntilRestartWithoutBmc()).isBetween(10_300L, 12_500L);
+    }
 
-        change(LeaseProfile.STANDARD, 2, 3, 4);
-        assertThat(world.state.alarms()).doesNotContainKey("ALARM_LEASE_PROFILE/host2");
+    @Test
+    void watchdogOfMinutesMakesNoProof() {
+        world.hosts.values().forEach(host -> host.watchdogMillis = 120_000);
+        world.run(1000);
+        assertThat(world.state.alarms()).containsKey("ALARM_NO_WATCHDOG/host1");
     }
 
     @Test

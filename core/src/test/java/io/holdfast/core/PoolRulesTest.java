@@ -18,7 +18,7 @@ class PoolRulesTest {
     }
 
     private static List<Message> breaches(PoolFacts pool, LeaseProfile lease) {
-        return PoolRules.breaches("fast", pool, lease).stream()
+        return PoolRules.breaches("fast", pool, lease.survivedPauseMillis()).stream()
                 .map(PoolRules.Breach::message)
                 .toList();
     }

@@ -80,7 +80,24 @@ class ReadinessTest {
     }
 
     @Test
+    void aLeaseWithOneLegIsAWarning() {
+        is(World.host(1), Topic.LEASE, Mark.WARNING, Finding.LEASE_ONE_LEG);
+        world.at(1).olderKeeper = true;
+        world.withTwoLegs();
+        is(World.host(1), Topic.LEASE, Mark.WARNING, Finding.LEASE_ONE_LEG);
+        is(World.host(2), Topic.LEASE, Mark.OK, Finding.LEASE_READ);
+    }
+
+    @Test
+    void aDatastoreWhereGuestsCannotBeParkedIsAWarning() {
+        world.at(1).unboundedWrites = true;
+        world.withTwoLegs();
+        is(World.host(1), Topic.LEASE, Mark.WARNING, Finding.LEASE_NO_PARKING);
+    }
+
+    @Test
     void aHealthyClusterIsGreenButForItsSingleCables() {
+        world.withTwoLegs();
         Readiness readiness = look();
         assertThat(readiness.checks())
                 .filteredOn(check -> check.mark() != Mark.OK)

@@ -18,14 +18,13 @@ import io.holdfast.core.health.Watchdog;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Boot;
-import io.holdfast.core.inventory.Cluster;
-import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
@@ -69,8 +68,8 @@ final class Script {
                     List.of(A, B),
                     List.of(),
                     AdminState.ENABLED));
-            facts.add(
-                    new HostFacts(id, "boot-" + id, 8, 64L << 30, "KVM", "1", watchdog, 6000, "", List.of(), null, 0));
+            facts.add(new HostFacts(
+                    id, "boot-" + id, 8, 64L << 30, "KVM", "1", watchdog, 6000, "", List.of(), null, 0, false));
         }
         Vm vm = new Vm(
                 VM,
@@ -95,7 +94,7 @@ final class Script {
         hosts.forEach(host -> changes.add(new Change.PutHost(host)));
         facts.forEach(known -> changes.add(new Change.PutHostFacts(known)));
         state = State.restore(
-                StoredState.empty(Cluster.of(new ClusterId("c"), "c")).apply(changes));
+                StoredState.empty(World.cluster(LeaseProfile.STANDARD)).apply(changes));
         feed(new Event.BecameLeader(now(), 5));
         for (HostId id : List.of(H1, H2, H3)) {
             feed(new Event.HostConnected(now(), id, new Hello("boot-" + id, 1, "1", 0, 8, 64L << 30, "KVM")));

@@ -86,7 +86,7 @@ final class World {
     private long order;
 
     World(int hostCount) {
-        this(Cluster.of(new ClusterId("c1"), "cluster"), hostCount);
+        this(cluster(LeaseProfile.STANDARD), hostCount);
     }
 
     World(Cluster cluster, int hostCount) {
@@ -140,6 +140,18 @@ final class World {
             feed(new Event.HostClaimed(now(), host, hello));
         }
         return admitted;
+    }
+
+    static Cluster cluster(LeaseProfile lease) {
+        Cluster cluster = Cluster.of(new ClusterId("c1"), "cluster");
+        return cluster.withSettings(cluster.settings().withLease(lease));
+    }
+
+    /** From now on the hosts take grants and park. */
+    World withTwoLegs() {
+        hosts.values().forEach(host -> host.twoLegs = true);
+        run(1500);
+        return this;
     }
 
     static HostId host(int number) {
@@ -334,7 +346,7 @@ final class World {
 
     private void carryOut(Command command) {
         FakeHost host = Objects.requireNonNull(hosts.get(command.host()));
-        if (command instanceof Command.ToAgent toAgent) {
+        if (command instanceof Command.ToAgent toAgent && !(command instanceof Command.Grant)) {
             long commit = state.stored().commit();
             after(10, () -> {
                 if (reaches(host)) {
@@ -355,6 +367,18 @@ final class World {
                 after(20, () -> {
                     if (reaches(host)) {
                         feed(host.resume(now(), resume));
+                    }
+                });
+            case Command.Grant grant ->
+                after(10, () -> {
+                    if (reaches(host)) {
+                        host.granted(grant, nanos);
+                    }
+                });
+            case Command.WakeVm wake ->
+                after(20, () -> {
+                    if (reaches(host)) {
+                        host.wake(wake);
                     }
                 });
             case Command.CancelMigration cancel ->

@@ -1,6 +1,5 @@
 package io.holdfast.core.ceph;
 
-import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +11,10 @@ public final class PoolRules {
 
     private PoolRules() {}
 
-    /** Empty if the pool of the datastore with this name is fit for VMs under these lease times. */
-    public static List<Breach> breaches(String name, PoolFacts pool, LeaseProfile lease) {
+    /**
+     * Empty if the pool of the datastore with this name is fit for VMs that outlast a pause of so many milliseconds.
+     */
+    public static List<Breach> breaches(String name, PoolFacts pool, long survivedMillis) {
         List<Breach> found = new ArrayList<>();
         // With min_size 1 a write can rest on one disk. With min_size equal to size, one dead host stops the pool.
         if (pool.minReplicas() < 2
@@ -28,10 +29,10 @@ public final class PoolRules {
                             pool.failureDomain())));
         }
         // Every host would lose its lease and end its VMs because one storage host has died.
-        if (pool.pauseMillis() > lease.survivedPauseMillis()) {
+        if (pool.pauseMillis() > survivedMillis) {
             found.add(new Breach(
                     Message.ALARM_CEPH_PAUSE,
-                    List.of(name, String.valueOf(pool.pauseMillis()), String.valueOf(lease.survivedPauseMillis()))));
+                    List.of(name, String.valueOf(pool.pauseMillis()), String.valueOf(survivedMillis))));
         }
         if (!pool.sharedAddresses().isEmpty()) {
             found.add(new Breach(Message.ALARM_CEPH_ADDRESS, List.of(name, String.join(", ", pool.sharedAddresses()))));

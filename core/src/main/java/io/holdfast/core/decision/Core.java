@@ -2,6 +2,7 @@ package io.holdfast.core.decision;
 
 import io.holdfast.core.Change;
 import io.holdfast.core.Event;
+import io.holdfast.core.LeaseMemory;
 import io.holdfast.core.Now;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
@@ -142,6 +143,7 @@ public final class Core {
             throw new IllegalArgumentException("epoch " + epoch + " is not higher than " + turn.epoch());
         }
         turn.leads = true;
+        turn.leases = LeaseMemory.since(turn.nanos());
         // Other operations than those of this epoch before a backup was put back, or agents would give their old
         // answers.
         turn.counter = turn.wall() & COUNTERS;

@@ -93,6 +93,6 @@ public final class PolicyPreview {
 
     private static boolean lost(HostHealth health, DatastoreId datastore) {
         LeaseStatus lease = health.lease(datastore);
-        return lease != null && !lease.held();
+        return lease != null && !lease.renews();
     }
 }

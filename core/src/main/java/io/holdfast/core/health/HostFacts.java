@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockOuts datastores that may refuse the host until they are told to let it in again
  * @param formerLease null: the host lives by the lease profile of its cluster
  * @param slotKey number of the oldest key whose seal counts on the host's lease slots; 0: slots without a seal count
+ * @param granted a leader may have given it grants in this boot; stored before the first one
  */
 public record HostFacts(
         HostId host,
@@ -29,7 +30,8 @@ public record HostFacts(
         String machine,
         List<LockOut> lockOuts,
         @Nullable FormerLease formerLease,
-        long slotKey) {
+        long slotKey,
+        boolean granted) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
     }
@@ -48,7 +50,8 @@ public record HostFacts(
                 machine,
                 other,
                 formerLease,
-                slotKey);
+                slotKey,
+                granted);
     }
 
     /** Of another machine. */
@@ -65,7 +68,8 @@ public record HostFacts(
                 other,
                 lockOuts,
                 formerLease,
-                slotKey);
+                slotKey,
+                granted);
     }
 
     /** With other lease times that may still be in force there; null: none. */
@@ -82,7 +86,8 @@ public record HostFacts(
                 machine,
                 lockOuts,
                 other,
-                slotKey);
+                slotKey,
+                granted);
     }
 
     /** With another key for its slots. */
@@ -99,6 +104,25 @@ public record HostFacts(
                 machine,
                 lockOuts,
                 formerLease,
-                other);
+                other,
+                granted);
+    }
+
+    /** Of a host that gets grants. */
+    public HostFacts withGrants() {
+        return new HostFacts(
+                host,
+                bootId,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                agentVersion,
+                watchdogArmed,
+                watchdogTimeoutMillis,
+                machine,
+                lockOuts,
+                formerLease,
+                slotKey,
+                true);
     }
 }

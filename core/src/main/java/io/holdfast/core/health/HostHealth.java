@@ -24,6 +24,7 @@ import org.pcollections.TreePVector;
  * @param networksDown networks whose uplinks are all down, and since when
  * @param holdUntilNanos the last choice for VMs until then, because it has flapped; 0: a choice like others
  * @param degraded parts of planes that are seen to work badly, by {@link Degradation#key}; not all of them count yet
+ * @param steadySinceNanos since then it has been heard without a gap; 0: never heard
  */
 public record HostHealth(
         HostId host,
@@ -36,7 +37,11 @@ public record HostHealth(
         PVector<Long> returns,
         PSortedMap<String, Long> networksDown,
         long holdUntilNanos,
-        PSortedMap<String, Degradation> degraded) {
+        PSortedMap<String, Degradation> degraded,
+        long steadySinceNanos) {
+    /** Four reports. */
+    private static final long GAP_NANOS = 2_000_000_000L;
+
     /** A host that has not been heard of. */
     public static HostHealth unknown(HostId host, long graceUntilNanos) {
         return new HostHealth(
@@ -50,7 +55,8 @@ public record HostHealth(
                 TreePVector.empty(),
                 TreePMap.empty(),
                 0,
-                TreePMap.empty());
+                TreePMap.empty(),
+                0);
     }
 
     /** It reports: connected, and not suspect. */
@@ -76,7 +82,8 @@ public record HostHealth(
                 returns,
                 networksDown,
                 holdUntilNanos,
-                degraded);
+                degraded,
+                steadySince(nowNanos));
     }
 
     /**
@@ -95,7 +102,8 @@ public record HostHealth(
                 returns,
                 networksDown,
                 holdUntilNanos,
-                degraded);
+                degraded,
+                steadySinceNanos);
     }
 
     /** Without a connection. */
@@ -111,13 +119,29 @@ public record HostHealth(
                 returns,
                 networksDown,
                 holdUntilNanos,
-                degraded);
+                degraded,
+                steadySinceNanos);
     }
 
     /** With a new report. The host has been heard of, so its grace period is over, and a failure counts at once. */
     public HostHealth withReport(Report other, long nowNanos) {
         return new HostHealth(
-                host, true, hello, other, nowNanos, 0, suspicion, returns, networksDown, holdUntilNanos, degraded);
+                host,
+                true,
+                hello,
+                other,
+                nowNanos,
+                0,
+                suspicion,
+                returns,
+                networksDown,
+                holdUntilNanos,
+                degraded,
+                steadySince(nowNanos));
+    }
+
+    private long steadySince(long nowNanos) {
+        return heardNanos == 0 || nowNanos - heardNanos > GAP_NANOS ? nowNanos : steadySinceNanos;
     }
 
     /** Suspect, or no longer. */
@@ -133,7 +157,8 @@ public record HostHealth(
                 returns,
                 networksDown,
                 holdUntilNanos,
-                degraded);
+                degraded,
+                steadySinceNanos);
     }
 
     /** With another end of its grace. */
@@ -149,7 +174,8 @@ public record HostHealth(
                 returns,
                 networksDown,
                 holdUntilNanos,
-                degraded);
+                degraded,
+                steadySinceNanos);
     }
 
     /** With another history of returns and hold. */
@@ -165,7 +191,8 @@ public record HostHealth(
                 other,
                 networksDown,
                 holdUntil,
-                degraded);
+                degraded,
+                steadySinceNanos);
     }
 
     /** With other networks down. */
@@ -181,7 +208,8 @@ public record HostHealth(
                 returns,
                 other,
                 holdUntilNanos,
-                degraded);
+                degraded,
+                steadySinceNanos);
     }
 
     /** With other parts degraded. */
@@ -197,7 +225,8 @@ public record HostHealth(
                 returns,
                 networksDown,
                 holdUntilNanos,
-                other);
+                other,
+                steadySinceNanos);
     }
 
     /** What is wrong with a part of a plane that works badly; null: nothing that counts. */
@@ -216,6 +245,12 @@ public record HostHealth(
             }
         }
         return null;
+    }
+
+    /** It reports, and the storage leg of its lease on this datastore holds. */
+    public boolean renews(DatastoreId datastore) {
+        LeaseStatus lease = reporting() ? lease(datastore) : null;
+        return lease != null && lease.renews();
     }
 
     /**

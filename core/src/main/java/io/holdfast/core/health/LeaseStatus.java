@@ -7,14 +7,15 @@ import java.util.List;
  * A host's own lease on one datastore, as the host reports it.
  *
  * @param ageMillis since the start of the last acknowledged renewal; -1: never renewed in this generation
- * @param held age is below F
+ * @param held one of its legs is younger than F, so the runs there may live
  * @param lastWriteMillis duration of the last acknowledged renewal
  * @param slow renewals or the guests' I/O have been slow persistently, by the agent's rules; it may be held all the
  *     same
  * @param space on the datastore, as this host sees it
  * @param forgedMail the host's mailbox there has lately held a command that no manager signed
  * @param paths of a SAN; empty on other storage
- * @param noCarrier a renewal on Ceph is overdue, and the host's link towards the monitors has no carrier
+ * @param noCarrier a renewal is overdue, and the host's link towards the storage has no carrier
+ * @param readAfter the report's observations of this datastore come from a read that began then or later
  */
 public record LeaseStatus(
         DatastoreId datastore,
@@ -28,9 +29,66 @@ public record LeaseStatus(
         Space space,
         boolean forgedMail,
         List<LunPath> paths,
-        boolean noCarrier) {
+        boolean noCarrier,
+        LeaseLegs legs,
+        LeaderInstant readAfter) {
     public LeaseStatus {
         paths = List.copyOf(paths);
+    }
+
+    /** A lease with the storage leg alone. */
+    public LeaseStatus(
+            DatastoreId datastore,
+            long generation,
+            long sequence,
+            long ageMillis,
+            boolean held,
+            String error,
+            int lastWriteMillis,
+            boolean slow,
+            Space space,
+            boolean forgedMail,
+            List<LunPath> paths,
+            boolean noCarrier) {
+        this(
+                datastore,
+                generation,
+                sequence,
+                ageMillis,
+                held,
+                error,
+                lastWriteMillis,
+                slow,
+                space,
+                forgedMail,
+                paths,
+                noCarrier,
+                LeaseLegs.ONE,
+                LeaderInstant.UNKNOWN);
+    }
+
+    /** This lease with other legs, and another instant of the latest read. */
+    public LeaseStatus with(LeaseLegs other, LeaderInstant read) {
+        return new LeaseStatus(
+                datastore,
+                generation,
+                sequence,
+                ageMillis,
+                held,
+                error,
+                lastWriteMillis,
+                slow,
+                space,
+                forgedMail,
+                paths,
+                noCarrier,
+                other,
+                read);
+    }
+
+    /** The storage leg holds. Only then can the host use the datastore, and tell what it reads there. */
+    public boolean renews() {
+        return held && !legs.storageSilent();
     }
 
     /** A lease on storage that is no SAN. */

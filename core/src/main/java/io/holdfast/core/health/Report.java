@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param managementUplinks interfaces by which it reaches the manager; empty: unknown
  * @param highestCommit latest commit of which a manager of its highest epoch has told the agent; 0: none
  * @param leaseProfile the times by which the agent keeps all its leases; null: not told
+ * @param sentNanos the host's own clock before it sent this, for a grant to echo; 0: the agent knows no grants
  */
 public record Report(
         long sequence,
@@ -31,7 +32,42 @@ public record Report(
         boolean inventoryComplete,
         List<UplinkStatus> managementUplinks,
         long highestCommit,
-        @Nullable LeaseProfile leaseProfile) {
+        @Nullable LeaseProfile leaseProfile,
+        long sentNanos) {
+    /** A report of an agent that knows no grants. */
+    public Report(
+            long sequence,
+            List<LeaseStatus> leases,
+            List<VmStatus> vms,
+            List<UplinkStatus> uplinks,
+            List<LeaseObservation> observations,
+            boolean libvirtConnected,
+            Watchdog watchdog,
+            long highestEpoch,
+            double cpuLoadCores,
+            long memoryUsedBytes,
+            boolean inventoryComplete,
+            List<UplinkStatus> managementUplinks,
+            long highestCommit,
+            @Nullable LeaseProfile leaseProfile) {
+        this(
+                sequence,
+                leases,
+                vms,
+                uplinks,
+                observations,
+                libvirtConnected,
+                watchdog,
+                highestEpoch,
+                cpuLoadCores,
+                memoryUsedBytes,
+                inventoryComplete,
+                managementUplinks,
+                highestCommit,
+                leaseProfile,
+                0);
+    }
+
     /** A report that says nothing of the management network's interfaces, nor of commits. */
     public Report(
             long sequence,
@@ -72,20 +108,30 @@ public record Report(
 
     /** This report with another load. */
     public Report withCpuLoadCores(double other) {
-        return with(other, highestCommit, leaseProfile);
+        return with(other, highestCommit, leaseProfile, sentNanos);
     }
 
     /** This report of an agent that has heard of this commit. */
     public Report withHighestCommit(long commit) {
-        return with(cpuLoadCores, commit, leaseProfile);
+        return with(cpuLoadCores, commit, leaseProfile, sentNanos);
     }
 
     /** This report of an agent that lives by these times. */
     public Report withLeaseProfile(LeaseProfile profile) {
-        return with(cpuLoadCores, highestCommit, profile);
+        return with(cpuLoadCores, highestCommit, profile, sentNanos);
     }
 
-    private Report with(double load, long commit, @Nullable LeaseProfile profile) {
+    /** This report of an agent that knows grants, and whose clock showed this. */
+    public Report withSentNanos(long nanos) {
+        return with(cpuLoadCores, highestCommit, leaseProfile, nanos);
+    }
+
+    /** The agent takes grants, and tells by the leader's clock when it has read the slots. */
+    public boolean knowsGrants() {
+        return sentNanos != 0;
+    }
+
+    private Report with(double load, long commit, @Nullable LeaseProfile profile, long sent) {
         return new Report(
                 sequence,
                 leases,
@@ -100,7 +146,8 @@ public record Report(
                 inventoryComplete,
                 managementUplinks,
                 commit,
-                profile);
+                profile,
+                sent);
     }
 
     /** The agent has read the slots of this datastore, and may have left out hosts that renew their leases. */

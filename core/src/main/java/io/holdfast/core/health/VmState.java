@@ -19,6 +19,8 @@ public enum VmState {
     MIGRATING,
     /** Accepted from another host; the guest has never run here yet, and writes nothing. */
     INCOMING,
+    /** Frozen by its host on the loss of a lease, with no write under way. Only the leader's command wakes it. */
+    PARKED,
     /** The process has been reaped. Reported until the manager acknowledges. */
     ENDED
 }

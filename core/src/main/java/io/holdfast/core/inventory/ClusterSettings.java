@@ -24,6 +24,8 @@ import io.holdfast.core.policy.PolicyTable;
  * @param degradedAction what happens to the VMs of a host of which a plane is degraded
  * @param reserve the failures for which room is kept
  * @param balancing who applies the recommendations of load balancing
+ * @param storageWaitMillis how long guests wait on a host that alone is silent on a datastore, and how long hosts are
+ *     waited for that come back from a common outage
  */
 public record ClusterSettings(
         LeaseProfile lease,
@@ -42,7 +44,11 @@ public record ClusterSettings(
         HaMode haMode,
         DegradedAction degradedAction,
         ReservePolicy reserve,
-        BalancingMode balancing) {
+        BalancingMode balancing,
+        int storageWaitMillis) {
+    /** Each host that comes back begins {@link #storageWaitMillis} anew, but no more than so many waits are made. */
+    public static final int MOST_STORAGE_WAITS = 10;
+
     /** Settings under which a degraded plane is an alarm only. */
     public ClusterSettings(
             LeaseProfile lease,
@@ -76,12 +82,13 @@ public record ClusterSettings(
                 haMode,
                 DegradedAction.ALARM,
                 ReservePolicy.DEFAULT,
-                BalancingMode.MANUAL);
+                BalancingMode.MANUAL,
+                30_000);
     }
 
     /** What a new cluster gets. */
     public static final ClusterSettings DEFAULT = new ClusterSettings(
-            LeaseProfile.STANDARD,
+            LeaseProfile.FAST,
             PolicyTable.DEFAULT,
             Brake.DEFAULT,
             500,
@@ -115,7 +122,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another policy table. */
@@ -137,7 +145,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another HA mode. */
@@ -159,7 +168,8 @@ public record ClusterSettings(
                 other,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with or without the weaker bound for hosts without a watchdog. */
@@ -181,7 +191,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another shutdown policy. */
@@ -203,7 +214,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another limit of starts per host. */
@@ -225,7 +237,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another placement score. */
@@ -247,7 +260,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with something else done about degraded planes. */
@@ -269,7 +283,8 @@ public record ClusterSettings(
                 haMode,
                 other,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another number of missed reports before silence counts. */
@@ -291,7 +306,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another reserve. */
@@ -313,7 +329,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 other,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another mode of load balancing. */
@@ -335,7 +352,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                other);
+                other,
+                storageWaitMillis);
     }
 
     /** These settings with another brake on mass failures. */
@@ -357,7 +375,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with other overcommit ratios. */
@@ -379,7 +398,8 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
     }
 
     /** These settings with another time after which a start is sent again. */
@@ -401,7 +421,31 @@ public record ClusterSettings(
                 haMode,
                 degradedAction,
                 reserve,
-                balancing);
+                balancing,
+                storageWaitMillis);
+    }
+
+    /** These settings with another time for which storage is waited. */
+    public ClusterSettings withStorageWaitMillis(int other) {
+        return new ClusterSettings(
+                lease,
+                policy,
+                brake,
+                reportIntervalMillis,
+                missedReports,
+                connectGraceMillis,
+                cpuOvercommit,
+                memoryOvercommit,
+                startsPerHost,
+                startTimeoutMillis,
+                acceptLeaseWithoutWatchdog,
+                score,
+                shutdownPolicy,
+                haMode,
+                degradedAction,
+                reserve,
+                balancing,
+                other);
     }
 
     /** How long a host or an uplink must be silent before that counts: the set number of reports. */

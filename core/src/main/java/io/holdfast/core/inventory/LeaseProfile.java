@@ -19,19 +19,30 @@ public record LeaseProfile(
         int inFlightMillis,
         int expiryMillis,
         int clockRateErrorPpm) {
-    /** For any watchdog and storage: E = 15 s. */
+    /** The default of clusters that were made when a lease had one leg: E = 15 s. */
     public static final LeaseProfile STANDARD = new LeaseProfile(500, 5000, 1000, 6000, 2000, 15_000, 10_000);
 
-    /** For watchdogs and storage that can: E = 8 s. */
+    /** The default: E = 8 s. */
     public static final LeaseProfile FAST = new LeaseProfile(500, 3000, 500, 3000, 1000, 8000, 10_000);
 
-    /** For arrays that stand still for up to 30 s while a controller takes over: E = 50 s. */
+    /** Outlasts 30 s without storage and manager, for hosts that have one leg or can't park: E = 50 s. */
     public static final LeaseProfile ARRAY = new LeaseProfile(500, 40_000, 1000, 6000, 2000, 50_000, 10_000);
 
     /** Times that are safe to count with for a host that lives by this profile, by the other, or by parts of both. */
     public LeaseProfile orLonger(LeaseProfile other) {
         long expiry = Math.max(expiryMillis, other.expiryMillis);
         return longest(other, Math.max(expiry, longest(other, expiry).worstCaseMillis()));
+    }
+
+    /** These times for a host whose watchdog may take so long. */
+    public LeaseProfile withWatchdog(int millis) {
+        return orLonger(new LeaseProfile(
+                renewMillis, lossMillis, killMillis, millis, inFlightMillis, expiryMillis, clockRateErrorPpm));
+    }
+
+    /** Without a renewal for so long, in milliseconds, the storage leg counts as paused. */
+    public int pausedMillis() {
+        return 4 * renewMillis;
     }
 
     private LeaseProfile longest(LeaseProfile other, long expiry) {
@@ -58,8 +69,8 @@ public record LeaseProfile(
     }
 
     /**
-     * The pause of the storage that VMs survive, in milliseconds. A quarter of F, and at least four renewals, is set
-     * aside for the age of the lease and for connecting again. An estimate: no proof depends on it.
+     * The pause of the storage that a lease outlasts without grants, in milliseconds. A quarter of F, and at least four
+     * renewals, is set aside for the age of the lease and for connecting again. An estimate: no proof depends on it.
      */
     public int survivedPauseMillis() {
         return Math.max(0, lossMillis - Math.max(lossMillis / 4, 4 * renewMillis));

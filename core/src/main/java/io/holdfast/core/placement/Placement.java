@@ -97,6 +97,11 @@ public record Placement(
         return new Placement(vm, run, host, hostBootId, more, ended, highestRun, source);
     }
 
+    /** This placement under later generations of the same leases, for a run that is to be woken. */
+    public Placement under(List<LeaseGeneration> later) {
+        return new Placement(vm, run, host, hostBootId, later, ended, highestRun, source);
+    }
+
     /** This placement with the proofs that it has ended. */
     public Placement endedBy(List<Proof> proofs) {
         return new Placement(vm, run, host, hostBootId, generations, proofs, highestRun, source);

@@ -58,6 +58,8 @@ public enum Message implements Wording {
     SEEN_VM_ENDED("the process of {0} run {1} ended: {2}", "{0} 第 {1} 次运行的进程已结束：{2}"),
     SEEN_IO_ERROR("the guest of {0} is paused on an I/O error", "{0} 的客户机因 I/O 错误而暂停"),
     SEEN_NO_CARRIER("its link to datastore {0} has no carrier", "主机通往数据存储 {0} 的链路已断开"),
+    SEEN_STORAGE_SILENT(
+            "it has long been silent on datastore {0}, which serves other hosts", "主机长时间未能写入数据存储 {0}，而其他主机可以"),
     DEAD_POWER_OFF("its power is off", "电源已确认关闭"),
     DEAD_NO_SIGN("no sign of life on any plane", "各平面均无存活迹象"),
 
@@ -111,6 +113,7 @@ public enum Message implements Wording {
     VM_STOP_WAITS("{0} is stopped when HA resumes; HA is paused (freeze).", "高可用已暂停（freeze），{0} 将在恢复后停止。"),
     VM_WAITS(WARNING, "{0} is down and waits: {1}", "{0} 未运行，正在等待：{1}"),
     VM_KEPT("{0} runs on: its host came back before it was replaced.", "{0} 继续运行：其主机在重新放置之前已恢复。"),
+    VM_WOKEN("{0} was parked on host {1}, and is woken.", "{0} 曾在主机 {1} 上被冻结，现已唤醒。"),
     VM_NOT_RESTARTED(WARNING, "{0} is not restarted: {1}", "{0} 不会重启：{1}"),
     VM_CRASHED(ERROR, "The process of {0} on host {1} died.", "{0} 在主机 {1} 上的进程异常退出。"),
     VM_SELF_FENCED(ERROR, "{0} was stopped by its host {1}, which had lost its lease.", "主机 {1} 失去租约，已自行停止 {0}。"),
@@ -166,6 +169,7 @@ public enum Message implements Wording {
     HOST_SHUTDOWN(
             "Host {0} is about to go down. For its {2} virtual machines: {1}. The host may be switched off when none is left on it.",
             "主机 {0} 即将关闭。其上 {2} 台虚拟机的处理方式：{1}。主机上没有虚拟机后即可关机。"),
+    MOVE_PARKED("its host has parked it", "其主机已将其冻结"),
     MOVE_NO_ANSWER("the agent did not answer in time", "代理未及时应答"),
     MOVE_NOT_RUNNING("it does not run, or its host does not report it as running", "虚拟机未运行，或其主机没有上报它正在运行"),
     MOVE_BUSY("it is being started, stopped, recovered or moved already", "虚拟机正在启动、停止、恢复或迁移"),
@@ -318,7 +322,22 @@ public enum Message implements Wording {
             ERROR,
             "No host can write to datastore {0}. Check the storage and its network.",
             "所有主机都无法写入数据存储 {0}。请检查存储设备及其网络。"),
-    ALARM_STORAGE(ERROR, "Host {0} has lost its lease on datastore {1}.", "主机 {0} 已失去数据存储 {1} 上的租约。"),
+    ALARM_DATASTORE_NO_ROOM(
+            ERROR,
+            "Datastore {0} is full. Guests that write there wait. Make room, or enlarge it.",
+            "数据存储 {0} 已满，向其写入的虚拟机正在等待。请释放空间或扩容。"),
+    ALARM_STORAGE(
+            ERROR,
+            "Host {0} can't write to datastore {1}. Check its way to the storage.",
+            "主机 {0} 无法写入数据存储 {1}。请检查其通往存储的链路。"),
+    ALARM_STORAGE_MISSING(
+            ERROR,
+            "Host {0} can't use datastore {1}. Check that it is mounted, or that the host is logged in. The host says: {2}",
+            "主机 {0} 无法使用数据存储 {1}。请检查是否已挂载或已登录。主机报告：{2}"),
+    ALARM_PARKED(
+            ERROR,
+            "Host {0} has parked guests, because it lost both its storage and the manager. They go on when it has both again.",
+            "主机 {0} 同时失去了存储和管理节点，已冻结其虚拟机。两者恢复后虚拟机将继续运行。"),
     ALARM_PARTITIONED(
             WARNING,
             "Host {0} lives, but its reports do not reach the manager; it is managed through the storage mailbox. Check its management network, and its clock.",

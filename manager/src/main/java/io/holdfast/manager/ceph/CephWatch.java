@@ -6,6 +6,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.State;
 import io.holdfast.core.ceph.PoolRules;
 import io.holdfast.core.ceph.StorageHosts;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
@@ -88,7 +89,8 @@ public final class CephWatch {
             found.addAll(PoolRules.breaches(
                     datastore.name(),
                     CephRequests.facts(status),
-                    state.cluster().settings().lease()));
+                    Grants.survivedPauseMillis(
+                            state.health().values(), state.cluster().settings().lease())));
             if (!health(status).equals("ok")) {
                 found.add(new PoolRules.Breach(
                         Message.ALARM_CEPH_HEALTH,

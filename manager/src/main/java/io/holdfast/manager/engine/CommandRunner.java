@@ -77,6 +77,7 @@ public final class CommandRunner {
     /** Never blocks. */
     public void carryOut(ClusterLoop loop, Command command) {
         switch (command) {
+            case Command.Grant grant -> link.send(grant.host().value(), AgentCommands.message(grant));
             case Command.ToAgent toAgent ->
                 toAgent(loop, toAgent, loop.state().stored().commit());
             case Command.ReadPower read ->

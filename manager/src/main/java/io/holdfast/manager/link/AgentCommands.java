@@ -17,9 +17,11 @@ import io.holdfast.protocol.agent.CephPool;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.Grant;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Iscsi;
+import io.holdfast.protocol.agent.LeaderInstant;
 import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.MailboxStopVm;
@@ -37,6 +39,7 @@ import io.holdfast.protocol.agent.SnapshotAction;
 import io.holdfast.protocol.agent.SnapshotWork;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
+import io.holdfast.protocol.agent.WakeVm;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.agent.WorkOnDisks;
 import io.holdfast.protocol.agent.WriteMailbox;
@@ -91,6 +94,14 @@ public final class AgentCommands {
                         .setVmId(resume.vm().value())
                         .setRun(resume.run())
                         .addAllGenerations(generations(resume.generations())));
+            case Command.WakeVm wake ->
+                result.setWakeVm(WakeVm.newBuilder()
+                        .setVmId(wake.vm().value())
+                        .setRun(wake.run())
+                        .addAllGenerations(generations(wake.generations())));
+            case Command.Grant grant -> {
+                return message(grant);
+            }
             case Command.CancelMigration cancel ->
                 result.setCancelMigration(CancelMigration.newBuilder()
                         .setVmId(cancel.vm().value())
@@ -114,6 +125,19 @@ public final class AgentCommands {
             case Command.WriteMailbox write -> result.setWriteMailbox(mailbox(write));
         }
         return ManagerMessage.newBuilder().setCommand(result).build();
+    }
+
+    /** A grant is no command on the wire: it has no operation, and gets no answer. */
+    public static ManagerMessage message(Command.Grant grant) {
+        return ManagerMessage.newBuilder()
+                .setGrant(Grant.newBuilder()
+                        .setGiven(LeaderInstant.newBuilder()
+                                .setEpoch(grant.epoch())
+                                .setNanos(grant.givenNanos()))
+                        .setBootId(grant.bootId())
+                        .setReportSentNanos(grant.reportSentNanos())
+                        .addAllLeases(generations(grant.leases())))
+                .build();
     }
 
     private static StartVm start(Vm vm, long run, List<io.holdfast.core.placement.LeaseGeneration> generations) {

@@ -3,6 +3,8 @@ package io.holdfast.manager.link;
 import io.holdfast.core.Event;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
+import io.holdfast.core.health.LeaderInstant;
+import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
@@ -78,7 +80,8 @@ public final class AgentReports {
                         .map(AgentReports::uplink)
                         .toList(),
                 report.getHighestCommit(),
-                report.hasLeaseProfile() ? profile(report.getLeaseProfile()) : null);
+                report.hasLeaseProfile() ? profile(report.getLeaseProfile()) : null,
+                report.getSentNanos());
     }
 
     private static LeaseProfile profile(io.holdfast.protocol.agent.LeaseProfile told) {
@@ -123,7 +126,15 @@ public final class AgentReports {
                 new Space(lease.getCapacityBytes(), lease.getFreeBytes()),
                 lease.getForgedMail(),
                 paths(lease.getPathsList()),
-                lease.getNoCarrier());
+                lease.getNoCarrier(),
+                new LeaseLegs(
+                        lease.getTwoLegs(),
+                        lease.getStorageSilent(),
+                        Math.max(0, lease.getSincePauseMillis()),
+                        lease.getFull(),
+                        lease.getUnboundedWrites()),
+                new LeaderInstant(
+                        lease.getReadAfter().getEpoch(), lease.getReadAfter().getNanos()));
     }
 
     /** A host's paths to a LUN, as the core knows them. */
@@ -155,7 +166,8 @@ public final class AgentReports {
             case VM_MIGRATING -> VmState.MIGRATING;
             case VM_INCOMING -> VmState.INCOMING;
             case VM_ENDED -> VmState.ENDED;
-            case VM_PARKED, VM_STATE_UNKNOWN, UNRECOGNIZED -> VmState.UNKNOWN;
+            case VM_PARKED -> VmState.PARKED;
+            case VM_STATE_UNKNOWN, UNRECOGNIZED -> VmState.UNKNOWN;
         };
     }
 

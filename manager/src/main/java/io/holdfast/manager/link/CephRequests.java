@@ -50,7 +50,7 @@ public record CephRequests(DatastoreProbe probe) {
         List<HostHealth> holders = state.health().values().stream()
                 .filter(health -> {
                     LeaseStatus lease = health.lease(datastore.id());
-                    return health.reporting() && lease != null && lease.held();
+                    return health.reporting() && lease != null && lease.renews();
                 })
                 .toList();
         return holders.isEmpty()

@@ -235,7 +235,7 @@ public final class DatastoreProbe {
         }
         var health = state.health().get(host.id());
         var lease = health == null ? null : health.lease(datastore.id());
-        return lease != null && lease.held();
+        return lease != null && lease.renews();
     }
 
     /** The connection of a host that lost its power stands for a while. */

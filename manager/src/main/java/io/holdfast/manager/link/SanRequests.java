@@ -45,7 +45,7 @@ public record SanRequests(DatastoreProbe probe) {
     public static long generation(State state, HostId host, Datastore datastore) {
         HostHealth health = state.health().get(host);
         LeaseStatus lease = health == null || !health.reporting() ? null : health.lease(datastore.id());
-        return lease != null && lease.held() ? lease.generation() : 0;
+        return lease != null && lease.renews() ? lease.generation() : 0;
     }
 
     private DatastoreProbe.Work ask(State state, Datastore datastore, ReservationRequest.Builder request) {

@@ -28,6 +28,9 @@ public final class SpareGenerations {
             case RESUME_VM ->
                 command.getResumeVmBuilder()
                         .addAllGenerations(beyond(command.getResumeVm().getGenerationsList(), leases));
+            case WAKE_VM ->
+                command.getWakeVmBuilder()
+                        .addAllGenerations(beyond(command.getWakeVm().getGenerationsList(), leases));
             default -> {
                 return message;
             }
@@ -52,7 +55,7 @@ public final class SpareGenerations {
                 named.stream().map(LeaseGeneration::getDatastoreId).toList();
         return leases.stream()
                 .filter(lease ->
-                        lease.held() && !datastores.contains(lease.datastore().value()))
+                        lease.renews() && !datastores.contains(lease.datastore().value()))
                 .map(lease -> LeaseGeneration.newBuilder()
                         .setDatastoreId(lease.datastore().value())
                         .setGeneration(lease.generation())

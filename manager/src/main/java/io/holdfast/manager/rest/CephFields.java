@@ -2,6 +2,7 @@ package io.holdfast.manager.rest;
 
 import io.holdfast.core.State;
 import io.holdfast.core.ceph.PoolRules;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.text.Message;
@@ -87,7 +88,8 @@ final class CephFields {
         List<PoolRules.Breach> breaches = PoolRules.breaches(
                 datastore.name(),
                 CephRequests.facts(status),
-                state.cluster().settings().lease());
+                Grants.survivedPauseMillis(
+                        state.health().values(), state.cluster().settings().lease()));
         if (!breaches.isEmpty()) {
             PoolRules.Breach first = breaches.getFirst();
             throw ProblemException.about(
@@ -102,13 +104,16 @@ final class CephFields {
 
     /** Refuses a shorter lease that one dead Ceph host would outlast. */
     static void checkLease(State state, LeaseProfile next, DatastoreProbe probe) {
-        if (next.survivedPauseMillis() >= state.cluster().settings().lease().survivedPauseMillis()) {
+        if (Grants.survivedPauseMillis(state.health().values(), next)
+                >= state.cluster().settings().lease().survivedPauseMillis()) {
             return;
         }
         for (Datastore datastore : state.datastores().values()) {
             if (datastore.location() instanceof Datastore.Location.Ceph) {
                 for (PoolRules.Breach breach : PoolRules.breaches(
-                        datastore.name(), CephRequests.facts(status(state, datastore, probe)), next)) {
+                        datastore.name(),
+                        CephRequests.facts(status(state, datastore, probe)),
+                        Grants.survivedPauseMillis(state.health().values(), next))) {
                     if (breach.message() == Message.ALARM_CEPH_PAUSE) {
                         throw ProblemException.about(
                                 "lease",

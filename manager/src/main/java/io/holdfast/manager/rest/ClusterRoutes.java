@@ -302,6 +302,10 @@ public final class ClusterRoutes {
                 int starts = fields.integer("startsPerHost");
                 all.add(settings -> settings.withStartsPerHost(starts));
             }
+            if (fields.has("storageWaitMillis")) {
+                int millis = fields.integer("storageWaitMillis");
+                all.add(settings -> settings.withStorageWaitMillis(millis));
+            }
             if (fields.has("startTimeoutMillis")) {
                 int millis = fields.integer("startTimeoutMillis");
                 all.add(settings -> settings.withStartTimeoutMillis(millis));

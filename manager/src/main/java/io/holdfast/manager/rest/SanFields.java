@@ -2,6 +2,7 @@ package io.holdfast.manager.rest;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LunRules;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
@@ -46,7 +47,9 @@ final class SanFields {
                         LunRules.pause(
                                 host.name(),
                                 lun.getPauseMillis(),
-                                state.cluster().settings().lease()),
+                                Grants.survivedPauseMillis(
+                                        state.health().values(),
+                                        state.cluster().settings().lease())),
                         datastore.reserved() && !lun.getReservable() ? LunRules.unreservable(host.name()) : null,
                         san.thin() && !lun.getKnowsThin() ? LunRules.thickOnly(host.name()) : null));
             }
@@ -55,14 +58,17 @@ final class SanFields {
 
     /** Refuses a shorter lease that one dead path would outlast. */
     static void checkLease(State state, LeaseProfile next, DatastoreProbe probe) {
-        if (next.survivedPauseMillis() >= state.cluster().settings().lease().survivedPauseMillis()) {
+        if (Grants.survivedPauseMillis(state.health().values(), next)
+                >= state.cluster().settings().lease().survivedPauseMillis()) {
             return;
         }
         for (Datastore datastore : state.datastores().values()) {
             if (datastore.location() instanceof Datastore.Location.San) {
                 for (Host host : state.hosts().values()) {
                     refuse(LunRules.pause(
-                            host.name(), lun(state, host, datastore, probe).getPauseMillis(), next));
+                            host.name(),
+                            lun(state, host, datastore, probe).getPauseMillis(),
+                            Grants.survivedPauseMillis(state.health().values(), next)));
                 }
             }
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.DatastoreSpace;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
@@ -70,6 +71,7 @@ public final class InventoryView {
         result.put("missedReports", settings.missedReports());
         result.put("startsPerHost", settings.startsPerHost());
         result.put("startTimeoutMillis", settings.startTimeoutMillis());
+        result.put("storageWaitMillis", settings.storageWaitMillis());
         result.put("cpuOvercommit", settings.cpuOvercommit());
         result.put("memoryOvercommit", settings.memoryOvercommit());
         result.put("placementScore", Texts.code(settings.score()));
@@ -337,6 +339,7 @@ public final class InventoryView {
         LeaseProfile lease = state.cluster().settings().lease();
         result.put("inFlightMillis", datastore.inFlightMillis());
         result.put("leaseProfile", profile(lease)).put("survivesMillis", lease.survivedPauseMillis());
+        result.put("survivesAnyPause", !Grants.someLackSecondLeg(state.health().values()));
         Space space = DatastoreSpace.of(state.health(), datastore.id());
         if (space.known()) {
             result.putObject("space").put("capacityBytes", space.capacity()).put("freeBytes", space.free());
@@ -349,7 +352,7 @@ public final class InventoryView {
                 node.put("state", Texts.code(PlaneView.storage(state, host, datastore.id())));
                 HostHealth health = PlaneView.health(state, host.id());
                 LeaseStatus own = health.reporting() ? health.lease(datastore.id()) : null;
-                if (own != null && own.held()) {
+                if (own != null && own.renews()) {
                     node.put("lastWriteMillis", own.lastWriteMillis());
                 }
                 if (own != null && !own.paths().isEmpty()) {

@@ -53,7 +53,7 @@ final class PlaneView {
             if (own == null) {
                 return PlaneState.UNKNOWN;
             }
-            if (!own.held()) {
+            if (!own.renews()) {
                 return PlaneState.FAULT;
             }
             boolean degraded = health.degradation(Evidence.Plane.STORAGE, datastore.value()) != null;

@@ -232,6 +232,7 @@ public final class VmView {
             case INCOMING -> "starting";
             case PAUSED -> "paused";
             case IO_ERROR, NO_ROOM -> "io-error";
+            case PARKED -> "parked";
             case STOPPING -> "stopping";
             case ENDED -> wanted ? "down" : "stopped";
             case UNKNOWN -> recovery != null && recovery.stage() == Stage.STARTING ? "starting" : "unknown";

@@ -260,6 +260,8 @@ final class OneSecond {
             case Command.PrepareIncoming prepare -> {}
             case Command.MigrateVm migrate -> {}
             case Command.ResumeVm resume -> {}
+            case Command.Grant grant -> {}
+            case Command.WakeVm wake -> {}
             case Command.CancelMigration cancel -> {}
         }
     }

@@ -81,6 +81,8 @@ final class AgentCommands {
             case Command.MigrateVm migrate -> migrations.migrate(manager, migrate);
             case Command.ResumeVm resume -> migrations.resume(manager, resume);
             case Command.CancelMigration cancel -> migrations.cancel(manager, cancel);
+            case Command.Grant grant -> {}
+            case Command.WakeVm wake -> {}
         }
     }
 

@@ -4,9 +4,11 @@ import io.holdfast.core.About;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.CephLockOutTiming;
+import io.holdfast.core.decision.isolation.Homecoming;
 import io.holdfast.core.decision.isolation.Mailbox;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.isolation.SuddenSilence;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.Recoveries;
@@ -75,9 +77,13 @@ final class HostVerdicts {
             return Verdict.AGENT_DOWN;
         }
         Verdict before = suspicion.verdict() == Verdict.MANAGER_SIDE ? null : suspicion.verdict();
-        if (leases.stale(lease.lossMillis()) || CephLockOutTiming.silentAlone(turn, host, leases)) {
+        if (leases.stale(lease.lossMillis())
+                || SuddenSilence.shown(turn, host, leases)
+                || CephLockOutTiming.silentAlone(turn, host, leases)) {
             // A new leader finds a lease that is long stale before it has heard a single peer.
-            return suspicion.peers().heard(turn.nanos(), HEARD_NANOS) ? Verdict.DEAD : before;
+            return suspicion.peers().heard(turn.nanos(), HEARD_NANOS) && !Homecoming.awaits(turn, host)
+                    ? Verdict.DEAD
+                    : before;
         }
         // A change this long after the host went quiet is a renewal, not the late reading of its last one.
         boolean renewed =

@@ -8,6 +8,7 @@ import io.holdfast.core.decision.isolation.CephLockOutTiming;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.isolation.SuddenSilence;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostHealth;
@@ -101,7 +102,9 @@ public final class SuspectProbing {
         // An answer of a while ago speaks for the host until it is asked again.
         early |= suspicion.power().offReads() > 0;
         long again = early ? PROBE_AGAIN_NANOS : PROBE_AGAIN_LATER_NANOS;
-        if (peers.askedNanos() != 0 && turn.nanos() - peers.askedNanos() < again) {
+        boolean last = SuddenSilence.lastProbeDue(turn, host, peers);
+        int timeoutMillis = last ? SuddenSilence.LAST_PROBE_MILLIS : PROBE_TIMEOUT_MILLIS;
+        if (!last && peers.askedNanos() != 0 && turn.nanos() - peers.askedNanos() < again) {
             return;
         }
         PSortedMap<HostId, OperationId> round = TreePMap.empty();
@@ -109,7 +112,7 @@ public final class SuspectProbing {
             OperationId operation = turn.nextOperation();
             round = round.plus(prober, operation);
             turn.commands.add(new Command.ProbePeer(
-                    operation, turn.epoch(), prober, host, turn.host(host).managementAddress(), PROBE_TIMEOUT_MILLIS));
+                    operation, turn.epoch(), prober, host, turn.host(host).managementAddress(), timeoutMillis));
         }
         turn.put(host, suspicion.withPeers(peers.ask(round, turn.nanos())));
     }

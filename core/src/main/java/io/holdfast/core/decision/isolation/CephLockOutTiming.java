@@ -2,6 +2,7 @@ package io.holdfast.core.decision.isolation;
 
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
@@ -10,6 +11,7 @@ import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import java.util.Objects;
@@ -19,7 +21,7 @@ import java.util.TreeSet;
 /**
  * When a suspect host with VMs on Ceph is locked out, besides the general rule of {@link PowerFencing}.
  *
- * <p>On Ceph the lease time F is long, because it must outlast a pause of the pool. While the other hosts renew on that
+ * <p>With one leg F is long on Ceph, because it must outlast a pause of the pool. While the other hosts renew on that
  * pool, no pause explains a lease that stands still, so nobody needs to wait for F. No proof depends on the times here:
  * the proof is Ceph's confirmation.
  */
@@ -60,13 +62,16 @@ public final class CephLockOutTiming {
     }
 
     /**
-     * The suspect answers its peers, but has lost every lease for good. It must end its VMs anyway, so a lock-out takes
-     * nothing from it.
+     * The suspect answers its peers, but has lost every lease for good. A host that parks its VMs gets until E to come
+     * back, as on other storage. Another one must end them anyway, so a lock-out takes nothing from it.
      */
     public static boolean answersWithoutLease(StepDraft turn, HostId host, LeaseView leases) {
         Verdict verdict = suspicion(turn, host).verdict();
+        LeaseProfile lease = LeaseInForce.of(turn, host);
         return (verdict == Verdict.PARTITIONED || verdict == Verdict.AGENT_DOWN)
-                && leases.stale(LeaseInForce.of(turn, host).lossMillis())
+                && leases.stale(Grants.given(turn, host) ? lease.expiryMillis() : lease.lossMillis())
+                && !Grants.within(turn, host, lease.expiryMillis())
+                && !Homecoming.awaits(turn, host)
                 && silentAlone(turn, host, leases);
     }
 

@@ -3,12 +3,15 @@ package io.holdfast.core.decision.isolation;
 import io.holdfast.core.About;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.Recoveries;
+import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
@@ -24,6 +27,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +144,7 @@ public final class IsolationProofs {
 
     /**
      * The slot on the storage says that this very run has been reaped, or is of a later generation than the run's: a
-     * new generation begins only after every VM with a disk there is reaped (section 4).
+     * new generation begins only after every VM with a disk there is reaped or parked (section 4).
      */
     private static @Nullable Proof endedBySlot(StepDraft turn, Placement placement, LeaseView leases) {
         for (LeaseView.Seen seen : leases.newest()) {
@@ -157,11 +161,30 @@ public final class IsolationProofs {
                     listedAlive = true;
                 }
             }
-            if (!listedAlive && seen.observation().generation() > generation) {
+            if (seen.observation().generation() > generation && (!listedAlive || parkedOutOfReach(turn, placement))) {
                 return ended(turn, placement, Proof.ProcessEnded.How.NEW_GENERATION);
             }
         }
         return null;
+    }
+
+    /**
+     * A run that is listed under a later generation is parked. It can never write again unless its placement gets that
+     * generation. Waking is better than restarting, so this counts only when the leader can't reach the host.
+     */
+    private static boolean parkedOutOfReach(StepDraft turn, Placement placement) {
+        HostId host = placement.host();
+        HostHealth health = turn.health(host);
+        Suspicion suspicion = health.suspicion();
+        Vm vm = turn.vms().get(placement.vm());
+        return vm != null
+                && suspicion != null
+                && Grants.given(turn, host)
+                && !turn.haPaused()
+                && turn.now.millisSince(suspicion.sinceNanos())
+                        >= turn.settings().storageWaitMillis()
+                && !Homecoming.awaits(turn, host)
+                && RestartPlanning.anotherHostTakes(turn, vm, host);
     }
 
     private static Proof ended(StepDraft turn, Placement placement, Proof.ProcessEnded.How how) {
@@ -170,19 +193,26 @@ public final class IsolationProofs {
     }
 
     /**
-     * Lease expired (section 4): an observer that holds a lease of its own has seen the slot unchanged for E, it is of
-     * the run's generation, and the host's watchdog was armed when it last reported, or the cluster accepts the weaker
-     * bound.
+     * Lease expired (section 4): an observer that holds a lease of its own has seen the slot unchanged for E while no
+     * grant was given, it is of the run's generation or, for a parked run, of a later one, and the host's watchdog was
+     * armed when it last reported, or the cluster accepts the weaker bound.
      */
     private static @Nullable Proof leaseExpired(
             StepDraft turn, Placement placement, DatastoreId datastore, LeaseView leases) {
         LeaseProfile lease = LeaseInForce.of(turn, placement.host());
-        LeaseView.Seen seen = leases.longestUnchanged(datastore, placement.generationOn(datastore));
+        long generation = placement.generationOn(datastore);
+        LeaseView.Seen seen = leases.newest().stream()
+                .filter(each -> each.observation().datastore().equals(datastore)
+                        && generation != 0
+                        && each.observation().generation() >= generation
+                        && !each.observer().equals(placement.host())
+                        && Grants.expired(turn, placement.host(), each))
+                .max(Comparator.comparingLong(each -> each.observation().unchangedMillis()))
+                .orElse(null);
         boolean watchdog = watchdogCounts(turn, placement.host());
         if (seen == null
-                || seen.observer().equals(placement.host())
-                || seen.observation().unchangedMillis() < lease.expiryMillis()
-                || !(watchdog || turn.settings().acceptLeaseWithoutWatchdog())) {
+                || !(watchdog || turn.settings().acceptLeaseWithoutWatchdog())
+                || (turn.health(placement.host()).suspicion() != null && Homecoming.awaits(turn, placement.host()))) {
             return null;
         }
         return new Proof.LeaseExpired(

@@ -26,9 +26,9 @@ import java.util.Objects;
 /**
  * Power-off and lock-out by force (safety argument, section 5). The only things in here that can hurt a living host, so
  * the list of conditions is long: the host is held for dead because there is no sign of it on any plane, its leases
- * have been seen unchanged for F or longer, something is to be recovered, HA acts, and the brake is off; for power-off
- * besides, its BMC says that the power is on. Both are sought side by side. {@link CephLockOutTiming} names two more
- * cases for a lock-out.
+ * have been seen unchanged for F or longer (or {@link SuddenSilence} is shown), no {@link Homecoming} is awaited,
+ * something is to be recovered, HA acts, and the brake is off; for power-off besides, its BMC says that the power is
+ * on. Both are sought side by side. {@link CephLockOutTiming} names two more cases for a lock-out.
  */
 public final class PowerFencing {
     private static final long AGAIN_NANOS = 6_000_000_000L;
@@ -41,18 +41,22 @@ public final class PowerFencing {
             return;
         }
         boolean dead = suspicion.verdict() == Verdict.DEAD;
-        boolean noSign = dead && leases.stale(LeaseInForce.of(turn, host).lossMillis());
+        boolean silent =
+                leases.stale(LeaseInForce.of(turn, host).lossMillis()) || SuddenSilence.shown(turn, host, leases);
+        boolean noSign = dead && silent;
         boolean onCeph = dead
                 ? CephLockOutTiming.silentAlone(turn, host, leases)
                 : CephLockOutTiming.answersWithoutLease(turn, host, leases);
-        if (!(noSign || onCeph) || turn.haPaused() || !somethingToRecover(turn, host)) {
+        if (!(noSign || onCeph)
+                || turn.haPaused()
+                || !somethingToRecover(turn, host)
+                || Homecoming.awaits(turn, host)) {
             return;
         }
         boolean powerOff = noSign && powerOffDue(turn, host, suspicion);
         List<Datastore> lockOuts = StorageFencing.due(turn, host, suspicion).stream()
                 // What Ceph shows says nothing of a SAN, where one dead path stops a healthy host for seconds.
-                .filter(datastore -> !datastore.reserved()
-                        || leases.stale(LeaseInForce.of(turn, host).lossMillis()))
+                .filter(datastore -> !datastore.reserved() || silent)
                 .toList();
         if (!powerOff && lockOuts.isEmpty()) {
             return;

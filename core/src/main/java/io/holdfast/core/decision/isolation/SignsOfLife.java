@@ -106,7 +106,8 @@ public final class SignsOfLife {
 
     /**
      * A standstill from before the BMC was asked may be over by now, as after a restart of the lease keeper. It counts
-     * when a later read has seen it too. The read behind a report is up to one renewal old.
+     * when a later read has seen it too. The read behind a report is up to one renewal old, unless the report tells its
+     * instant.
      */
     private static boolean stillAfter(long askedNanos, LeaseView leases, LeaseProfile lease) {
         long stillNanos = 1_000_000L * stillMillis(lease);
@@ -114,7 +115,7 @@ public final class SignsOfLife {
         return leases.newest().stream()
                 .filter(seen -> seen.changedNanos() + stillNanos <= askedNanos)
                 .allMatch(early -> leases.newest().stream()
-                        .anyMatch(seen -> seen.heardNanos() >= readAgainNanos
+                        .anyMatch(seen -> (seen.heardNanos() >= readAgainNanos || seen.readNanos() >= askedNanos)
                                 && seen.observation()
                                         .datastore()
                                         .equals(early.observation().datastore())));

@@ -91,7 +91,7 @@ public final class HostCapacity {
         TreeSet<DatastoreId> datastores = new TreeSet<>();
         Report report = Objects.requireNonNull(health.report());
         for (LeaseStatus lease : report.leases()) {
-            if (lease.held() && lease.generation() > 0 && examined(turn, host.id(), lease.datastore())) {
+            if (lease.renews() && lease.generation() > 0 && examined(turn, host.id(), lease.datastore())) {
                 datastores.add(lease.datastore());
             }
         }
@@ -185,7 +185,7 @@ public final class HostCapacity {
         List<LeaseGeneration> result = new ArrayList<>();
         for (DatastoreId datastore : vm.datastores()) {
             var lease = health.lease(datastore);
-            if (lease == null || !lease.held() || lease.generation() <= 0) {
+            if (lease == null || !lease.renews() || lease.generation() <= 0) {
                 return null;
             }
             // The loss of a read-only disk must end no run (hole L5).

@@ -18,15 +18,22 @@ public final class LeaseInForce {
     /** A host that reports confirms within a second; the rest is room for a busy machine. */
     private static final long ALARM_AFTER_MILLIS = 15_000;
 
+    /** A watchdog that can't keep W lengthens E for its host, up to this time. Intel's can't keep 3 s. */
+    private static final int SLOWEST_WATCHDOG_MILLIS = 12_000;
+
     private LeaseInForce() {}
 
     /** The times by which every decision about this host must count. */
     public static LeaseProfile of(StepDraft turn, HostId host) {
         HostFacts facts = turn.facts().get(host);
         FormerLease former = facts == null ? null : facts.formerLease();
-        return former == null
+        LeaseProfile lease = former == null
                 ? turn.settings().lease()
                 : former.profile().orLonger(turn.settings().lease());
+        int watchdog = facts == null ? 0 : facts.watchdogTimeoutMillis();
+        return watchdog > lease.watchdogMillis() && watchdog <= SLOWEST_WATCHDOG_MILLIS
+                ? lease.withWatchdog(watchdog)
+                : lease;
     }
 
     /** The cluster is about to get this profile. */
@@ -70,13 +77,13 @@ public final class LeaseInForce {
      * Neither does a host whose watchdog keeps only the former time; with the former times its lease stays a proof.
      */
     private static boolean confirms(StepDraft turn, Report report, FormerLease former) {
-        if (!report.leases().stream().allMatch(LeaseStatus::held)) {
+        if (!report.leases().stream().allMatch(LeaseStatus::renews)) {
             // The host may still be ending VMs that the former times let live until now.
             return false;
         }
         LeaseProfile wanted = turn.settings().lease();
         int watchdog = report.watchdog().timeoutMillis();
-        boolean watchdogBehind = watchdog > wanted.watchdogMillis()
+        boolean watchdogBehind = watchdog > Math.max(wanted.watchdogMillis(), SLOWEST_WATCHDOG_MILLIS)
                 && watchdog <= former.profile().watchdogMillis();
         return wanted.equals(report.leaseProfile()) && report.highestCommit() > former.lastCommit() && !watchdogBehind;
     }

@@ -5,7 +5,6 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.health.LunPath;
 import io.holdfast.core.inventory.Datastore;
-import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -51,8 +50,8 @@ public final class LunRules {
     }
 
     /** Refuses a lease that one dead path would outlast. */
-    public static @Nullable Rejected pause(String host, long pauseMillis, LeaseProfile lease) {
-        return pauseMillis <= lease.survivedPauseMillis()
+    public static @Nullable Rejected pause(String host, long pauseMillis, long survivedMillis) {
+        return pauseMillis <= survivedMillis
                 ? null
                 : reject(
                         Rejected.Code.INVALID,
@@ -60,6 +59,6 @@ public final class LunRules {
                         Refusal.REJECT_LUN_PAUSE,
                         host,
                         String.valueOf(pauseMillis),
-                        String.valueOf(lease.survivedPauseMillis()));
+                        String.valueOf(survivedMillis));
     }
 }

@@ -90,7 +90,7 @@ final class FailureAhead {
 
     boolean isHeld(DatastoreId datastore) {
         LeaseStatus own = turn.health(host.id()).lease(datastore);
-        return own != null && own.held();
+        return own != null && own.renews();
     }
 
     boolean isReadByOthers(DatastoreId datastore) {

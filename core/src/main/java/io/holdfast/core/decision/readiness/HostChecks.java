@@ -3,9 +3,11 @@ package io.holdfast.core.decision.readiness;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.UplinkStatus;
@@ -13,6 +15,7 @@ import io.holdfast.core.health.Watchdog;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.placement.Plan;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
@@ -24,6 +27,7 @@ import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -148,6 +152,28 @@ final class HostChecks {
         for (DatastoreId datastore : host.datastores()) {
             if (!failure.isReadByOthers(datastore)) {
                 add(Topic.LEASE, Mark.PROBLEM, Finding.LEASE_UNREAD, turn.name(datastore));
+                return;
+            }
+        }
+        legs();
+    }
+
+    private void legs() {
+        LeaseProfile times = turn.settings().lease();
+        for (DatastoreId datastore : host.datastores()) {
+            LeaseLegs legs = Objects.requireNonNull(turn.health(host.id()).lease(datastore))
+                    .legs();
+            if (!legs.two() || !Grants.given(turn, host.id())) {
+                add(Topic.LEASE, Mark.WARNING, Finding.LEASE_ONE_LEG, seconds(times.survivedPauseMillis()));
+                return;
+            }
+            if (legs.unboundedWrites() && times.lossMillis() < LeaseProfile.ARRAY.lossMillis()) {
+                add(
+                        Topic.LEASE,
+                        Mark.WARNING,
+                        Finding.LEASE_NO_PARKING,
+                        turn.name(datastore),
+                        seconds(times.lossMillis()));
                 return;
             }
         }

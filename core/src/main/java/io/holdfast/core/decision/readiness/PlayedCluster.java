@@ -7,9 +7,11 @@ import io.holdfast.core.Event;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.Now;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PowerState;
@@ -54,7 +56,7 @@ final class PlayedCluster {
         for (HostHealth health : turn.health.values()) {
             Report report = health.report();
             if (report != null && health.reporting()) {
-                PlayedHost host = new PlayedHost(report, vms);
+                PlayedHost host = new PlayedHost(report, vms, Grants.given(turn, health.host()));
                 hosts.put(health.host(), host);
                 // A start may be younger than the last report.
                 for (VmId vm : turn.liveOn(health.host())) {
@@ -95,7 +97,7 @@ final class PlayedCluster {
     }
 
     /** The reports after so many more milliseconds. */
-    List<Event> reports(Now now, long millis, LeaseProfile lease) {
+    List<Event> reports(Now now, long millis, LeaseProfile lease, long epoch) {
         hosts.values().forEach(host -> host.pass(millis, lease));
         slots.replaceAll(slot -> later(slot, millis, lease));
         List<Event> result = new ArrayList<>();
@@ -108,7 +110,8 @@ final class PlayedCluster {
                                 slots.stream()
                                         .filter(slot -> !slot.host().equals(id))
                                         .toList(),
-                                lease)));
+                                lease,
+                                new LeaderInstant(epoch, now.monotonicNanos()))));
             }
         });
         return result;
@@ -180,6 +183,8 @@ final class PlayedCluster {
                 host.end(move.vm(), move.run(), EndCause.MIGRATED);
             }
             case Command.ResumeVm resume -> host.put(run(resume.vm(), resume.run(), VmState.RUNNING));
+            case Command.WakeVm wake -> host.put(run(wake.vm(), wake.run(), VmState.RUNNING));
+            case Command.Grant ignored -> {}
             case Command.CancelMigration ignored -> {}
             case Command.AcknowledgeEnded ended -> host.forget(ended.vm(), ended.run());
             case Command.WriteMailbox mail -> {

@@ -3,6 +3,8 @@ package io.holdfast.core.decision.readiness;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.LeaderInstant;
+import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PlaneState;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Stands in for a host in a {@link WhatIf}. It goes on from the host's last report, and obeys every command. */
 final class PlayedHost {
     private final Report last;
+    private final boolean granted;
     private final Map<VmId, Vm> vms;
     private final Map<VmId, VmStatus> runs = new TreeMap<>();
     private @Nullable Outage outage;
@@ -32,7 +35,8 @@ final class PlayedHost {
     private long reports;
     private boolean power = true;
 
-    PlayedHost(Report last, Map<VmId, Vm> vms) {
+    PlayedHost(Report last, Map<VmId, Vm> vms, boolean granted) {
+        this.granted = granted;
         this.last = last;
         this.vms = vms;
         last.vms().stream()
@@ -74,7 +78,7 @@ final class PlayedHost {
         return power
                 && !lacks(Outage.Plane.STORAGE, datastore.value())
                 && last.leases().stream()
-                        .anyMatch(lease -> lease.held() && lease.datastore().equals(datastore));
+                        .anyMatch(lease -> lease.renews() && lease.datastore().equals(datastore));
     }
 
     void put(VmStatus run) {
@@ -104,10 +108,12 @@ final class PlayedHost {
                                         .noneMatch(nic -> lacks(Outage.Plane.BUSINESS, nic.network()))));
     }
 
-    /** Lets time pass. A host that has lost a lease kills the VMs with a disk there. */
+    /**
+     * Lets time pass. A host that has lost a lease ends the VMs with a disk there: a parked one serves nobody either.
+     */
     void pass(long millis, LeaseProfile lease) {
         outageMillis += outage == null ? 0 : millis;
-        if (outageMillis >= lease.lossMillis()) {
+        if (outageMillis >= lease.lossMillis() && !livesOnGrants()) {
             List.copyOf(runs.values()).stream()
                     .filter(run -> lacksDisk(run.vm()))
                     .forEach(run -> end(run.vm(), run.run(), EndCause.SELF_FENCED));
@@ -132,20 +138,24 @@ final class PlayedHost {
                 listed);
     }
 
+    private boolean livesOnGrants() {
+        return granted && reachable();
+    }
+
+    private LeaseStatus later(LeaseStatus lease, LeaseProfile profile, LeaderInstant now) {
+        if (!lacks(Outage.Plane.STORAGE, lease.datastore().value())) {
+            return lease.with(lease.legs(), now);
+        }
+        boolean silent = outageMillis >= profile.lossMillis();
+        boolean held = lease.held() && (!silent || livesOnGrants());
+        return new LeaseStatus(lease.datastore(), lease.generation(), lease.sequence(), outageMillis, held, "", 0)
+                .with(new LeaseLegs(granted, held && silent, 0, false, false), LeaderInstant.UNKNOWN);
+    }
+
     /** @param slots of all other hosts */
-    Report report(List<LeaseObservation> slots, LeaseProfile profile) {
-        List<LeaseStatus> leases = last.leases().stream()
-                .map(lease -> lacks(Outage.Plane.STORAGE, lease.datastore().value())
-                        ? new LeaseStatus(
-                                lease.datastore(),
-                                lease.generation(),
-                                lease.sequence(),
-                                outageMillis,
-                                lease.held() && outageMillis < profile.lossMillis(),
-                                "",
-                                0)
-                        : lease)
-                .toList();
+    Report report(List<LeaseObservation> slots, LeaseProfile profile, LeaderInstant now) {
+        List<LeaseStatus> leases =
+                last.leases().stream().map(lease -> later(lease, profile, now)).toList();
         List<UplinkStatus> uplinks = last.uplinks().stream()
                 .map(link -> lacks(Outage.Plane.BUSINESS, link.network())
                         ? new UplinkStatus(link.interfaceName(), link.network(), false, true)
@@ -168,6 +178,7 @@ final class PlayedHost {
                 last.inventoryComplete(),
                 last.managementUplinks(),
                 last.highestCommit(),
-                last.leaseProfile());
+                last.leaseProfile(),
+                last.sentNanos());
     }
 }

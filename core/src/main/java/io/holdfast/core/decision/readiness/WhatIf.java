@@ -64,6 +64,9 @@ public final class WhatIf {
     private long millis;
     private long reportedMillis;
     private long busyMillis;
+    /** For so long the core may do nothing about the outage, on purpose. */
+    private long waitMillis;
+
     private int steps;
     private boolean changed;
 
@@ -101,6 +104,9 @@ public final class WhatIf {
             } else if (outage.standby()) {
                 loseStandby();
             }
+            waitMillis = outage.plane() == Outage.Plane.STORAGE
+                    ? state.cluster().settings().storageWaitMillis()
+                    : 0;
             complete &= runUntilCalm();
         }
         List<Prediction.OfVm> vms = new ArrayList<>();
@@ -175,7 +181,7 @@ public final class WhatIf {
         for (HostId host : state.hosts().keySet()) {
             expiry = Math.max(expiry, LeaseInForce.of(turn, host).expiryMillis());
         }
-        long calm = CALM_MILLIS + expiry + settings.silenceNanos() / 1_000_000;
+        long calm = CALM_MILLIS + Math.max(expiry, waitMillis) + settings.silenceNanos() / 1_000_000;
         busyMillis = millis;
         // The brake may hold a proof back for the length of its window.
         while (millis - busyMillis
@@ -203,7 +209,8 @@ public final class WhatIf {
         millis += TICK_MILLIS;
         ClusterSettings settings = state.cluster().settings();
         if (millis == TICK_MILLIS || millis - reportedMillis >= settings.reportIntervalMillis()) {
-            cluster.reports(now(), millis - reportedMillis, settings.lease()).forEach(this::feed);
+            cluster.reports(now(), millis - reportedMillis, settings.lease(), state.epoch())
+                    .forEach(this::feed);
             reportedMillis = millis;
         }
         feed(new Event.Tick(now()));

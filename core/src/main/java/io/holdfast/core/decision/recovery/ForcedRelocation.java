@@ -17,14 +17,19 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Kills a guest that can't use its disks on a host that still holds its leases, so that the guest starts elsewhere. The
- * proof is the agent's word that the process has ended. {@link IoErrors} and {@link CephCableLoss} say when.
+ * Kills a guest that can't use its disks on a host that reports, so that the guest starts elsewhere. The proof is the
+ * agent's word that the process has ended. {@link IoErrors} and {@link StorageLoss} say when.
  */
 final class ForcedRelocation {
     private ForcedRelocation() {}
 
-    /** The VM may be restarted elsewhere, another host takes it, and nothing else is being done with it. */
+    /** It is {@link #wanted}, and another host takes the VM. */
     static boolean allowed(StepDraft turn, Vm vm, Placement placement) {
+        return wanted(turn, vm, placement) && RestartPlanning.anotherHostTakes(turn, vm, placement.host());
+    }
+
+    /** The VM may be restarted elsewhere, and nothing else is being done with it. */
+    static boolean wanted(StepDraft turn, Vm vm, Placement placement) {
         Recovery recovery = turn.recoveries.get(vm.id());
         return vm.requested() == RequestedState.STARTED
                 && vm.priority() != RestartPriority.NEVER
@@ -33,8 +38,7 @@ final class ForcedRelocation {
                 && !Objects.requireNonNull(turn.placements().get(vm.id())).migrating()
                 && !turn.stops.containsKey(RunKey.of(placement))
                 && (recovery == null || !recovery.leaving())
-                && turn.frozenWith(vm.id()) == null
-                && RestartPlanning.anotherHostTakes(turn, vm, placement.host());
+                && turn.frozenWith(vm.id()) == null;
     }
 
     /**

@@ -125,7 +125,9 @@ public final class GuestHeartbeats {
         Vm vm = turn.vms().get(id);
         if (vm == null
                 || vm.requested() != RequestedState.STARTED
-                || silentMillis < vm.ha().hungAfterMillis()) {
+                || silentMillis < vm.ha().hungAfterMillis()
+                // A guest that waits for its disks does not hang.
+                || StorageLoss.heldUpWithin(turn, vm, placement.host(), vm.ha().hungAfterMillis())) {
             return;
         }
         boolean isNew = !turn.hung.contains(id);

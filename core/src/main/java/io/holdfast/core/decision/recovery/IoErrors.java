@@ -3,6 +3,8 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.About;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.DatastoreSpace;
+import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.HostId;
@@ -20,7 +22,8 @@ import java.util.Objects;
  * {@link #LIMIT_MILLIS} is treated as the policy table says of a host without its storage: ended there, and started
  * elsewhere. Not so when the storage itself errs, a full one for example: no other host would help, and the guest goes
  * on by itself when there is space again. So a guest stays where it is while one on another host is paused on the same
- * datastore, and it leaves only once until it has run well.
+ * datastore, while a datastore of it is nearly full, and while it reads from a backup. It leaves only once until it has
+ * run well.
  */
 public final class IoErrors {
     /** An array whose other controller takes over, or a path that comes back, needs less. */
@@ -33,7 +36,10 @@ public final class IoErrors {
 
     /** A report names this run as alive. */
     public static void reported(StepDraft turn, Placement placement, VmStatus status) {
-        if (status.state() == VmState.IO_ERROR) {
+        if (status.state() == VmState.IO_ERROR && StorageLoss.holdsUp(turn, placement.vm(), placement.host())) {
+            // The datastore has the alarm, and the time for this guest begins when it is back.
+            ended(turn, placement.vm());
+        } else if (status.state() == VmState.IO_ERROR) {
             notYetWell(turn, placement.vm());
             paused(turn, placement);
         } else if (status.state() == VmState.NO_ROOM) {
@@ -101,6 +107,8 @@ public final class IoErrors {
         Vm vm = turn.vms().get(placement.vm());
         return vm != null
                 && !turn.leftOnIoError.containsKey(vm.id())
+                && UnfinishedDisks.overlay(turn, vm.disks()) == null
+                && vm.writableDatastores().stream().noneMatch(datastore -> DatastoreSpace.refuses(turn, datastore, 0))
                 && !storageErrs(turn, vm, placement.host())
                 && ForcedRelocation.allowed(turn, vm, placement);
     }

@@ -74,7 +74,9 @@ public final class LiveMigrations {
         }
         boolean runs = turn.health(placement.host()).reporting()
                 && state(turn, placement) == VmState.RUNNING
-                && placement.leasesStillHeld(turn.health(placement.host()));
+                && placement.leasesStillHeld(turn.health(placement.host()))
+                && placement.generations().stream()
+                        .allMatch(lease -> turn.health(placement.host()).renews(lease.datastore()));
         return runs ? null : Message.MOVE_NOT_RUNNING;
     }
 
@@ -94,7 +96,10 @@ public final class LiveMigrations {
     /** The guest of this run is paused, as its host last reported: QEMU lives, the VM does not run. */
     public static boolean standsStill(StepDraft turn, Placement placement) {
         VmState state = state(turn, placement);
-        return state == VmState.PAUSED || state == VmState.IO_ERROR || state == VmState.NO_ROOM;
+        return state == VmState.PAUSED
+                || state == VmState.IO_ERROR
+                || state == VmState.NO_ROOM
+                || state == VmState.PARKED;
     }
 
     /**

@@ -28,9 +28,11 @@ import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -409,18 +411,52 @@ public final class RestartPlanning {
 
     /** Another host could take this VM now: asked before a running one is stopped to be moved. */
     public static boolean anotherHostTakes(StepDraft turn, Vm vm, HostId except) {
-        PlanVm demand = demand(turn, vm, Recovery.begin(vm.id(), null, Stage.ISOLATED, null, 0));
-        PlanVm moved = new PlanVm(
-                demand.id(),
-                demand.cpuCores(),
-                demand.memoryBytes(),
-                demand.datastores(),
-                demand.networks(),
-                demand.priority(),
-                null,
-                List.of(except));
-        return Planner.plan(problem(turn, List.of(toStart(turn, vm, moved))))
+        return !takenElsewhere(turn, List.of(vm), except).isEmpty();
+    }
+
+    /**
+     * Those of these VMs that other hosts could start together. VMs that are being ended or wait for a host get their
+     * room first: else two guests would be ended for one place.
+     */
+    static List<Vm> takenElsewhere(StepDraft turn, List<Vm> vms, HostId except) {
+        Map<VmId, PlanVm> demands = new LinkedHashMap<>();
+        for (Recovery recovery : turn.recoveries.values()) {
+            Vm vm = turn.vms().get(recovery.vm());
+            Placement placement = turn.placements().get(recovery.vm());
+            boolean live = placement != null && placement.live();
+            if (vm != null && (live ? recovery.leaving() : recovery.stage() != Stage.WAITING) && !vms.contains(vm)) {
+                demands.put(
+                        vm.id(),
+                        elsewhere(turn, vm, live && placement != null ? List.of(placement.servingHost()) : List.of()));
+            }
+        }
+        Set<VmId> promised = demands.isEmpty() ? Set.of() : placed(turn, demands);
+        vms.forEach(vm -> demands.put(vm.id(), elsewhere(turn, vm, List.of(except))));
+        Set<VmId> placed = placed(turn, demands);
+        return placed.containsAll(promised)
+                ? vms.stream().filter(vm -> placed.contains(vm.id())).toList()
+                : List.of();
+    }
+
+    private static Set<VmId> placed(StepDraft turn, Map<VmId, PlanVm> demands) {
+        return Planner.plan(problem(turn, List.copyOf(demands.values())))
                 .placed()
-                .containsKey(vm.id());
+                .keySet();
+    }
+
+    private static PlanVm elsewhere(StepDraft turn, Vm vm, List<HostId> excluded) {
+        PlanVm demand = demand(turn, vm, Recovery.begin(vm.id(), null, Stage.ISOLATED, null, 0));
+        return toStart(
+                turn,
+                vm,
+                new PlanVm(
+                        demand.id(),
+                        demand.cpuCores(),
+                        demand.memoryBytes(),
+                        demand.datastores(),
+                        demand.networks(),
+                        demand.priority(),
+                        null,
+                        excluded));
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.NetworkReach;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
@@ -28,7 +29,8 @@ public final class AlarmEnds {
             if (over(turn, alarm)) {
                 turn.clear(alarm.message(), alarm.subject());
                 turn.planDue |= alarm.message() == Message.ALARM_NETWORK_DOWN;
-                if (alarm.message() == Message.ALARM_DATASTORE_DOWN) {
+                if (alarm.message() == Message.ALARM_DATASTORE_DOWN
+                        || alarm.message() == Message.ALARM_DATASTORE_NO_ROOM) {
                     DatastoreOutage.over(turn, new DatastoreId(alarm.subject()));
                 }
             }
@@ -43,11 +45,11 @@ public final class AlarmEnds {
                 reports(turn, alarm, (report, network) -> carries(report, network) || removed(turn, report, network));
             case ALARM_NETWORK_DOWN ->
                 allKnown(turn) && !NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), alarm.subject());
-            case ALARM_STORAGE ->
+            case ALARM_STORAGE, ALARM_STORAGE_MISSING ->
                 reports(
                         turn,
                         alarm,
-                        (report, datastore) -> lease(report, datastore).allMatch(LeaseStatus::held));
+                        (report, datastore) -> lease(report, datastore).allMatch(LeaseStatus::renews));
             case ALARM_FORGED_MAIL ->
                 reports(
                         turn,
@@ -56,6 +58,15 @@ public final class AlarmEnds {
             case ALARM_MANAGER_SIDE -> allKnown(turn) && turn.suspects.size() < 2;
             case ALARM_DATASTORE_DOWN ->
                 allKnown(turn) && !DatastoreOutage.forEverybody(turn, new DatastoreId(alarm.subject()));
+            case ALARM_DATASTORE_NO_ROOM ->
+                allKnown(turn) && !DatastoreOutage.full(turn, new DatastoreId(alarm.subject()));
+            case ALARM_PARKED ->
+                turn.liveOn(new HostId(alarm.subject())).isEmpty()
+                        || reports(
+                                turn,
+                                alarm,
+                                (report, part) ->
+                                        report.vms().stream().noneMatch(run -> run.state() == VmState.PARKED));
             case ALARM_STOP_STUCK -> !StuckStops.lasts(turn, new VmId(alarm.subject()));
             case ALARM_RAN_TWICE, ALARM_FORGED_RECORD -> turn.wall() - alarm.sinceWallMillis() > DAY_MILLIS;
             default -> false;

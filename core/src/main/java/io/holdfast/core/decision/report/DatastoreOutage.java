@@ -11,11 +11,21 @@ import java.util.List;
 
 /** Tells a datastore that is away for everybody from a host that has lost its path. This only chooses the words. */
 final class DatastoreOutage {
+    /** Beyond E, for which a host may wait before it takes over its slot. Mounts and logins at boot take less. */
+    private static final int NEVER_HELD_MILLIS = 20_000;
+
     private DatastoreOutage() {}
 
-    /** A host has lost its lease there. The alarm names the datastore if no host can write there, else the host. */
+    /**
+     * A host no longer renews its lease there. The alarm names the datastore if no host can write there, else the host.
+     */
     static void alarm(StepDraft turn, HostId host, DatastoreId datastore) {
         String name = turn.name(datastore);
+        LeaseStatus own = turn.health(host).lease(datastore);
+        if (own != null && own.legs().full()) {
+            turn.raise(Message.ALARM_DATASTORE_NO_ROOM, datastore.value(), List.of(name));
+            return;
+        }
         if (turn.alarms().containsKey(Message.ALARM_DATASTORE_DOWN.name() + "/" + datastore.value())) {
             return;
         }
@@ -33,7 +43,8 @@ final class DatastoreOutage {
         for (HostHealth host : turn.health.values()) {
             LeaseStatus lease = host.reporting() ? host.lease(datastore) : null;
             if (lease != null) {
-                if (lease.held() && lease.ageMillis() < turn.settings().lease().lossMillis() / 2) {
+                if (lease.renews()
+                        && lease.ageMillis() < turn.settings().lease().lossMillis() / 2) {
                     return false;
                 }
                 failing++;
@@ -42,11 +53,45 @@ final class DatastoreOutage {
         return failing >= 2;
     }
 
+    /** Some host says that the datastore refuses its renewals for lack of room. */
+    static boolean full(StepDraft turn, DatastoreId datastore) {
+        return turn.health.values().stream().anyMatch(host -> {
+            LeaseStatus lease = host.reporting() ? host.lease(datastore) : null;
+            return lease != null && lease.legs().full();
+        });
+    }
+
+    /** A host that has booted without its datastore loses no lease, so nothing else would tell. */
+    static void neverHeld(StepDraft turn, HostId host, LeaseStatus lease) {
+        boolean never = !lease.held() && lease.ageMillis() < 0;
+        if (!never && turn.leases.neverHeld().isEmpty()) {
+            return;
+        }
+        String subject = host.value() + "/" + lease.datastore().value();
+        Long since = turn.leases.neverHeld().get(subject);
+        if (!never) {
+            turn.leases = turn.leases.withNeverHeld(turn.leases.neverHeld().minus(subject));
+        } else if (since == null) {
+            turn.leases = turn.leases.withNeverHeld(turn.leases.neverHeld().plus(subject, turn.nanos()));
+        } else if (turn.now.millisSince(since)
+                        >= NEVER_HELD_MILLIS + turn.settings().lease().expiryMillis()
+                && !turn.alarms().containsKey(Message.ALARM_STORAGE_MISSING.name() + "/" + subject)
+                && !turn.alarms().containsKey(Message.ALARM_STORAGE.name() + "/" + subject)
+                && !turn.alarms()
+                        .containsKey(Message.ALARM_DATASTORE_DOWN.name() + "/"
+                                + lease.datastore().value())) {
+            turn.raise(
+                    Message.ALARM_STORAGE_MISSING,
+                    subject,
+                    List.of(turn.name(host), turn.name(lease.datastore()), lease.error()));
+        }
+    }
+
     /** The outage is over. Each host that still lacks its lease gets an alarm of its own. */
     static void over(StepDraft turn, DatastoreId datastore) {
         for (HostHealth host : turn.health.values()) {
             LeaseStatus lease = host.lease(datastore);
-            if (host.reporting() && lease != null && !lease.held()) {
+            if (host.reporting() && lease != null && !lease.renews()) {
                 alarm(turn, host.host(), datastore);
             }
         }

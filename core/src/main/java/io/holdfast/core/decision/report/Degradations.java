@@ -111,7 +111,7 @@ public final class Degradations {
         TreeMap<String, Degradation> seen = new TreeMap<>();
         for (LeaseStatus lease : report.leases()) {
             boolean lastPath = lease.pathsUp() == 1;
-            if (lease.held() && (lastPath || lease.slow())) {
+            if (lease.renews() && (lastPath || lease.slow())) {
                 see(
                         turn,
                         seen,
@@ -181,7 +181,7 @@ public final class Degradations {
         return switch (known.plane()) {
             case STORAGE ->
                 report.leases().stream()
-                        .anyMatch(lease -> lease.datastore().value().equals(known.part()) && !lease.held());
+                        .anyMatch(lease -> lease.datastore().value().equals(known.part()) && !lease.renews());
             case BUSINESS -> health.networksDown().containsKey(known.part());
             case MANAGEMENT, POWER -> false;
         };

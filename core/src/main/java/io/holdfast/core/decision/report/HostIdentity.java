@@ -5,6 +5,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
@@ -59,6 +60,9 @@ public final class HostIdentity {
             if (placement.hostBootId().equals(hello.bootId())) {
                 continue;
             }
+            if (mayLiveOnGrants(turn, host, known, hello)) {
+                return true;
+            }
             leases = leases == null ? LeaseView.of(turn, host) : leases;
             for (LeaseGeneration lease : placement.generations()) {
                 LeaseView.Seen seen = leases.longestUnchanged(lease.datastore(), lease.generation());
@@ -71,12 +75,21 @@ public final class HostIdentity {
                 boolean booted =
                         likeTheHost(turn, host, known, hello) && !claimedBefore(turn, host, seen.changedNanos());
                 if (turn.nanos() - seen.changedNanos()
-                        < (booted ? renewedWithinNanos(turn, host) : expiryNanos(turn, host))) {
+                                < (booted ? renewedWithinNanos(turn, host) : expiryNanos(turn, host))
+                        || (!booted && Grants.given(turn, host) && turn.leading && !Grants.expired(turn, host, seen))) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    /** A grant shows life as a renewal does, and also where nobody can read the slots. */
+    private static boolean mayLiveOnGrants(StepDraft turn, HostId host, HostFacts known, Hello hello) {
+        long granted = turn.leases.grantedNanos(host);
+        boolean booted = likeTheHost(turn, host, known, hello) && !claimedBefore(turn, host, granted);
+        return known.granted()
+                && turn.nanos() - granted < (booted ? renewedWithinNanos(turn, host) : expiryNanos(turn, host));
     }
 
     /** An agent reads the host's slot and does not report it: it would, if the slot stood still. */

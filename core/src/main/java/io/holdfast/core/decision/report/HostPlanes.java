@@ -49,30 +49,33 @@ public final class HostPlanes {
                         host.value() + "/" + lease.datastore().value(),
                         List.of(turn.name(host), turn.name(lease.datastore())));
             }
+            DatastoreOutage.neverHeld(turn, host, lease);
             boolean same = !fresh
                     && before != null
                     && before.datastore().equals(lease.datastore())
                     && before.held() == lease.held()
+                    && before.renews() == lease.renews()
+                    && before.legs().full() == lease.legs().full()
                     && before.generation() == lease.generation();
             if (same) {
                 continue;
             }
             String subject = host.value() + "/" + lease.datastore().value();
-            if (lease.held()) {
+            if (lease.renews()) {
                 turn.clear(Message.ALARM_STORAGE, subject);
             } else if (lease.ageMillis() >= 0) {
                 DatastoreOutage.alarm(turn, host, lease.datastore());
             }
             newGeneration(turn, host, report, lease);
-            if (!lease.held()) {
+            if (!lease.held() && !lease.legs().two()) {
                 lost(turn, host, lease);
             }
         }
     }
 
     /**
-     * A later generation begins only after every VM with a disk there has been reaped (section 4). A run that the same
-     * report shows alive is not concluded to have ended.
+     * A later generation begins only after every VM with a disk there has been reaped or parked (section 4). A run that
+     * the same report shows alive is not concluded to have ended.
      */
     private static void newGeneration(StepDraft turn, HostId host, Report report, LeaseStatus lease) {
         for (VmId vm : turn.liveOn(host)) {
@@ -110,7 +113,8 @@ public final class HostPlanes {
     }
 
     /**
-     * This generation is over: the agent kills every VM with a disk there, and each end that it reports is the proof.
+     * This generation is over: a host that can't park kills every VM with a disk there, and each end that it reports is
+     * the proof.
      */
     private static void lost(StepDraft turn, HostId host, LeaseStatus lease) {
         boolean told = DatastoreOutage.forEverybody(turn, lease.datastore());

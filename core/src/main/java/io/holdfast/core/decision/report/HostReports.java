@@ -9,13 +9,14 @@ import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.placement.DatastoreSpace;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
-import io.holdfast.core.decision.recovery.CephCableLoss;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
+import io.holdfast.core.decision.recovery.StorageLoss;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.Hello;
@@ -117,7 +118,8 @@ public final class HostReports {
                 !hello.machine().isEmpty() || before == null ? hello.machine() : before.machine(),
                 before == null ? List.of() : before.lockOuts(),
                 before == null ? null : before.formerLease(),
-                before == null ? 0 : before.slotKey()));
+                before == null ? 0 : before.slotKey(),
+                known != null && known.granted()));
         if (report != null) {
             // Not at the Hello: the first report may show that the database is an old one, and that the VMs live
             // elsewhere.
@@ -202,6 +204,7 @@ public final class HostReports {
         if (last == null || !last.watchdog().equals(report.watchdog()) || booted) {
             learn(turn, host);
         }
+        Grants.answer(turn, host, report);
         LeaseInForce.reported(turn, host, report);
         lookAfterWatchdog(turn, host);
         boolean fresh = back || last == null;
@@ -212,7 +215,7 @@ public final class HostReports {
         DatastoreSpace.reported(turn, last, report);
         LostPaths.reported(turn, host, last, report);
         RunReports.reported(turn, host, report);
-        CephCableLoss.reported(turn, host, report);
+        StorageLoss.reported(turn, host, fresh ? null : last, report);
         HostPlanes.uplinks(turn, host, report);
         Degradations.reported(turn, host, report);
         if (fresh || FailoverStory.openFor(turn, host) != null) {
@@ -240,7 +243,7 @@ public final class HostReports {
         for (int at = 0; at < report.leases().size(); at++) {
             LeaseStatus one = last.leases().get(at);
             LeaseStatus other = report.leases().get(at);
-            if (one.held() != other.held()
+            if (one.renews() != other.renews()
                     || one.generation() != other.generation()
                     || !one.datastore().equals(other.datastore())) {
                 return true;

@@ -170,7 +170,7 @@ public final class OldDatabase {
     private static List<DatastoreId> unexamined(StepDraft turn, HostId host, Report report) {
         List<DatastoreId> result = new ArrayList<>();
         for (LeaseStatus lease : report.leases()) {
-            if (lease.held() && !HostCapacity.examined(turn, host, lease.datastore())) {
+            if (lease.renews() && !HostCapacity.examined(turn, host, lease.datastore())) {
                 result.add(lease.datastore());
             }
         }

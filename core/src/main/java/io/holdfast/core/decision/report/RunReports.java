@@ -9,6 +9,7 @@ import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.GuestHeartbeats;
 import io.holdfast.core.decision.recovery.IoErrors;
 import io.holdfast.core.decision.recovery.LiveMigrations;
+import io.holdfast.core.decision.recovery.ParkedRuns;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.WritesInFlight;
@@ -96,6 +97,7 @@ public final class RunReports {
                 LiveMigrations.paused(turn, placement);
                 GuestHeartbeats.reported(turn, placement, status);
             }
+            case PARKED -> ParkedRuns.reported(turn, placement);
             case INCOMING -> LiveMigrations.incoming(turn, placement);
             case UNKNOWN, STARTING, STOPPING, MIGRATING, ENDED -> {}
         }

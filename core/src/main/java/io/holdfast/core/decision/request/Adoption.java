@@ -8,6 +8,7 @@ import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.RunEnds;
@@ -113,6 +114,8 @@ final class Adoption {
                 return reject(Rejected.Code.NOT_NOW, "poweredOff", Refusal.REJECT_HOST_ALIVE, host.name());
             } else if (HostIdentity.renews(turn, host.id())) {
                 return reject(Rejected.Code.NOT_NOW, "poweredOff", Refusal.REJECT_ADOPT_RENEWS, host.name());
+            } else if (Grants.mayCarry(turn, host.id())) {
+                return reject(Rejected.Code.NOT_NOW, "poweredOff", Refusal.REJECT_HOST_GRANTED, host.name());
             }
         }
         return null;

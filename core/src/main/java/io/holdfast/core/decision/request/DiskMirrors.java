@@ -67,7 +67,7 @@ final class DiskMirrors {
             return reject(Rejected.Code.CONFLICT, "replaces", Refusal.REJECT_DISK_MOVE_DISCARDS, disk.id(), vm.name());
         }
         LeaseStatus lease = turn.health(live.host()).lease(volume.datastore());
-        if (lease == null || !lease.held()) {
+        if (lease == null || !lease.renews()) {
             return reject(
                     Rejected.Code.NOT_NOW,
                     "datastore",

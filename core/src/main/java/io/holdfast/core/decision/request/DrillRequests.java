@@ -66,7 +66,7 @@ public final class DrillRequests {
                     && !turn.goingDown(host.id())
                     && health.reporting()
                     && health.networksDown().isEmpty()
-                    && host.datastores().stream().map(health::lease).allMatch(lease -> lease != null && lease.held());
+                    && host.datastores().stream().map(health::lease).allMatch(lease -> lease != null && lease.renews());
             if (!well) {
                 return refuse(Phrase.DRILL_HOST_UNWELL, host.name());
             }

@@ -6,6 +6,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.report.HostIdentity;
 import io.holdfast.core.health.HostHealth;
@@ -53,7 +54,7 @@ final class HostReplacement {
         }
         SignsOfLife.Sign sign = SignsOfLife.sign(turn, id, leases, SignsOfLife.stillMillis(LeaseInForce.of(turn, id)));
         if (sign == null) {
-            return null;
+            return Grants.mayCarry(turn, id) ? notNow(Refusal.REJECT_HOST_GRANTED, turn.name(id)) : null;
         }
         if (sign.datastore() != null) {
             return notNow(Refusal.REJECT_REPLACE_RENEWS, turn.name(id), turn.name(sign.datastore()));

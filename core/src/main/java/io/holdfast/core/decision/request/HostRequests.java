@@ -12,6 +12,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.movement.HostMaintenance;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
@@ -289,6 +290,9 @@ final class HostRequests {
                     Refusal.REJECT_HOST_ANSWERS,
                     host.name(),
                     turn.name(sign.observer()));
+        }
+        if (Grants.mayCarry(turn, host.id())) {
+            return reject(Rejected.Code.NOT_NOW, "host", Refusal.REJECT_HOST_GRANTED, host.name());
         }
         DatastoreId unseen = null;
         for (VmId vm : turn.liveOn(host.id())) {

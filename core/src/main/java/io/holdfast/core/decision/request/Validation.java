@@ -77,6 +77,7 @@ public final class Validation {
                 range("memoryOvercommit", settings.memoryOvercommit(), 0.1, 10),
                 range("startsPerHost", settings.startsPerHost(), 1, 1000),
                 range("startTimeoutMillis", settings.startTimeoutMillis(), 1000, 600_000),
+                range("storageWaitMillis", settings.storageWaitMillis(), 5000, 3_600_000),
                 range("reserve.hosts", settings.reserve().hosts(), 0, ReservePolicy.MOST_HOSTS),
                 range("brake.sharePercent", settings.brake().sharePercent(), 1, 100),
                 range("brake.minimumHosts", settings.brake().minimumHosts(), 2, Integer.MAX_VALUE),

@@ -1,0 +1,71 @@
+package io.holdfast.core.decision.isolation;
+
+import io.holdfast.core.LeaseView;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.PeerSurvey;
+import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.LeaseProfile;
+
+/**
+ * A host that fell silent on every plane at one instant, while the others go on, is not given F (safety argument,
+ * section 5): it hangs, or has lost its power. No proof depends on these times. They only say when force is used.
+ */
+public final class SuddenSilence {
+    private static final long MILLI = 1_000_000L;
+
+    /** A healthy host may lose all its networks for so long without losing its guests. */
+    private static final int FORGIVEN_MILLIS = 2000;
+
+    /** A kernel answers at once, however busy its host is. */
+    public static final int LAST_PROBE_MILLIS = 200;
+
+    private SuddenSilence() {}
+
+    /** A pause that is forgiven would be over by now, and the peers have not asked since. */
+    public static boolean lastProbeDue(StepDraft turn, HostId host, PeerSurvey peers) {
+        long over = forgivenUntil(turn, host);
+        return applies(turn, host) && turn.nanos() >= over && peers.askedNanos() < over;
+    }
+
+    /**
+     * No peer has reached the suspect, also after that, and its leases have stood still in front of hosts that renew.
+     */
+    public static boolean shown(StepDraft turn, HostId host, LeaseView leases) {
+        HostHealth health = turn.health(host);
+        Suspicion suspicion = health.suspicion();
+        if (suspicion == null || !applies(turn, host)) {
+            return false;
+        }
+        PeerSurvey peers = suspicion.peers();
+        LeaseProfile lease = LeaseInForce.of(turn, host);
+        return peers.aliveNanos() == 0
+                && peers.askedNanos() >= forgivenUntil(turn, host)
+                && peers.pending().isEmpty()
+                && !peers.answers().isEmpty()
+                && leases.stale(Math.max(FORGIVEN_MILLIS, lease.pausedMillis()))
+                // A lease that outlived the reports stands still for a reason of its own, such as a path that fails
+                // over.
+                && leases.lastChangeNanos() - health.heardNanos() <= MILLI * lease.pausedMillis()
+                && leases.newest().stream().allMatch(seen -> hasJustRenewed(turn, seen, lease));
+    }
+
+    private static boolean hasJustRenewed(StepDraft turn, LeaseView.Seen seen, LeaseProfile lease) {
+        LeaseStatus own = turn.health(seen.observer()).lease(seen.observation().datastore());
+        return own != null && own.ageMillis() < lease.pausedMillis();
+    }
+
+    /** A host with one leg keeps the patience that its F was chosen for. */
+    private static boolean applies(StepDraft turn, HostId host) {
+        return turn.health(host).heardNanos() != 0 && Grants.given(turn, host);
+    }
+
+    /** The pause began before the next report was due. */
+    private static long forgivenUntil(StepDraft turn, HostId host) {
+        return turn.health(host).heardNanos() + MILLI * (turn.settings().reportIntervalMillis() + FORGIVEN_MILLIS);
+    }
+}

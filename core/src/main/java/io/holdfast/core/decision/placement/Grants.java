@@ -1,0 +1,148 @@
+package io.holdfast.core.decision.placement;
+
+import io.holdfast.core.Command;
+import io.holdfast.core.LeaderMemory;
+import io.holdfast.core.LeaseView;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.LeaseProfile;
+import io.holdfast.core.placement.LeaseGeneration;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Recovery;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * The second leg of the leases (safety argument, section 4). The leader answers each report with a grant, and the host
+ * keeps its runs while grants come, however long the storage is silent. So silence on the storage proves something only
+ * together with a time without grants.
+ */
+public final class Grants {
+    private static final long MILLI = 1_000_000L;
+
+    /** A run that has lost its storage and has not died by then hangs in the kernel. Only the watchdog ends it. */
+    private static final long STUCK_MILLIS = 10_000;
+
+    private Grants() {}
+
+    /** Answers a report. */
+    public static void answer(StepDraft turn, HostId host, Report report) {
+        HostFacts facts = turn.facts().get(host);
+        if (facts == null || !report.knowsGrants()) {
+            return;
+        }
+        if (!facts.granted()
+                && report.leases().stream().anyMatch(lease -> lease.legs().two())
+                && noOlderAgent(turn)) {
+            facts = facts.withGrants();
+            turn.put(facts);
+        }
+        List<LeaseGeneration> leases = new ArrayList<>();
+        for (LeaseStatus lease : report.leases()) {
+            boolean granted = facts.granted() && lease.held() && lease.legs().two() && !withheld(turn, facts, lease);
+            if (granted) {
+                leases.add(new LeaseGeneration(lease.datastore(), lease.generation()));
+            }
+            // A renewal counts too: the first write of a generation may have stood still for E before it was repeated.
+            if (granted || lease.renews()) {
+                turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos());
+            }
+        }
+        turn.commands.add(
+                new Command.Grant(turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases));
+    }
+
+    /** An older agent can't tell when it has read a slot, so it could never prove the expiry of a granted lease. */
+    private static boolean noOlderAgent(StepDraft turn) {
+        for (HostHealth other : turn.health.values()) {
+            Report report = other.report();
+            if (report != null && other.connected() && !report.knowsGrants()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A host that is locked out gets in again only under a new generation, so the present one has to run out. */
+    private static boolean withheld(StepDraft turn, HostFacts facts, LeaseStatus lease) {
+        return facts.lockOuts().stream().anyMatch(lockOut -> lockOut.datastore().equals(lease.datastore()))
+                || (!lease.renews() && stuckThere(turn, facts.host(), lease.datastore()));
+    }
+
+    /** The host does not end a run that must leave it, while the datastore serves others. */
+    private static boolean stuckThere(StepDraft turn, HostId host, DatastoreId datastore) {
+        for (var entry : turn.stops.entrySet()) {
+            LeaderMemory.Stop stop = entry.getValue();
+            Placement placement = turn.live(entry.getKey().vm(), host, stop.run());
+            Recovery recovery = turn.recoveries.get(entry.getKey().vm());
+            if (placement != null
+                    && placement.generationOn(datastore) != 0
+                    && stop.force()
+                    && recovery != null
+                    && recovery.leaving()
+                    && recovery.failover() != null
+                    && turn.wall() - recovery.sinceWallMillis() >= STUCK_MILLIS) {
+                return turn.health.values().stream().anyMatch(other -> other.renews(datastore));
+            }
+        }
+        return false;
+    }
+
+    /** The host gets grants. Its keeper then parks what an older one would kill. */
+    public static boolean given(StepDraft turn, HostId host) {
+        HostFacts facts = turn.facts().get(host);
+        return facts != null && facts.granted();
+    }
+
+    /** The host may have had a grant within so many milliseconds. */
+    public static boolean within(StepDraft turn, HostId host, long millis) {
+        return given(turn, host) && turn.nanos() - turn.leases.grantedNanos(host) < MILLI * millis;
+    }
+
+    /** A grant may still carry a lease of the host, whatever its slots show. */
+    public static boolean mayCarry(StepDraft turn, HostId host) {
+        return within(turn, host, LeaseInForce.of(turn, host).lossMillis());
+    }
+
+    /**
+     * Both legs were still for E at the same time. That each was still for E is not enough: a slot may stand still
+     * under grants and then be renewed again, and the observation may be of before that.
+     */
+    public static boolean expired(StepDraft turn, HostId host, LeaseView.Seen seen) {
+        int expiryMillis = LeaseInForce.of(turn, host).expiryMillis();
+        if (seen.observation().unchangedMillis() < expiryMillis) {
+            return false;
+        }
+        Report observer = turn.health(seen.observer()).report();
+        if (observer != null && !observer.knowsGrants()) {
+            return !given(turn, host);
+        }
+        long granted = turn.leases.grantedNanos(host, seen.observation().datastore());
+        return seen.readNanos() - granted >= MILLI * expiryMillis;
+    }
+
+    /** The pause of the storage that the guests of these hosts outlast while a manager leads, in milliseconds. */
+    public static long survivedPauseMillis(Collection<HostHealth> hosts, LeaseProfile lease) {
+        return someLackSecondLeg(hosts) ? lease.survivedPauseMillis() : Long.MAX_VALUE;
+    }
+
+    /** Some host would lose its lease in a long pause of the storage: its agent or its lease keeper is an older one. */
+    public static boolean someLackSecondLeg(Collection<HostHealth> hosts) {
+        for (HostHealth host : hosts) {
+            Report report = host.report();
+            if (report != null
+                    && (!report.knowsGrants()
+                            || report.leases().stream()
+                                    .anyMatch(lease -> !lease.legs().two()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

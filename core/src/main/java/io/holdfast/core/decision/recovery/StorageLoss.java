@@ -1,0 +1,162 @@
+package io.holdfast.core.decision.recovery;
+
+import io.holdfast.core.About;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Message;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What it means that a host which reports no longer renews on a datastore. Its guests wait for their disks, or are
+ * parked. They are ended only when the fault is this host's alone and another host takes them.
+ *
+ * <pre>
+ * no other host renews there, or the storage is full          nothing
+ * no carrier or no path, and most others renew undisturbed    restart elsewhere after 3 s
+ * silent, and no host has come back for storageWait           restart elsewhere after storageWait
+ * </pre>
+ */
+public final class StorageLoss {
+    private static final long MILLI = 1_000_000L;
+
+    /** A card that resets its link is back sooner. */
+    private static final int NO_CARRIER_MILLIS = 3000;
+
+    /**
+     * A host with one leg kills its guests at F anyway. Later than this, a switch's ports may be coming up one by one.
+     */
+    private static final int ONE_LEG_UNTIL_MILLIS = 5000;
+
+    private StorageLoss() {}
+
+    /** @param last the host's report before; null: none, or it has been away since */
+    public static void reported(StepDraft turn, HostId host, @Nullable Report last, Report report) {
+        for (int at = 0; at < report.leases().size(); at++) {
+            LeaseStatus lease = report.leases().get(at);
+            if (!fresh(turn, lease)) {
+                judge(turn, host, lease);
+            } else if (last == null
+                    || at >= last.leases().size()
+                    || !fresh(turn, last.leases().get(at))) {
+                turn.leases = turn.leases.withReturn(lease.datastore(), turn.nanos());
+            }
+        }
+    }
+
+    private static boolean fresh(StepDraft turn, LeaseStatus lease) {
+        return lease.renews() && lease.ageMillis() < turn.settings().lease().pausedMillis();
+    }
+
+    private static void judge(StepDraft turn, HostId host, LeaseStatus lease) {
+        if (turn.liveOn(host).isEmpty() || lease.legs().full()) {
+            return;
+        }
+        int renewing = 0;
+        int failing = 0;
+        for (HostHealth other : turn.health.values()) {
+            LeaseStatus its = other.reporting() ? other.lease(lease.datastore()) : null;
+            if (its != null && fresh(turn, its) && !its.noCarrier()) {
+                renewing++;
+            } else if (its != null) {
+                failing++;
+            }
+        }
+        // Without an age, the host can read the datastore and can't begin a generation there.
+        long silentMillis = lease.ageMillis() >= 0
+                ? lease.ageMillis()
+                : turn.now.millisSince(turn.health(host).steadySinceNanos());
+        long calmMillis = (turn.nanos() - turn.leases.returnedNanos(lease.datastore())) / MILLI;
+        long waitMillis = turn.settings().storageWaitMillis();
+        if (renewing >= failing && cutOff(lease, calmMillis)) {
+            leave(turn, host, lease.datastore(), Message.SEEN_NO_CARRIER);
+        } else if (renewing > 0
+                && lease.legs().two()
+                && silentMillis >= waitMillis
+                && (calmMillis >= waitMillis || waitedLongEnough(turn, lease, waitMillis))) {
+            leave(turn, host, lease.datastore(), Message.SEEN_STORAGE_SILENT);
+        }
+    }
+
+    /** The host has positive evidence, and no other host has come back since: so no switch is restarting. */
+    private static boolean cutOff(LeaseStatus lease, long calmMillis) {
+        boolean noWay = lease.noCarrier() || (!lease.paths().isEmpty() && lease.pathsUp() == 0);
+        return noWay
+                && lease.ageMillis() >= NO_CARRIER_MILLIS
+                && (lease.legs().two()
+                        ? calmMillis >= lease.ageMillis()
+                        : lease.held() && lease.ageMillis() <= ONE_LEG_UNTIL_MILLIS);
+    }
+
+    /** A third host comes and goes, while another one has renewed without a pause for many waits. */
+    private static boolean waitedLongEnough(StepDraft turn, LeaseStatus lease, long waitMillis) {
+        long limitMillis = ClusterSettings.MOST_STORAGE_WAITS * waitMillis;
+        return lease.ageMillis() >= limitMillis
+                && turn.health.values().stream().anyMatch(other -> {
+                    LeaseStatus its = other.reporting() ? other.lease(lease.datastore()) : null;
+                    return its != null
+                            && fresh(turn, its)
+                            && its.legs().two()
+                            && turn.now.millisSince(other.steadySinceNanos()) >= limitMillis
+                            && (its.legs().sincePauseMillis() >= limitMillis
+                                    || (its.legs().sincePauseMillis() == 0
+                                            && its.sequence()
+                                                            * turn.settings()
+                                                                    .lease()
+                                                                    .renewMillis()
+                                                    >= limitMillis));
+                });
+    }
+
+    private static void leave(StepDraft turn, HostId host, DatastoreId datastore, Message seen) {
+        List<Vm> candidates = new ArrayList<>();
+        for (VmId id : turn.liveOn(host)) {
+            Vm vm = turn.vms().get(id);
+            if (vm != null
+                    && vm.writableDatastores().contains(datastore)
+                    && ForcedRelocation.wanted(turn, vm, turn.liveHere(id, host))) {
+                candidates.add(vm);
+            }
+        }
+        List<Vm> taken = candidates.isEmpty() ? List.of() : RestartPlanning.takenElsewhere(turn, candidates, host);
+        if (!taken.isEmpty()) {
+            turn.tell(Message.HOST_VERDICT_STORAGE_LOST, About.of(host), turn.name(host), turn.name(datastore));
+        }
+        taken.forEach(vm -> ForcedRelocation.begin(turn, turn.liveHere(vm.id(), host), seen, turn.name(datastore)));
+    }
+
+    /** The guest can't reach a datastore of its disks, or that is full: whatever it seems to lack comes from there. */
+    static boolean holdsUp(StepDraft turn, VmId id, HostId host) {
+        Vm vm = turn.vms().get(id);
+        for (DatastoreId datastore : vm == null ? List.<DatastoreId>of() : vm.writableDatastores()) {
+            LeaseStatus lease = turn.health(host).lease(datastore);
+            if (lease != null
+                    && lease.legs().two()
+                    && (!fresh(turn, lease) || lease.legs().full())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** As {@link #holdsUp}, or such a pause has ended within so many milliseconds. */
+    static boolean heldUpWithin(StepDraft turn, Vm vm, HostId host, long millis) {
+        for (DatastoreId datastore : vm.writableDatastores()) {
+            LeaseStatus lease = turn.health(host).lease(datastore);
+            if (lease != null
+                    && lease.legs().sincePauseMillis() > 0
+                    && lease.legs().sincePauseMillis() < millis) {
+                return true;
+            }
+        }
+        return holdsUp(turn, vm.id(), host);
+    }
+}
