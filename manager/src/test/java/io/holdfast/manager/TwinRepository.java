@@ -26,6 +26,9 @@ final class TwinRepository {
     /** Backups and restores make no progress. */
     volatile boolean slow;
 
+    /** Only the copy into an overlay makes none. */
+    volatile boolean slowCopy;
+
     volatile boolean full;
     /** What new backups claim to build on. */
     volatile List<StoredBackup> parents = List.of();
@@ -87,7 +90,7 @@ final class TwinRepository {
                 files.add(work.getRestore().getFile());
                 progress.setFinished(!slow || work.getRestore().getOverlay());
             }
-            case AWAIT_COPY -> progress.setFinished(!slow);
+            case AWAIT_COPY -> progress.setFinished(!slow && !slowCopy);
             case PRUNE -> {
                 cleanedUp.addAll(work.getPrune().getBrokenVmIdsList());
                 work.getPrune()

@@ -103,6 +103,22 @@ class VmBackupRoutesTest {
         assertThat(servedAtNextStart()).isEmpty();
     }
 
+    @Test
+    void scheduledPruneWaitsWhileAVmNeedsItsBackup() {
+        String backup = NAS + "/backups/" + ended(backUp(), "done");
+        agents.repository.slowCopy = true;
+        send(202, "POST", backup + "/actions/restore", "{'name': 'copy', 'startAtOnce': true}");
+        until(() -> text("/vms/copy").contains("vm-reads-backup"));
+
+        send(200, "PUT", "/backup-policies/nightly", "{'repository': 'nas'}");
+        // The scheduler begins this backup in the look in which a prune becomes due.
+        until(() -> text(NAS + "/site-backups").contains("configuration"));
+        assertThat(text("/backup-jobs")).doesNotContain("prune");
+
+        agents.repository.slowCopy = false;
+        until(() -> text("/backup-jobs").contains("prune"));
+    }
+
     private List<ServedDisk> servedAtNextStart() {
         int before = agents.starts().size();
         send(202, "POST", "/vms/copy/actions/stop", "{'force': true}");

@@ -306,21 +306,34 @@ public final class BackupScheduler {
                 .distinct();
     }
 
-    /** A prune holds up backups, so it waits for a moment when none is due, but not for ever. */
+    /**
+     * A prune holds up backups, so it waits for a moment when none is due, but not for ever. It always waits for
+     * restores: it repacks what they read, and a guest that has started at once would pause.
+     */
     private void pruneWhereDue(List<Coverage> all, List<Coverage> due) {
         List<Repository> used =
                 used(all).filter(repository -> !repository.appendOnly()).toList();
         prunes.keySet().retainAll(used.stream().map(Repository::name).toList());
         for (Repository repository : used) {
+            if (!tasks.restores(repository).isEmpty()) {
+                continue;
+            }
             BackupJob last = prunes.get(repository.name());
             boolean quiet = due.stream().noneMatch(each -> each.repository().equals(repository));
             long pause = last != null && last.stage == BackupJob.Stage.FAILED ? PRUNE_RETRY_MILLIS : PRUNE_PAUSE_MILLIS;
             if (last == null ? quiet : last.over() && Math.abs(now() - last.queuedMillis) > (quiet ? 1 : 4) * pause) {
                 BackupJob job = new BackupJob(BackupJob.Kind.PRUNE, repository, null);
                 prunes.put(repository.name(), job);
-                tasks.queue().add(job, () -> tasks.prune(job), why -> {});
+                tasks.queue().add(job, () -> pruneUnlessRead(job), why -> {});
             }
         }
+    }
+
+    private void pruneUnlessRead(BackupJob job) throws IOException, InterruptedException {
+        if (!tasks.restores(job.repository).isEmpty()) {
+            throw new IOException("a restore began while the prune waited for its turn; it is tried again later");
+        }
+        tasks.prune(job);
     }
 
     private void raise(List<Coverage> all) {
