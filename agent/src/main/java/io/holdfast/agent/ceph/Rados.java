@@ -6,6 +6,8 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.stream.JsonReader;
 import io.holdfast.agent.system.Foreign;
+import io.holdfast.agent.system.LibC;
+import io.holdfast.agent.system.StorageFullException;
 import io.holdfast.protocol.agent.CephPool;
 import java.io.IOException;
 import java.io.StringReader;
@@ -223,8 +225,11 @@ public final class Rados implements AutoCloseable {
     /** Throws for a negative errno. */
     void check(String what, int result) throws IOException {
         if (result < 0) {
-            throw new IOException(
-                    "Ceph pool " + pool + ": can't " + what + ": " + ERRORS.getOrDefault(result, "errno " + -result));
+            String why =
+                    "Ceph pool " + pool + ": can't " + what + ": " + ERRORS.getOrDefault(result, "errno " + -result);
+            throw -result == LibC.ENOSPC || -result == LibC.EDQUOT
+                    ? new StorageFullException(why)
+                    : new IOException(why);
         }
     }
 

@@ -1,7 +1,10 @@
 package io.holdfast.agent.lease;
 
 import io.holdfast.agent.system.LibC;
+import io.holdfast.agent.system.StorageFullException;
+import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
+import io.holdfast.protocol.lease.LeaseHeader;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -13,6 +16,10 @@ import java.nio.file.Path;
  * A lease area in a file of a shared directory, or on a shared block device, by O_DIRECT. The C library's calls are
  * used rather than {@code FileChannel}, whose direct mode demands the file system's block size (4096) where disks take
  * the 512 of an ownership record.
+ *
+ * <p>The descriptor of a shared path stays open while it works, because the guests' descriptors lead to the same file
+ * system. After an error the path is opened anew, and may lead elsewhere by then. So the header must show the
+ * datastore.
  */
 public final class FileLeaseArea implements LeaseArea {
     private static final String FILE_NAME = ".holdfast-leases";
@@ -30,17 +37,32 @@ public final class FileLeaseArea implements LeaseArea {
     private final String location;
     private final Place place;
     private final long base;
+    /** Empty: the place always leads to the same bytes, so it is neither checked nor opened anew. */
+    private final String datastoreId;
+
     private final Arena arena = Arena.ofShared();
     private final MemorySegment buffer = arena.allocate(CHUNK, LeaseAreaLayout.SECTOR_BYTES);
     private int descriptor = CLOSED;
+    private boolean reopened;
+    private boolean headerChecked;
 
     /** {@code location}: a directory or block device that every host sees under the same path. */
     public FileLeaseArea(Path location) {
-        this(location.toString(), () -> file(location), 0);
+        this(location, "");
+    }
+
+    /** The area of this datastore, which outlasts a new mount of its location. */
+    public FileLeaseArea(Path location, String datastoreId) {
+        this(location.toString(), () -> file(location), 0, datastoreId);
     }
 
     /** An area that begins {@code base} bytes into its place; {@code location} names it in errors. */
     public FileLeaseArea(String location, Place place, long base) {
+        this(location, place, base, "");
+    }
+
+    private FileLeaseArea(String location, Place place, long base, String datastoreId) {
+        this.datastoreId = datastoreId;
         this.location = location;
         this.place = place;
         this.base = base;
@@ -74,6 +96,31 @@ public final class FileLeaseArea implements LeaseArea {
 
     @Override
     public synchronized byte[] read(long offset, int length) throws IOException {
+        if (descriptor != CLOSED) {
+            try {
+                return readOnce(offset, length);
+            } catch (IOException e) {
+                // An idle descriptor learns only now that it went stale long ago.
+                if (descriptor != CLOSED) {
+                    throw e;
+                }
+            }
+        }
+        return readOnce(offset, length);
+    }
+
+    private byte[] readOnce(long offset, int length) throws IOException {
+        try {
+            if (reopened) {
+                checkHeader(offset);
+            }
+            return bytes(offset, length);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private byte[] bytes(long offset, int length) throws IOException {
         byte[] bytes = new byte[length];
         for (int done = 0; done < length; done += CHUNK) {
             int part = Math.min(CHUNK, length - done);
@@ -88,8 +135,40 @@ public final class FileLeaseArea implements LeaseArea {
         if (data.length > CHUNK) {
             throw new IllegalArgumentException("a record of " + data.length + " bytes, at most " + CHUNK);
         }
-        MemorySegment.copy(data, 0, buffer, ValueLayout.JAVA_BYTE, 0, data.length);
-        transferred(data.length, offset, "write", LibC.pwrite(opened(), buffer, data.length, base + offset));
+        try {
+            checkHeader(offset);
+            MemorySegment.copy(data, 0, buffer, ValueLayout.JAVA_BYTE, 0, data.length);
+            transferred(data.length, offset, "write", LibC.pwrite(opened(), buffer, data.length, base + offset));
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    /** Once for each descriptor, before anything but the header itself is touched. */
+    private void checkHeader(long offset) throws IOException {
+        if (headerChecked || datastoreId.isEmpty() || offset == LeaseAreaLayout.HEADER_OFFSET) {
+            return;
+        }
+        byte[] sector = bytes(LeaseAreaLayout.HEADER_OFFSET, LeaseAreaLayout.SECTOR_BYTES);
+        if (!(LeaseHeader.decode(sector) instanceof Decoded.Present<LeaseHeader>(LeaseHeader header))
+                || !header.datastoreId().equals(datastoreId)) {
+            throw new IOException(location + " does not hold the lease area of datastore " + datastoreId
+                    + "; mount the right storage there");
+        }
+        headerChecked = true;
+    }
+
+    private IOException failed(IOException cause) {
+        if (cause instanceof LibC.NativeException e && (e.errno() == LibC.ENOSPC || e.errno() == LibC.EDQUOT)) {
+            return new StorageFullException(location + " is full (" + e.getMessage() + "); make room there");
+        }
+        if (!datastoreId.isEmpty() && descriptor != CLOSED) {
+            LibC.close(descriptor);
+            descriptor = CLOSED;
+            reopened = true;
+            headerChecked = false;
+        }
+        return cause;
     }
 
     private void transferred(int asked, long offset, String what, long done) throws IOException {

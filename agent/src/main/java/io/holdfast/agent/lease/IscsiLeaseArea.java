@@ -2,6 +2,7 @@ package io.holdfast.agent.lease;
 
 import io.holdfast.agent.system.Foreign;
 import io.holdfast.agent.system.LibC;
+import io.holdfast.agent.system.StorageFullException;
 import io.holdfast.protocol.agent.Iscsi;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import java.io.IOException;
@@ -20,6 +21,8 @@ public final class IscsiLeaseArea implements LeaseArea {
     private static final int CHUNK = 1 << 16;
     private static final int SYN_RETRIES = 1;
     private static final long IOVEC_BYTES = 16;
+    /** The additional sense code of a thin LUN without room, as libiscsi prints it. */
+    private static final String SPACE_ALLOCATION_FAILED = "(0x2707)";
 
     /**
      * The target answered with news instead of doing the command. Mostly the news is "LUNs have changed" (a unit
@@ -120,6 +123,9 @@ public final class IscsiLeaseArea implements LeaseArea {
         int status = (int) LibIscsi.TASK_STATUS.invokeExact(task, MemorySegment.NULL);
         String error = status == LibIscsi.STATUS_GOOD ? "" : "status " + status + " " + error();
         LibIscsi.FREE_TASK.invokeExact(task);
+        if (status == LibIscsi.STATUS_CHECK_CONDITION && error.contains(SPACE_ALLOCATION_FAILED)) {
+            throw new StorageFullException("the array has no room for " + name() + "; make room there");
+        }
         if (status == LibIscsi.STATUS_CHECK_CONDITION) {
             throw new CheckCondition(broken(what, error));
         }

@@ -4,14 +4,17 @@ import java.io.IOException;
 
 /**
  * The bytes of one lease area, read and written directly, never cached. An instance connects when it's first used and
- * again after any error; it's used by one thread at a time and never retries by itself: the caller knows how old its
- * question is.
+ * again after any error; it's used by one thread at a time and never waits for a second try: the caller knows how old
+ * its question is.
  */
 public interface LeaseArea extends AutoCloseable {
     /** Offset and length are multiples of 512. Throws with what was asked and what is wrong. */
     byte[] read(long offset, int length) throws IOException;
 
-    /** Returns when the storage has acknowledged; a failed write may still land later. */
+    /**
+     * Returns when the storage has acknowledged; a failed write may still land later. Storage without room throws
+     * {@link io.holdfast.agent.system.StorageFullException}.
+     */
     void write(long offset, byte[] data, Durability durability) throws IOException;
 
     @Override

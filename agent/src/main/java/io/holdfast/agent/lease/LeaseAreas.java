@@ -22,7 +22,7 @@ public interface LeaseAreas {
             case CEPH ->
                 new RadosLeaseArea(datastore.getCeph(), hostId, Math.clamp(times.lossNanos() / 2_000_000_000L, 2, 5));
             case SHARED_PATH ->
-                new FileLeaseArea(Path.of(datastore.getSharedPath().getPath()));
+                new FileLeaseArea(Path.of(datastore.getSharedPath().getPath()), datastore.getDatastoreId());
             case SAN -> {
                 String wwid = datastore.getSan().getWwid();
                 yield new FileLeaseArea("LUN " + wwid, () -> MultipathDevice.of(wwid), FileLeaseArea.SAN_OFFSET);

@@ -1,11 +1,13 @@
 package io.holdfast.agent.link;
 
-import io.holdfast.agent.ceph.MonitorLinks;
 import io.holdfast.agent.rule.GuestLatency;
 import io.holdfast.agent.san.VolumeGroups;
+import io.holdfast.agent.system.Mount;
+import io.holdfast.agent.system.StorageLinks;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.LeaseStatus;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,8 @@ public final class DatastoreSpace {
 
     private volatile GuestLatency latency = GuestLatency.UNKNOWN;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+    /** Of shared paths, as of the last time that they answered. */
+    private final Map<String, Mount> mounts = new ConcurrentHashMap<>();
 
     /** @param readers with a thread for each of some datastores */
     public DatastoreSpace(Supplier<Collection<Datastore>> datastores, VolumeGroups groups, Executor readers) {
@@ -63,6 +67,10 @@ public final class DatastoreSpace {
 
     private void read(Datastore datastore) {
         try {
+            if (datastore.hasSharedPath()) {
+                Mount.of(Path.of(datastore.getSharedPath().getPath()))
+                        .ifPresent(mount -> mounts.put(datastore.getDatastoreId(), mount));
+            }
             VolumeStore.Usage usage = VolumeStore.of(datastore, groups).usage();
             seen.put(datastore.getDatastoreId(), new Seen(usage.capacity(), usage.free(), System.nanoTime()));
         } catch (IOException | RuntimeException e) {
@@ -84,11 +92,29 @@ public final class DatastoreSpace {
         if (status.getAgeMillis() >= OVERDUE_MILLIS) {
             status.setNoCarrier(datastores.get().stream()
                     .filter(datastore -> datastore.getDatastoreId().equals(status.getDatastoreId()))
-                    .anyMatch(datastore -> MonitorLinks.noCarrier(datastore.getCeph())));
+                    .anyMatch(datastore -> StorageLinks.noCarrier(servers(datastore))));
+        }
+        Mount mount = mounts.get(status.getDatastoreId());
+        if (mount != null && mount.unboundedWrites()) {
+            status.setUnboundedWrites(true);
         }
         Seen last = seen.get(status.getDatastoreId());
         if (last != null && System.nanoTime() - last.atNanos() < TRUSTED_NANOS) {
             status.setCapacityBytes(last.capacity()).setFreeBytes(last.free());
         }
+    }
+
+    /** The addresses of the storage. A SAN has none: its paths tell more. */
+    private List<String> servers(Datastore datastore) {
+        Mount mount = mounts.get(datastore.getDatastoreId());
+        if (mount != null) {
+            return mount.servers();
+        }
+        List<String> endpoints = datastore.hasIscsi()
+                ? List.of(datastore.getIscsi().getPortal())
+                : datastore.getCeph().getMonitorsList();
+        return endpoints.stream()
+                .map(endpoint -> endpoint.replaceFirst(":[0-9]+$", ""))
+                .toList();
     }
 }

@@ -114,6 +114,7 @@ public final class Uploads {
         private final VolumeFiles.Draft draft;
         private final ManagerLink from;
         private final FileChannel file;
+        private final WriteBehind writer;
         private final MessageDigest digest;
         private long received;
         private long stored;
@@ -128,6 +129,7 @@ public final class Uploads {
             this.draft = draft;
             this.from = from;
             file = FileChannel.open(draft.path(size), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            writer = new WriteBehind(file);
             try {
                 digest = MessageDigest.getInstance("SHA-256");
             } catch (NoSuchAlgorithmException impossible) {
@@ -178,9 +180,7 @@ public final class Uploads {
                     continue;
                 }
                 requireRoom(part.remaining());
-                while (part.hasRemaining()) {
-                    file.write(part);
-                }
+                writer.write(part);
             }
         }
 

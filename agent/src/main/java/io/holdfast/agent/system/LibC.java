@@ -33,6 +33,8 @@ public final class LibC {
     public static final int EAGAIN = 11;
     public static final int EINVAL = 22;
     public static final int ENOTTY = 25;
+    public static final int ENOSPC = 28;
+    public static final int EDQUOT = 122;
 
     private static final int SYS_READ = 0;
     private static final int SYS_EVENTFD2 = 290;

@@ -1,0 +1,56 @@
+package io.holdfast.agent.system;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The file system that holds a path, by its line in /proc/self/mountinfo (proc(5)). */
+public record Mount(String type, List<String> options) {
+    private static final Set<String> LOCAL =
+            Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "tmpfs", "devtmpfs", "overlay");
+    private static final Pattern LINE = Pattern.compile("(?m)^(?:\\S+ ){4}(\\S+) .*? - (\\S+) \\S* (\\S+)$");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
+
+    /** Follows links, and so may hang with the storage. */
+    public static Optional<Mount> of(Path path) throws IOException {
+        // Not readString: the name of any other mount may be no UTF-8.
+        byte[] table = Files.readAllBytes(Path.of("/proc/self/mountinfo"));
+        return in(new String(table, StandardCharsets.UTF_8), path.toRealPath().toString());
+    }
+
+    static Optional<Mount> in(String mountinfo, String path) {
+        Optional<Mount> found = Optional.empty();
+        int longest = 0;
+        for (Matcher line = LINE.matcher(mountinfo); line.find(); ) {
+            String point = ESCAPE.matcher(line.group(1))
+                    .replaceAll(
+                            code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
+            // Of two mounts at one point, the later one lies on top.
+            if ((point.equals("/") || (path + "/").startsWith(point + "/")) && point.length() >= longest) {
+                longest = point.length();
+                found = Optional.of(
+                        new Mount(line.group(2), List.of(line.group(3).split(",", -1))));
+            }
+        }
+        return found;
+    }
+
+    /** The kernel may hold a write until a server answers. An unknown kind of file system counts as such. */
+    public boolean unboundedWrites() {
+        return !LOCAL.contains(type);
+    }
+
+    /** The IP address that the kernel's NFS or SMB client dials; none for other kinds. */
+    public List<String> servers() {
+        return options.stream()
+                .filter(option -> option.startsWith("addr="))
+                .map(option -> option.substring("addr=".length()))
+                .toList();
+    }
+}
