@@ -79,7 +79,7 @@ final class LunPaths {
         Matcher other = OTHER.matcher(device.toString());
         String from;
         String to;
-        long seconds = 0;
+        long seconds;
         if (iscsi.find()) {
             Path connection = classes.resolve("iscsi_connection/connection" + iscsi.group(2) + ":0");
             from = text(classes.resolve("iscsi_host").resolve(iscsi.group(1)), "ipaddress");
@@ -96,17 +96,24 @@ final class LunPaths {
             // A cable straight to the array has no fabric.
             from = fabric.matches("\\?|0x(0+|f+)") ? text(adapter, "port_name") : fabric;
             to = text(port, "port_name");
-            seconds = number(port, text(port, "fast_io_fail_tmo").equals("off") ? "dev_loss_tmo" : "fast_io_fail_tmo");
+            String portLost = text(port, "fast_io_fail_tmo").equals("off") ? "dev_loss_tmo" : "fast_io_fail_tmo";
+            seconds = Math.max(number(port, portLost), commandLost(device, classes, fibre.group(1)));
         } else {
             boolean scsi = other.find();
             from = scsi ? other.group(1) : String.valueOf(device.getFileName());
             to = scsi ? other.group(2) : from;
+            seconds = scsi ? commandLost(device, classes, other.group(1)) : 0;
         }
         lun.setPauseMillis(Math.max(lun.getPauseMillis(), 1000 * seconds))
                 .addPathsBuilder()
                 .setFrom(from)
                 .setTo(to)
                 .setUp(active && !from.equals(UNKNOWN) && !to.equals(UNKNOWN));
+    }
+
+    /** A lost frame takes no port down. The command waits for its time-out, and then for the error handler. */
+    private static long commandLost(Path device, Path classes, String adapter) {
+        return number(device, "timeout") + number(classes.resolve("scsi_host").resolve(adapter), "eh_deadline");
     }
 
     private static String text(Path folder, String attribute) {

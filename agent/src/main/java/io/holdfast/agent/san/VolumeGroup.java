@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The volumes of one SAN datastore on this host: a QCOW2 in a logical volume each.
@@ -28,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * writes in flight. A deleted volume takes the same way.
  */
 public final class VolumeGroup {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeGroup.class);
     /** Volumes have no such names; drafts do. */
     private static final String OF_DRAFT = ".";
 
@@ -46,12 +49,18 @@ public final class VolumeGroup {
     private static final long MOST_HEADROOM = 2L << 30;
     /** A device that was asked for is opened sooner. */
     private static final long IDLE_NANOS = 300_000_000_000L;
+    /** For each round of {@link #tidy}. */
+    private static final long DISCARD_NANOS = 10_000_000_000L;
+
+    private static final long DISCARD_PAUSE_NANOS = 50_000_000;
+    private static final int SCARCE_SHARE = 20;
 
     private final Path folder;
     private final boolean thin;
     private final String ownDrafts;
     private final GroupLock.Host host;
     private final GroupLock lock;
+    private final FileLeaseArea.Place lun;
     private final Lvm lvm;
     private final Set<String> draftsInUse = ConcurrentHashMap.newKeySet();
     /** A former agent may have left drafts. */
@@ -59,6 +68,8 @@ public final class VolumeGroup {
 
     private final Map<String, Long> closedNanos = new HashMap<>();
     private final Map<String, Long> askedNanos = new HashMap<>();
+    /** Guarded by {@link #closedNanos}. */
+    private final Map<String, Discards> discards = new HashMap<>();
 
     /** @param machine differs from that of every other machine, and outlasts a boot */
     VolumeGroup(Datastore datastore, String machine, GroupLock.Host host) {
@@ -67,7 +78,7 @@ public final class VolumeGroup {
         thin = datastore.getSan().getThin();
         ownDrafts = "d." + digest(machine) + ".";
         lock = new GroupLock(host);
-        FileLeaseArea.Place lun = () -> MultipathDevice.of(datastore.getSan().getWwid());
+        lun = () -> MultipathDevice.of(datastore.getSan().getWwid());
         lvm = new Lvm(String.valueOf(folder.getFileName()), lun, lock);
     }
 
@@ -127,6 +138,7 @@ public final class VolumeGroup {
         synchronized (closedNanos) {
             draftsInUse.add(name);
             closedNanos.remove(name);
+            discards.remove(name);
         }
         lvm.create(name, thin ? 2 * headroom(sizeBytes) : roomFor(sizeBytes, 0));
         return open(draft);
@@ -346,9 +358,14 @@ public final class VolumeGroup {
     /** True: none is left. */
     private boolean removeDrafts() throws IOException {
         boolean done = true;
+        long deadline = System.nanoTime() + DISCARD_NANOS;
         for (String name : lvm.sizes().keySet()) {
+            if (!discarded(name, deadline)) {
+                done = false;
+                continue;
+            }
             synchronized (closedNanos) {
-                if (!name.startsWith(ownDrafts) || draftsInUse.contains(name)) {
+                if (!isGivenUp(name)) {
                     continue;
                 }
                 close(name);
@@ -362,5 +379,49 @@ public final class VolumeGroup {
             }
         }
         return done;
+    }
+
+    /** Gives the blocks of a draft that was given up back to the array. False: the next round goes on. */
+    private boolean discarded(String name, long deadlineNanos) throws IOException {
+        do {
+            synchronized (closedNanos) {
+                if (!isGivenUp(name) || closedNanos.containsKey(name) || discardStep(name)) {
+                    discards.remove(name);
+                    return true;
+                }
+            }
+            Tools.pause(DISCARD_PAUSE_NANOS);
+        } while (System.nanoTime() - deadlineNanos < 0);
+        return false;
+    }
+
+    /** True: no step follows. What is left out only costs room in the array. */
+    private boolean discardStep(String name) {
+        try {
+            if (!discards.containsKey(name)) {
+                if (!Discards.takenBy(lun.find()) || isNearlyFull()) {
+                    return true;
+                }
+                // A device that was left here may have other extents than the volume.
+                close(name);
+            }
+            if (!mapped().containsKey(name)) {
+                lvm.activate(name);
+            }
+            return discards.computeIfAbsent(name, _ -> new Discards()).step(folder.resolve(name));
+        } catch (IOException e) {
+            LOG.warn("the array is not told that {} is free: {}", name, e.getMessage());
+            return true;
+        }
+    }
+
+    /** Guests may be waiting for the extents then. */
+    private boolean isNearlyFull() throws IOException {
+        Lvm.Room room = lvm.room();
+        return room.free() < room.capacity() / SCARCE_SHARE;
+    }
+
+    private boolean isGivenUp(String name) {
+        return name.startsWith(ownDrafts) && !draftsInUse.contains(name);
     }
 }

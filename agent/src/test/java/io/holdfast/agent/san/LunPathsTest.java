@@ -30,6 +30,24 @@ class LunPathsTest {
         assertThat(paths.last()).containsExactly(path(1, true), path(2, false));
     }
 
+    @Test
+    void aLostCommandWaitsForItsTimeOutAndTheErrorHandler(@TempDir Path sys) throws IOException {
+        port(sys, 1, "8:16", "1");
+        Files.writeString(sys.resolve("dev/block/8:16/device/timeout"), "30\n");
+        Path deadline =
+                Files.createDirectories(sys.resolve("class/scsi_host/host1")).resolve("eh_deadline");
+        Files.writeString(deadline, "off\n");
+        assertThat(LunPaths.read("8:16 A 0", sys).getPauseMillis()).isEqualTo(30_000);
+        Files.writeString(deadline, "5\n");
+        assertThat(LunPaths.read("8:16 A 0", sys).getPauseMillis()).isEqualTo(35_000);
+
+        Path sas = Files.createDirectories(sys.resolve("devices/host2/port-2:0/end_device-2:0/target2:0:0/2:0:0:1"));
+        Files.writeString(sas.resolve("timeout"), "20\n");
+        Files.createSymbolicLink(
+                Files.createDirectories(sys.resolve("dev/block/8:32")).resolve("device"), sas);
+        assertThat(LunPaths.read("8:32 A 0", sys).getPauseMillis()).isEqualTo(20_000);
+    }
+
     private static LunPath path(int number, boolean up) {
         return LunPath.newBuilder()
                 .setFrom("0x100" + number)

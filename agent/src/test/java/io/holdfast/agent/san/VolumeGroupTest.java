@@ -94,6 +94,31 @@ class VolumeGroupTest {
         assertThat(change.get()).isTrue();
     }
 
+    @Test
+    void aDeviceIsDiscardedInStepsWhateverItBears() throws IOException {
+        Path device = group.device();
+        assertThat(group.host(0).lvm.layOut()).isEmpty();
+        long last = VolumeGroup.deviceBytes(device) - 512;
+        byte[] data = new byte[512];
+        data[7] = 1;
+        try (FileLeaseArea lun = new FileLeaseArea(device)) {
+            lun.write(last, data, LeaseArea.Durability.FLUSHED);
+            assertThat(Discards.takenBy(device)).isTrue();
+            Discards discards = new Discards();
+
+            assertThat(discards.step(device)).isFalse();
+            assertThat(lun.read(0, 4096)).containsOnly(0);
+            assertThat(lun.read(last, 512)).isEqualTo(data);
+
+            int steps = 2;
+            while (!discards.step(device)) {
+                steps++;
+            }
+            assertThat(steps).as("one for each GiB").isEqualTo(8);
+            assertThat(lun.read(last, 512)).containsOnly(0);
+        }
+    }
+
     private static void claim(GroupKills.Host host) throws IOException {
         GroupClaim claim = Objects.requireNonNull(host.claim());
         host.use(area -> {
