@@ -27,6 +27,7 @@ osd_pool_default_pg_autoscale_mode = off
 paxos_propose_interval = 0.05
 # These outrank the short times that the monitor tells its clients: a busy test machine must not lose an OSD.
 osd_heartbeat_grace = 60
+osd_op_thread_timeout = 60
 mon_lease = 5
 mon_election_timeout = 5
 osd_mon_report_interval = 1
@@ -62,9 +63,10 @@ ceph-mon -i a </dev/null >mon.out 2>&1
   done
   echo 'osd pool create vms 12 12 replicated --size 3'
   echo 'osd pool create pair 1 1 replicated --size 2'
-  echo 'config set global osd_heartbeat_grace 1'
+  echo 'config set global osd_heartbeat_grace 0'
+  echo 'config set osd osd_op_thread_timeout 1'
   echo 'config set global mon_lease 0.25'
-  echo 'config set mon mon_election_timeout 0.5'
+  echo 'config set mon mon_election_timeout 0.25'
   echo 'config set mon paxos_propose_interval 0'
   echo 'config set osd osd_mon_report_interval 0'
   echo 'config set osd mon_client_ping_timeout 3'

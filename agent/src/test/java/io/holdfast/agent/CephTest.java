@@ -245,7 +245,7 @@ class CephTest {
         CephStatus status = result.getCephStatus();
         assertThat(status.getReplicas()).as(result.getMessage()).isEqualTo(3);
         assertThat(status.getFailureDomain()).isEqualTo("host");
-        assertThat(status.getPauseMillis()).as("the grace and the peering").isEqualTo(3000);
+        assertThat(status.getPauseMillis()).as("a hanging disk and the peering").isEqualTo(3000);
         assertThat(status.getStorageHostIdsList()).isEmpty();
         assertThat(status.getOsdsList()).extracting(CephOsd::getHost).containsExactly("store0", "store1", "store2");
         assertThat(status(POOL.toBuilder().setUser("weak")).getMessage()).contains("osd blocklist", "lacks the right");

@@ -16,9 +16,6 @@ final class CephCreate {
     static final String FOOTER =
             "%nIt reaches the hosts by ssh as root. After an interruption, type the same command again.";
 
-    /** The pause that the settings of ceph-host.sh give is estimated at 6.1 s; see LeaseProfile.survivedPauseMillis. */
-    private static final int LEAST_LOSS_MILLIS = 10_000;
-
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
 
     @Parameters(index = "0", paramLabel = "KIND", description = "ceph")
@@ -45,10 +42,6 @@ final class CephCreate {
         checkOptions(root);
         List<JsonNode> views = disks.views(root, session);
         String clusterId = Json.string(views.getFirst(), "cluster", "id");
-        JsonNode cluster = session.api().read(ApiClient.path("clusters", clusterId));
-        if (cluster.at("/lease/lossMillis").asInt() < LEAST_LOSS_MILLIS) {
-            plan.refuse("ceph.lease", Json.string(cluster, "name"));
-        }
         CephCluster ceph = new CephCluster(session, root::environment, plan, name);
         disks.check(views, clusterId, ceph, plan);
         CephHost seed = ceph.seed();

@@ -9,6 +9,7 @@ admin=/etc/ceph/ceph.client.admin.keyring
 mark=/etc/ceph/holdfast-member
 lib=/var/lib/ceph
 pool=holdfast
+noout=holdfast-ceph-noout.service
 
 # Only these lines are answers; ssh and Ceph print others.
 say() { printf '\n= %s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')"; }
@@ -200,18 +201,20 @@ add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
   start mgr "$1" true
 }
 
+# The grace outlasts a bond's change of 3 s with TCP's retries. An OSD gives up after six false deaths in ten minutes.
 tune() { # A setting that a person has made stays as it is.
   ceph config assimilate-conf -i /dev/stdin <<X
 [global]
 auth_allow_insecure_global_id_reclaim = false
 osd_heartbeat_interval = 1
-osd_heartbeat_grace = 2
+osd_heartbeat_grace = 10
+osd_op_thread_timeout = 10
 osd_mon_report_interval = 1
 mon_osd_adjust_heartbeat_grace = false
 mon_osd_adjust_down_out_interval = false
-mon_lease = 1
+mon_lease = 2
 mon_lease_renew_interval_factor = 0.5
-mon_election_timeout = 1
+mon_election_timeout = 2
 mon_tick_interval = 1
 mon_client_hunt_interval = 1
 mon_client_ping_interval = 1
@@ -250,6 +253,37 @@ X
   systemctl daemon-reload
 }
 
+# A host that is shut down in order is expected back, so Ceph shall not move its data. One that dies sets no flag.
+install_noout() { # HOST
+  put /etc/ceph/holdfast-noout 755 <<'X'
+#!/bin/sh
+# holdfast-noout on|off HOST: keeps Ceph from giving this host's OSDs up while the host is shut down.
+ceph() { timeout 15 ceph "$@"; }
+if [ "$1" = on ]; then ceph osd set-group noout "$2"; exit; fi
+# Without the flag, an OSD that has been down for ten minutes is given up at once. So the OSDs get time to start.
+for _ in $(seq 120); do
+  if down=$(ceph osd tree down) && ! echo "$down" | awk -v host="$2" '$3 == "host" && $4 == host { f = 1 } END { exit !f }'; then
+    break
+  fi
+  sleep 5
+done
+until ceph osd unset-group noout "$2"; do sleep 5; done
+X
+  put /etc/systemd/system/$noout 644 <<X
+[Unit]
+Description=Keeps Ceph from moving this host's data while the host is shut down
+After=network-online.target ceph-mon.target ceph-osd.target
+[Service]
+RemainAfterExit=yes
+ExecStart=/etc/ceph/holdfast-noout off $1
+ExecStop=-/etc/ceph/holdfast-noout on $1
+[Install]
+WantedBy=multi-user.target
+X
+  systemctl daemon-reload
+  systemctl enable --quiet --now $noout
+}
+
 osd_is_up() { ceph osd dump | grep -q "^osd\.$1 up"; }
 
 format_disk() { # DISK
@@ -286,6 +320,7 @@ add_disk() { # DISK. It looks again, because a person may have thought about the
   folder=$(folder_of "$uuid")
   install_disk_finder
   start osd "${folder##*-}" osd_is_up "${folder##*-}"
+  install_noout "$(cut -d' ' -f2 $mark)"
 }
 
 make_pool() {
@@ -319,6 +354,10 @@ forget_host() { # HOST
 
 leave() { # HOST
   alone
+  # The script goes first: the unit's stop would set the flag.
+  rm -f /etc/ceph/holdfast-noout
+  [ ! -e /etc/systemd/system/$noout ] || systemctl disable --quiet --now $noout
+  rm -f /etc/systemd/system/$noout
   stop mgr "$1"
   stop mon "$1"
   rm -f $admin $conf $mark

@@ -44,7 +44,6 @@ class CephBuildTest {
             server.text("GET /hosts/host" + number, 200, hosts.getLast());
         }
         server.text("GET /hosts", 200, "{\"items\":" + hosts + "}")
-                .text("GET /clusters/c", 200, json("{'lease':{'lossMillis':40000}}"))
                 .text("GET /datastores", 200, "{}")
                 .text("POST /datastores", 201, "{}")
                 .text(
@@ -95,8 +94,7 @@ class CephBuildTest {
         answer("survey1", "= release");
         answer("survey2", "= member foreign");
         answer("survey3", "= /dev/sdb data");
-        server.text("GET /clusters/c", 200, json("{'lease':{'lossMillis':5000}}"));
-        refused(CREATE + " --yes", "host1 lacks Ceph", "host2 has files", "on host3 bears data", "--lease-profile");
+        refused(CREATE + " --yes", "host1 lacks Ceph", "host2 has files", "on host3 bears data");
     }
 
     @Test

@@ -259,7 +259,7 @@ final class StorageTrials {
         CephServer ceph = lab.ceph();
         if (first) {
             leaseOfARealCeph();
-            // The times of a Ceph that Holdfast has built (ceph-host.sh).
+            // A short grace, so that the pause shows what comes on top of it.
             String times = "--osd_heartbeat_interval=1 --osd_heartbeat_grace=2 --mon_osd_adjust_heartbeat_grace=false";
             // An OSD gives up when it has been marked down five times within ten minutes.
             ceph.administer("ceph tell osd.2 injectargs --osd_max_markdown_count=1000");

@@ -98,8 +98,10 @@ public final class CephState {
     private static long pauseMillis(Rados rados) throws IOException {
         double grace = seconds(rados, "osd", "osd_heartbeat_grace");
         double leaderMissed = 2 * seconds(rados, "mon", "mon_lease");
+        // An OSD whose disk hangs goes on answering heartbeats for this long.
+        double diskMissed = seconds(rados, "osd", "osd_op_thread_timeout");
         // OSDs wait for the grace while the monitors elect. The report, the new map and the peering follow.
-        double steps = Math.max(grace, leaderMissed + seconds(rados, "mon", "mon_election_timeout"))
+        double steps = Math.max(diskMissed + grace, leaderMissed + seconds(rados, "mon", "mon_election_timeout"))
                 + seconds(rados, "osd", "osd_mon_report_interval")
                 + seconds(rados, "mon", "paxos_propose_interval")
                 + PEERING_SECONDS;
