@@ -22,6 +22,7 @@ public record AgentConfiguration(
         boolean migrationLiveEmulated,
         String libvirtUri,
         String watchdogPath,
+        String watchdogIdentity,
         int watchdogTimeoutMillis,
         Path stateDirectory,
         Path runDirectory,
@@ -38,6 +39,7 @@ public record AgentConfiguration(
     static final String MIGRATION_LIVE_EMULATED = "migration.live.emulated";
     static final String LIBVIRT_URI = "libvirt.uri";
     static final String WATCHDOG_PATH = "watchdog.path";
+    static final String WATCHDOG_IDENTITY = "watchdog.identity";
     static final String WATCHDOG_TIMEOUT = "watchdog.timeout.millis";
     static final String STATE_DIRECTORY = "state.dir";
     static final String RUN_DIRECTORY = "run.dir";
@@ -71,6 +73,7 @@ public record AgentConfiguration(
                 keys.flag(MIGRATION_LIVE_EMULATED, false),
                 keys.uri(LIBVIRT_URI, "qemu:///system"),
                 keys.fileOrNone(WATCHDOG_PATH, "/dev/watchdog"),
+                keys.take(WATCHDOG_IDENTITY, ""),
                 keys.number(WATCHDOG_TIMEOUT, 0),
                 keys.file(STATE_DIRECTORY, "/var/lib/holdfast"),
                 keys.file(RUN_DIRECTORY, "/run/holdfast"),
@@ -94,6 +97,10 @@ public record AgentConfiguration(
         properties.setProperty(MIGRATION_LIVE_EMULATED, Boolean.toString(migrationLiveEmulated));
         properties.setProperty(LIBVIRT_URI, libvirtUri);
         properties.setProperty(WATCHDOG_PATH, watchdogPath);
+        if (!watchdogIdentity.isEmpty()) {
+            // An older agent refuses the key.
+            properties.setProperty(WATCHDOG_IDENTITY, watchdogIdentity);
+        }
         properties.setProperty(WATCHDOG_TIMEOUT, Integer.toString(watchdogTimeoutMillis));
         properties.setProperty(STATE_DIRECTORY, stateDirectory.toString());
         properties.setProperty(RUN_DIRECTORY, runDirectory.toString());

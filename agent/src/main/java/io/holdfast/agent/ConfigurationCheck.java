@@ -143,6 +143,7 @@ final class ConfigurationCheck {
         same(AgentConfiguration.RUN_DIRECTORY, present, AgentConfiguration::runDirectory);
         same(AgentConfiguration.BOOT_ID_FILE, present, AgentConfiguration::bootIdFile);
         same(AgentConfiguration.WATCHDOG_PATH, present, AgentConfiguration::watchdogPath);
+        same(AgentConfiguration.WATCHDOG_IDENTITY, present, AgentConfiguration::watchdogIdentity);
     }
 
     private void same(String key, AgentConfiguration present, Function<AgentConfiguration, Object> value) {

@@ -81,7 +81,7 @@ final class ConfigurationKeys {
         return value;
     }
 
-    private String take(String key, String otherwise) {
+    String take(String key, String otherwise) {
         known.add(key);
         String value = rest.remove(key);
         return value == null ? otherwise : value;

@@ -70,7 +70,8 @@ public final class KeeperMain {
         LeaseKeeper keeper = new LeaseKeeper(
                 host,
                 LeaseAreas.real(settings.hostId()),
-                new WatchdogDevice(settings.watchdogPath(), settings.watchdogTimeoutMillis()));
+                new WatchdogDevice(
+                        settings.watchdogPath(), settings.watchdogIdentity(), settings.watchdogTimeoutMillis()));
         keeper.start();
         return keeper;
     }

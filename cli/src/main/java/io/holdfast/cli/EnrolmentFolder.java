@@ -40,7 +40,13 @@ final class EnrolmentFolder {
     }
 
     void write(JsonNode enrolment) throws IOException {
-        write("agent.properties", Json.string(enrolment, "agentProperties"));
+        write(enrolment, "");
+    }
+
+    /** {@code ownSettings}: lines for the agent that only its server knows. */
+    void write(JsonNode enrolment, String ownSettings) throws IOException {
+        String settings = Json.string(enrolment, "agentProperties");
+        write("agent.properties", ownSettings.isEmpty() ? settings : settings.stripTrailing() + "\n" + ownSettings);
         write("ca.pem", Json.string(enrolment, "ca"));
         write("certificate.pem", Json.string(enrolment, "certificate"));
         write("key.pem", Json.string(enrolment, "key"));

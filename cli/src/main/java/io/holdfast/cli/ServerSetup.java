@@ -8,6 +8,7 @@ import io.holdfast.cli.setup.Changes;
 import io.holdfast.cli.setup.Findings;
 import io.holdfast.cli.setup.NetworkCards;
 import io.holdfast.cli.setup.Server;
+import io.holdfast.cli.setup.WatchdogChoice;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -218,7 +219,7 @@ final class ServerSetup {
         folder.checkEmpty();
         boolean admitted = false;
         try {
-            String watchdog = plan.findings().prepare(changes, plan.ports());
+            String watchdog = plan.findings().prepare(server, changes, plan.ports());
             session.terminal().line("  " + protection(watchdog));
             ObjectNode host = plan.host();
             BmcOnBoard bmc = plan.findings().bmc().orElse(null);
@@ -234,7 +235,7 @@ final class ServerSetup {
                     "systemctl stop holdfast-agent.service holdfast-agentd.service holdfast-keeper.service 2>/dev/null\nrm -f "
                             + FILES.stream().map(file -> FOLDER + "/" + file).collect(Collectors.joining(" "))
                             + " /var/lib/holdfast/agent.properties");
-            folder.write(enrolment);
+            folder.write(enrolment, WatchdogChoice.setting(watchdog));
             awaitConnected(name, admission);
         } catch (IOException | RuntimeException failure) {
             takeBack(admitted ? name : null, admission);
@@ -247,7 +248,7 @@ final class ServerSetup {
         if (watchdog.isEmpty()) {
             return word("setup.watchdog.none");
         }
-        boolean software = watchdog.equals("softdog") || watchdog.equals("Software Watchdog");
+        boolean software = watchdog.equals("Software Watchdog");
         return word(software ? "setup.watchdog.software" : "setup.watchdog.hardware", watchdog);
     }
 

@@ -171,7 +171,7 @@ class ServerSetupTest {
     @Test
     void thePortsOfTheManagerStayOpenWhenTheServerIsAHostNoMore() throws IOException {
         Findings findings = Findings.of(server.server());
-        findings.prepare(new Changes(server.server()), List.of(7420));
+        findings.prepare(server.server(), new Changes(server.server()), List.of(7420));
         findings.openForManager(server.server(), List.of(7443, 7433));
 
         assertThat(root.resolve(Changes.NOTES.substring(1)))

@@ -26,10 +26,14 @@ final class SmallVm implements AutoCloseable {
 
     /** The same with more arguments for its script: memory, network cards and drives. */
     SmallVm(Programs programs, List<String> arguments) {
+        this(programs, programs.home().resolve(".tools/lab/guest"), arguments);
+    }
+
+    /** The same with another kernel. */
+    SmallVm(Programs programs, Path guest, List<String> arguments) {
         Path tools = programs.home().resolve(".tools/lab");
         String script = tools.resolve("guest-source/small-vm.sh").toString();
-        List<String> command =
-                new ArrayList<>(List.of("bash", script, tools.resolve("guest").toString()));
+        List<String> command = new ArrayList<>(List.of("bash", script, guest.toString()));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,22 +25,59 @@ class WatchdogDeviceTest {
         assertThat(WatchdogDevice.identityIn(devices, "/run/lab/fifo")).isEmpty();
     }
 
+    /** Like systemd's, in this process: the descriptor simply stays open. */
+    private static final class Store implements DescriptorStore {
+        private boolean present = true;
+        private OptionalInt kept = OptionalInt.empty();
+
+        @Override
+        public OptionalInt inherited() {
+            return kept;
+        }
+
+        @Override
+        public boolean keep(int descriptor) {
+            kept = present ? OptionalInt.of(descriptor) : kept;
+            return present;
+        }
+
+        @Override
+        public void release() {
+            kept = OptionalInt.empty();
+        }
+    }
+
+    private final Store store = new Store();
+    private final AtomicInteger seconds = new AtomicInteger(60);
+    private final AtomicInteger timesSet = new AtomicInteger();
+
+    private Path plug(int number, String identity) throws IOException {
+        Path told = Files.createDirectories(devices.resolve("sys/class/watchdog/watchdog" + number));
+        Files.writeString(told.resolve("identity"), identity + "\n");
+        return Files.createFile(Files.createDirectories(devices.resolve("dev")).resolve("watchdog" + number));
+    }
+
     /** A driver that begins with a minute, and refuses times below its least one. */
-    private WatchdogDevice withDriver(int leastSeconds) throws IOException {
-        AtomicInteger seconds = new AtomicInteger(60);
-        return new WatchdogDevice(Files.createFile(devices.resolve("device")).toString(), 0, (file, request, value) -> {
+    private WatchdogDevice withDriver(String path, String identity, int leastSeconds) {
+        WatchdogDevice.Control driver = (file, request, value) -> {
             if (value >= leastSeconds) {
                 seconds.set(value);
+                timesSet.incrementAndGet();
             } else if (value > 0) {
                 throw new LibC.NativeException("ioctl", LibC.EINVAL);
             }
             return seconds.get();
-        });
+        };
+        return new WatchdogDevice(path, identity, 0, new WatchdogDevice.Kernel(devices, driver, store));
+    }
+
+    private WatchdogDevice withDriver(String identity, int leastSeconds) throws IOException {
+        return withDriver(plug(0, identity).toString(), "", leastSeconds);
     }
 
     @Test
     void anArmedWatchdogTakesTheTimeOfAnotherLeaseProfile() throws IOException {
-        WatchdogDevice device = withDriver(1);
+        WatchdogDevice device = withDriver("HPE iLO2+ HW Watchdog Timer", 1);
         device.feed(6000);
         device.feed(3000);
         assertThat(device.timeoutMillis()).isEqualTo(3000);
@@ -47,9 +86,84 @@ class WatchdogDeviceTest {
 
     @Test
     void aWatchdogThatRefusesTheTimeIsReportedWithItsOwn() throws IOException {
-        WatchdogDevice device = withDriver(30);
+        WatchdogDevice device = withDriver("wdat_wdt", 30);
         device.feed(6000);
         assertThat(device.timeoutMillis()).isEqualTo(60_000);
         device.disarm();
+    }
+
+    @Test
+    void intelsTimerIsAskedForHalfButNoLessThanItTakesAndCountsTwice() throws IOException {
+        WatchdogDevice device = withDriver("iTCO_wdt", 3);
+        device.feed(8000);
+        assertThat(seconds).hasValue(4);
+        assertThat(device.timeoutMillis()).isEqualTo(8000);
+        device.feed(3000);
+        assertThat(seconds).hasValue(3);
+        assertThat(device.timeoutMillis()).isEqualTo(6000);
+        device.disarm();
+    }
+
+    @Test
+    void theNextKeeperTakesTheWatchdogOverWithoutFeedingIt() throws IOException {
+        Path file = plug(0, "iTCO_wdt");
+        withDriver(file.toString(), "", 3).feed(6000);
+
+        WatchdogDevice next = withDriver(file.toString(), "", 3);
+
+        assertThat(next.armed()).isTrue();
+        assertThat(next.timeoutMillis()).isEqualTo(6000);
+        assertThat(timesSet).as("setting the time feeds").hasValue(1);
+        assertThat(file).hasContent(".");
+        next.feed(6000);
+        next.disarm();
+        assertThat(file).as("written through the former descriptor").hasContent("..V");
+        assertThat(store.inherited()).as("only the last close disarms").isEmpty();
+    }
+
+    @Test
+    void withoutAStoreTheFeedAtTheKeepersDeathIsCounted() throws IOException {
+        store.present = false;
+        WatchdogDevice device = withDriver("Software Watchdog", 1);
+        device.feed(3000);
+        assertThat(seconds).hasValue(3);
+        assertThat(device.timeoutMillis()).isEqualTo(6000);
+        device.disarm();
+    }
+
+    @Test
+    void theIdentityChoosesTheDeviceAndNoOtherStandsIn() throws IOException {
+        Path alarmOnly = plug(0, "iamt_wdt");
+        WatchdogDevice device = withDriver(WatchdogDevice.FIRST, "Software Watchdog", 1);
+        device.feed(3000);
+        assertThat(device.armed()).isFalse();
+
+        Path software = plug(1, "Software Watchdog");
+        device.feed(3000);
+
+        assertThat(device.path()).isEqualTo(software.toString());
+        assertThat(software).hasContent(".");
+        assertThat(alarmOnly).isEmptyFile();
+        device.disarm();
+    }
+
+    @Test
+    void aPathOfItsOwnWinsOverTheIdentity() throws IOException {
+        plug(0, "iTCO_wdt");
+        Path named = plug(1, "Software Watchdog");
+        WatchdogDevice device = withDriver(named.toString(), "iTCO_wdt", 1);
+        device.feed(3000);
+        assertThat(named).hasContent(".");
+        device.disarm();
+    }
+
+    @Test
+    void onlyADescriptorThatWasMeantForThisProcessIsInherited() {
+        Map<String, String> passed = Map.of("LISTEN_PID", "7", "LISTEN_FDNAMES", "other:watchdog");
+        assertThat(new DescriptorStore.Systemd("watchdog", passed, 7).inherited())
+                .hasValue(4);
+        assertThat(new DescriptorStore.Systemd("watchdog", passed, 8).inherited())
+                .isEmpty();
+        assertThat(new DescriptorStore.Systemd("watchdog", Map.of(), 7).keep(3)).isFalse();
     }
 }

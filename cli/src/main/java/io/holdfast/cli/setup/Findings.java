@@ -45,13 +45,13 @@ public record Findings(
         }
     }
 
-    /** Turns on what was found off, and opens these ports; the name of the watchdog's driver if one was loaded. */
-    public String prepare(Changes changes, List<Integer> ports) throws IOException {
+    /** Turns on what was found off, and opens these ports; the name of the watchdog, if one works. */
+    public String prepare(Server server, Changes changes, List<Integer> ports) throws IOException {
         for (Optional<Change> change : List.of(clock.change(), firewall.change(ports))) {
             if (change.isPresent()) {
                 changes.make(change.get());
             }
         }
-        return watchdog.ready().isEmpty() ? watchdog.loaded(changes.make(watchdog.change())) : watchdog.ready();
+        return watchdog.prepare(server, changes);
     }
 }

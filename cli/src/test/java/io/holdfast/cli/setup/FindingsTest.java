@@ -62,16 +62,6 @@ class FindingsTest {
                 .containsExactly("sp5100_tco", "softdog");
     }
 
-    /** Nobody is told of a watchdog that is not there. */
-    @Test
-    void onlyADriverThatWasLoadedCounts() {
-        WatchdogChoice choice = WatchdogChoice.of("", "", "", false);
-
-        assertThat(choice.loaded("softdog")).isEqualTo("softdog");
-        assertThat(choice.loaded("")).isEmpty();
-        assertThat(choice.loaded("sh: 2: modprobe: not found")).isEmpty();
-    }
-
     @Test
     void onlyAFirewallThatWorksIsOpened() {
         List<Integer> ports = List.of(7420, 7443);

@@ -57,7 +57,7 @@ mount --bind -o ro kernel share/run
 virtiofsd --socket-path=/run/files -o source=/run/share -o cache=always -o sandbox=chroot </dev/null 2>virtiofsd.log &
 until [ -S files ]; do kill -0 $! && sleep 0.05 || exit; done
 qemu-system-x86_64 -machine q35,memory-backend=memory -accel tcg -cpu max -nodefaults -display none -no-reboot \
-  "${cards[@]}" \
+  -global ICH9-LPC.noreboot=false "${cards[@]}" \
   -m "$memory" -object "memory-backend-memfd,id=memory,size=$memory,share=on" \
   -kernel "$guest/vmlinux" -initrd initrd -append 'console=ttyS0 quiet cryptomgr.notests mitigations=off panic=-1' \
   -chardev socket,id=files,path=files -device vhost-user-fs-pci,chardev=files,tag=machine \
