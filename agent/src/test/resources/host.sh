@@ -2,7 +2,8 @@
 # host.sh DIR [N]: process 1 of a test host in namespaces of its own (the caller made them with unshare). Storage server, libvirtd and the way
 # to the manager run below it, so that killing it ends everything. DIR holds disk.img (LUN 1), leases.img (LUN 2), manager.sock, cache/.
 # With N it is host N of several: the storage server is elsewhere, and the test puts in the cables s0 (storage) and m0 (management).
-# Commands come as lines on standard input: cut, join (the storage cable), libvirtd-stop, libvirtd-start, link-stop, link-start.
+# Commands come as lines on standard input: cut, join (the storage cable), libvirtd-stop, libvirtd-start, link-stop, link-start,
+# freezer (lets the keeper park guests).
 set -e
 dir=$1 n=${2:-}
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -58,7 +59,7 @@ else
   tgtadm --lld iscsi --mode logicalunit --op new --tid 1 --lun 2 --backing-store "$dir/leases.img"
   tgtadm --lld iscsi --mode target --op bind --tid 1 --initiator-address ALL
 fi
-libvirtd_start() { /usr/sbin/libvirtd </dev/null >"$dir/libvirtd.log" 2>&1 & libvirtd=$!; }
+libvirtd_start() { "$@" /usr/sbin/libvirtd </dev/null >"$dir/libvirtd.log" 2>&1 & libvirtd=$!; }
 link_start() { setsid socat TCP-LISTEN:7443,bind=127.0.0.1,fork,reuseaddr "UNIX-CONNECT:$dir/manager.sock" </dev/null 2>/dev/null & link=$!; }
 libvirtd_start
 link_start
@@ -70,6 +71,12 @@ while read -r command; do
     join) nsenter -t "$storage" -n ip link set t0 up ;;
     libvirtd-stop) kill -KILL $libvirtd ;;
     libvirtd-start) libvirtd_start ;;
+    freezer) # Libvirtd must not see the control groups: the guests of several hosts would get the same one.
+      kill -KILL $libvirtd
+      wait $libvirtd || true
+      mount -t cgroup2 none /sys/fs/cgroup
+      libvirtd_start unshare --mount sh -c 'umount /sys/fs/cgroup && exec "$0"'
+      ;;
     link-stop) kill -KILL -- -$link ;;
     link-start) link_start ;;
   esac

@@ -68,19 +68,19 @@ import io.holdfast.agent.vm.MigrationTarget;
 import io.holdfast.agent.vm.PeerTunnels;
 import io.holdfast.agent.vm.Results;
 import io.holdfast.agent.vm.RunEnds;
+import io.holdfast.agent.vm.StorageWaits;
 import io.holdfast.agent.vm.ThinDisks;
 import io.holdfast.agent.vm.VmCommands;
+import io.holdfast.agent.vm.Waking;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Arbiter;
 import io.holdfast.protocol.agent.Command;
-import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.EndCause;
-import io.holdfast.protocol.agent.Network;
+import io.holdfast.protocol.agent.Grant;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.UplinkStatus;
 import io.holdfast.protocol.agent.VmCopy;
 import io.holdfast.protocol.agent.Welcome;
-import io.holdfast.protocol.lease.InitiatorName;
 import io.holdfast.protocol.lease.MailboxRecord;
 import io.holdfast.protocol.lease.PlaneView;
 import java.io.IOException;
@@ -91,7 +91,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,7 +101,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVirtConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
-    private static final int DEFAULT_REPORT_MILLIS = 500;
     /** Of qemu:///system. */
     private static final Path LIBVIRT_SOCKET = Path.of("/run/libvirt/libvirt-sock");
 
@@ -112,7 +110,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final WelcomeMemory welcomes;
     private final RunJournal journal;
     private final LocalRuns localRuns = new LocalRuns();
-    private final HungLibvirtd libvirtd = new HungLibvirtd(localRuns);
+    private final HungLibvirtd libvirtd;
     private final ProcessWatch watch = new ProcessWatch();
     private final HostFacts facts = new HostFacts();
     private final boolean kvm = HostFacts.kvmUsable();
@@ -138,6 +136,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final Links networkLinks = new Links();
     private final ManagementInterfaces managementInterfaces;
     private final VmCommands vms;
+    private final Waking waking;
     private final LiveSnapshots snapshots;
     private final BackupJobs backups;
     private final Devices devices;
@@ -191,17 +190,25 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 new ManagerMemory(configuration.stateDirectory()),
                 this::link,
                 welcomes::last);
-        reporter = new Reporter(this::report, links.all(), this::reportMillis);
+        reporter = new Reporter(this::report, links.all(), welcomes::reportMillis);
         HostProcesses processes = new HostProcesses(configuration.hostId());
         ends = new RunEnds(
                 processes, localRuns, journal, watch, endWorkers, welcomes::storagePort, keeper, this::changed);
         adoption = new Adoption(processes, localRuns, journal, ends, boot.bootId());
         leases = new Leases(configuration.hostId(), machine.mark(), areas, keeper, this);
-        status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases);
+        StorageWaits waits = new StorageWaits(leases);
+        libvirtd = new HungLibvirtd(localRuns, waits::excused);
         hypervisor = new LibVirtConnection(configuration.libvirtUri(), this);
-        ioErrors = new IoErrors(localRuns, hypervisor, leases::held, Workers.bounded("io-error", 4), this::changed);
+        ioErrors = new IoErrors(
+                localRuns,
+                hypervisor,
+                leases::storageHeld,
+                waits::frozen,
+                Workers.bounded("io-error", 4),
+                this::changed);
         inventory = new Inventory(processes, localRuns, adoption, ends, hypervisor, ioErrors, this::changed);
-        heartbeats = new GuestHeartbeats(localRuns, hypervisor, Workers.bounded("guest", 4), this::changed);
+        heartbeats = new GuestHeartbeats(
+                localRuns, hypervisor, waits::frozen, waits::excused, Workers.bounded("guest", 4), this::changed);
         managementInterfaces = new ManagementInterfaces(links::addresses);
         VolumeGroups groups = new VolumeGroups(configuration.hostId() + machine.mark(), leases, welcomes::last);
         VmCommands.Parts parts = new VmCommands.Parts(
@@ -219,6 +226,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::environment,
                 this::changed);
         vms = new VmCommands(parts);
+        waking = new Waking(parts, welcomes::last);
+        status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
         backups = new BackupJobs(
                 parts,
@@ -245,7 +254,10 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         mailbox = new Mailbox(epochs, welcomes, this::memory, vms, mailWorkers, this::changed);
         datastores = new DatastoreCommands(leases, areas, groups, welcomes::last);
         ceph = new CephCommands(
-                configuration.hostId(), welcomes::last, localRuns::anyAliveOn, id -> admitted && !leases.held(id));
+                configuration.hostId(),
+                welcomes::last,
+                localRuns::anyAliveOn,
+                id -> admitted && !leases.storageHeld(id));
         disks = new DiskInspection(configuration.hostId(), groups);
         volumes = new VolumeFiles(disks, () -> welcomes.last().getDatastoresList());
         mirrors = new DiskMirrors(
@@ -442,6 +454,11 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     }
 
     @Override
+    public void granted(Grant grant) {
+        leases.grants().received(grant, boot.bootId(), epochs.highest());
+    }
+
+    @Override
     public void linkChanged() {
         reporter.now();
     }
@@ -455,6 +472,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                         : new CommandDesk.Work(
                                 diskWorkers, start -> vms.start(start, backups.serve(start.getStartVm())));
             case STOP_VM -> new CommandDesk.Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
+            case WAKE_VM -> new CommandDesk.Work(graceWorkers, waking::wake);
             case FENCE_SELF -> new CommandDesk.Work(endWorkers, vms::fenceSelf);
             case ACKNOWLEDGE_ENDED -> new CommandDesk.Work(endWorkers, vms::acknowledge);
             case READ_VM_COPY -> new CommandDesk.Work(probeWorkers, copies::read);
@@ -478,14 +496,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
-            case OPEN_SCREEN,
-                    RECEIVE_VOLUME,
-                    SEND_VOLUME,
-                    COPY_VOLUME,
-                    CONVERT_GUEST,
-                    BACKUP_WORK,
-                    WAKE_VM,
-                    KIND_NOT_SET ->
+            case OPEN_SCREEN, RECEIVE_VOLUME, SEND_VOLUME, COPY_VOLUME, CONVERT_GUEST, BACKUP_WORK, KIND_NOT_SET ->
                 new CommandDesk.Work(
                         Runnable::run,
                         c -> Results.refused(
@@ -552,25 +563,14 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         reporter.now();
     }
 
-    private int reportMillis() {
-        int millis = welcomes.last().getReportIntervalMillis();
-        return millis > 0 ? millis : DEFAULT_REPORT_MILLIS;
-    }
-
     private DomainXml.Environment environment() {
-        Welcome welcome = welcomes.last();
-        return new DomainXml.Environment(
-                configuration.hostId(),
-                kvm,
-                configuration.emulator(),
-                InitiatorName.of(configuration.hostId()),
-                welcome.getDatastoresList().stream().collect(Collectors.toMap(Datastore::getDatastoreId, d -> d)),
-                welcome.getNetworksList().stream().collect(Collectors.toMap(Network::getName, Network::getBridge)));
+        return DomainXml.Environment.of(configuration.hostId(), kvm, configuration.emulator(), welcomes.last());
     }
 
     private Report report() {
         EpochMemory.Heard heard = epochs.heard();
         Report.Builder report = Report.newBuilder()
+                .setSentNanos(LibC.bootNanos())
                 .addAllUplinks(ReportContent.uplinks(welcomes.last(), networkLinks))
                 .addAllManagementUplinks(managementInterfaces.names().stream()
                         .map(name -> ReportContent.uplink(name, "", networkLinks))
@@ -588,7 +588,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         vms.addHardware(report);
         stateDisk.addTo(report);
         ReportContent.addLeases(report, leases, space, slots);
-        ReportContent.addVms(report, localRuns, journal, heartbeats, ioErrors, thinDisks);
+        ReportContent.addVms(report, localRuns, leases, journal, heartbeats, ioErrors, thinDisks);
         try {
             HostFacts.Load load = facts.load();
             report.setCpuLoadCores(load.cpuCores());

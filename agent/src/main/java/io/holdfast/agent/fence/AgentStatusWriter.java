@@ -9,6 +9,7 @@ import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
+import io.holdfast.agent.vm.Waking;
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
@@ -21,15 +22,22 @@ public final class AgentStatusWriter {
     private final LocalRuns localRuns;
     private final RunJournal journal;
     private final Leases leases;
+    private final Waking waking;
     private final ProcessId self;
 
     public AgentStatusWriter(
-            StatusBoard board, WelcomeMemory welcomes, LocalRuns localRuns, RunJournal journal, Leases leases) {
+            StatusBoard board,
+            WelcomeMemory welcomes,
+            LocalRuns localRuns,
+            RunJournal journal,
+            Leases leases,
+            Waking waking) {
         this.board = board;
         this.welcomes = welcomes;
         this.localRuns = localRuns;
         this.journal = journal;
         this.leases = leases;
+        this.waking = waking;
         int pid = (int) ProcessHandle.current().pid();
         self = ProcessId.newBuilder()
                 .setPid(pid)
@@ -70,11 +78,14 @@ public final class AgentStatusWriter {
                         .setRun(run.run())
                         .addAllDatastores(run.datastores())
                         .setProcess(ProcessId.newBuilder().setPid(run.pid()).setStartTicks(run.startTicks()))
+                        .setParkable(run.parkable() && leases.grants().leaderWakes())
+                        .addAllWake(waking.askedFor(run))
                         .setOwnershipIndex(journal.find(run.vmId(), run.run())
                                 .map(RunJournal.Entry::ownershipIndex)
                                 .orElse(RunJournal.NO_INDEX));
             }
         }
+        leases.grants().addTo(status);
         status.addAllRuns(leases.tools().living());
         journal.unacknowledgedEnds()
                 .forEach(end -> status.addEndedBuilder().setVmId(end.vmId()).setRun(end.run()));

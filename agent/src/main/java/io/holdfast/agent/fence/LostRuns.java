@@ -5,17 +5,23 @@ import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
 import io.holdfast.agent.vm.RunEnds;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.FrozenRun;
+import io.holdfast.protocol.agent.KeeperStatus;
 import io.holdfast.protocol.agent.RenewalStatus;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the runs that have lost their lease or their ownership. Usually the lease keeper has killed them already. But
- * only the agent can call off a run that has no process yet, and only the agent is left when the keeper has died.
+ * Ends the runs that have lost their lease or their ownership. Usually the lease keeper has parked or killed them
+ * already. But only the agent can call off a run that has no process yet, and only the agent is left when the keeper
+ * has died.
  */
 public final class LostRuns implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LostRuns.class);
@@ -27,8 +33,11 @@ public final class LostRuns implements Runnable {
     private final RunEnds ends;
     private final Runnable changed;
     private Set<String> held = Set.of();
+    private List<FrozenRun> frozen = List.of();
+    /** By VM: since when its run has had no lease, and the keeper has not frozen it. */
+    private Map<String, Long> lostSince = Map.of();
 
-    /** {@code changed} is run when a lease has been won or lost. */
+    /** {@code changed} is run when a lease has been won or lost, or a run parked or woken. */
     public LostRuns(KeeperView keeper, LocalRuns localRuns, RunEnds ends, Runnable changed) {
         this.keeper = keeper;
         this.localRuns = localRuns;
@@ -57,20 +66,43 @@ public final class LostRuns implements Runnable {
                 now.add(lease.getStatus().getDatastoreId());
             }
         }
-        if (!now.equals(held)) {
+        List<FrozenRun> parked = keeper.board().keeper().getFrozenList();
+        if (!now.equals(held) || !parked.equals(frozen)) {
             held = now;
+            frozen = parked;
             changed.run();
         }
+        Map<String, Long> stillLost = new HashMap<>();
         for (LocalRun run : runs) {
             if (run.phase() == LocalRun.Phase.REAPED) {
                 continue;
             }
-            keeper.killed(run.vmId(), run.run())
-                    .filter(end -> end.getEndCause() == EndCause.END_CAUSE_SUPERSEDED)
-                    .ifPresent(end -> ends.kill(run, end.getEndCause(), end.getDetail()));
-            if (!now.containsAll(run.datastores())) {
-                ends.kill(run, EndCause.END_CAUSE_SELF_FENCED, "killed on loss of a lease");
+            keeper.killed(run.vmId(), run.run()).ifPresent(end -> ends.kill(run, end.getEndCause(), end.getDetail()));
+            if (!now.containsAll(run.datastores()) && !inKeepersHands(run)) {
+                long at = keeper.bootNanos().getAsLong();
+                long since = lostSince.getOrDefault(run.vmId(), at);
+                stillLost.put(run.vmId(), since);
+                if (at - since >= patienceNanos(run)) {
+                    ends.kill(run, EndCause.END_CAUSE_SELF_FENCED, "killed on loss of a lease");
+                }
             }
         }
+        lostSince = stillLost;
+    }
+
+    private boolean inKeepersHands(LocalRun run) {
+        return keeper.frozen(run.vmId(), run.run())
+                .filter(each -> each.getParked() || !keeper.silent())
+                .isPresent();
+    }
+
+    /** A keeper that parks gets K to begin with it. */
+    private long patienceNanos(LocalRun run) {
+        KeeperStatus status = keeper.board().keeper();
+        boolean parks = run.parkable()
+                && keeper.board().agent().getLeaderWakes()
+                && status.getLeasesList().stream()
+                        .anyMatch(lease -> lease.getStatus().getTwoLegs());
+        return parks ? keeper.board().agent().getWelcome().getLease().getKillMillis() * 1_000_000L : 0;
     }
 }

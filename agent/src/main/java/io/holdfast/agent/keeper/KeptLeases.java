@@ -10,6 +10,7 @@ import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.KeeperStatus;
+import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
@@ -87,7 +88,9 @@ public final class KeptLeases implements AutoCloseable {
                 .map(Datastore::getDatastoreId)
                 .toList();
         for (String id : List.copyOf(held.keySet())) {
-            if (!wanted.contains(id) && !surroundings.vmsAlive(id)) {
+            if (!wanted.contains(id)
+                    && !surroundings.vmsAlive(id)
+                    && runs.on(id).isEmpty()) {
                 Held over = held.remove(id);
                 if (over != null) {
                     over.lease().close();
@@ -188,11 +191,13 @@ public final class KeptLeases implements AutoCloseable {
         });
     }
 
-    /** When the next lease is lost unless it is renewed; Long.MAX_VALUE when none is held. */
+    /** When the next lease or storage leg runs out unless it is renewed; Long.MAX_VALUE when none is held. */
     long nextLossNanos() {
         long next = Long.MAX_VALUE;
         for (Held h : held.values()) {
-            next = Math.min(next, h.lease().renewal().rule().lossNanos());
+            LeaseRule rule = h.lease().renewal().rule();
+            boolean renewed = rule.storageHeld(host.bootNanos().getAsLong());
+            next = Math.min(next, renewed ? rule.lastStartNanos() + rule.times().lossNanos() : rule.lossNanos());
         }
         return next;
     }
@@ -201,6 +206,20 @@ public final class KeptLeases implements AutoCloseable {
     public boolean held(String datastoreId) {
         Held h = held.get(datastoreId);
         return h != null && h.lease().renewal().held();
+    }
+
+    /** The storage leg holds there. */
+    boolean storageHeld(String datastoreId) {
+        return find(datastoreId).filter(LeaseRenewal::storageHeld).isPresent();
+    }
+
+    /** The storage leg of this generation holds. */
+    boolean storageHeld(LeaseGeneration meant) {
+        long now = host.bootNanos().getAsLong();
+        return find(meant.getDatastoreId())
+                .map(LeaseRenewal::rule)
+                .filter(rule -> rule.generation() == meant.getGeneration() && rule.storageHeld(now))
+                .isPresent();
     }
 
     @Override

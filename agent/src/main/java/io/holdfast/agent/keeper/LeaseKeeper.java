@@ -1,6 +1,7 @@
 package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.lease.GuardedTools;
+import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseAreas;
 import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.agent.state.RunJournal;
@@ -24,6 +25,7 @@ import io.holdfast.protocol.lease.SlotRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -31,13 +33,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The process on which the promise of the lease hangs (safety argument, section 4). It renews the leases
- * ({@link LeaseRenewal}), reads the ownership records ({@link OwnersLook}), kills VMs without a lease
+ * ({@link LeaseRenewal}), reads the ownership records ({@link OwnersLook}), parks or kills VMs without a lease
  * ({@link SelfFence}), and feeds the watchdog ({@link WatchdogFeeder}). It goes on while the agent is stopped, upgraded
  * or broken. Its own death is what the watchdog is for.
  */
 public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.Runs {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
     private static final long FOLLOW_NANOS = 200_000_000;
+    /** QEMU gives an iSCSI connection up after 15 s at the earliest. */
+    private static final long ORPHANS_NANOS = 2_000_000_000L;
     /** An agent posts with each report. After this silence, longer than a restart, the keeper speaks for the agent. */
     static final long AGENT_AWAY_NANOS = 10_000_000_000L;
     /** After this silence the agent is killed, so that systemd starts another one. No VM notices. */
@@ -49,12 +53,14 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final ProcessWatch watch = new ProcessWatch();
     private final LivingRuns runs;
     private final KeptLeases leases;
+    private final Parking parking;
     private final SelfFence fence;
     private final WatchdogFeeder feeder;
     private final List<Thread> threads = new ArrayList<>();
     private volatile Welcome welcome;
     private volatile boolean started;
     private volatile boolean stopping;
+    private long orphansNanos;
     private ProcessId killedAgent = ProcessId.getDefaultInstance();
 
     /** @throws IOException when another keeper runs, or the host's files can't be read */
@@ -69,7 +75,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         HostProcesses processes = new HostProcesses(host.hostId());
         runs = new LivingRuns(board::agent, () -> welcome, processes, watch);
         leases = new KeptLeases(host, areas, this, this);
-        fence = new SelfFence(leases, runs, this::changed, host.bootNanos());
+        parking = new Parking(board.keeper().getFrozenList(), () -> welcome, this::changed, host.bootNanos());
+        fence = new SelfFence(leases, runs, parking, this::changed, host.bootNanos());
         FormerIdentity former = new FormerIdentity(processes, watchdog);
         feeder = new WatchdogFeeder(
                 watchdog,
@@ -82,6 +89,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     public void start() throws IOException {
         daemon("vm-watch", watch);
         runs.search();
+        parking.review(runs.all());
         forgetLostLeases();
         leases.configure(welcome);
         feeder.feed();
@@ -95,6 +103,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
             while (!stopping) {
                 followAgent();
                 runs.settle();
+                preventOrphans();
                 LockSupport.parkNanos(FOLLOW_NANOS);
             }
         });
@@ -107,10 +116,10 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
 
     /** What the former keeper has lost stays lost, also if longer lease times have arrived since. */
     private void forgetLostLeases() throws IOException {
+        KeeperView before = new KeeperView(board, host.bootNanos());
         for (RenewalStatus former : board.keeper().getLeasesList()) {
             LeaseMemory memory = host.memory(former.getStatus().getDatastoreId());
-            boolean lost = !former.getStatus().getHeld()
-                    || former.getLossNanos() <= host.bootNanos().getAsLong();
+            boolean lost = !before.held(former.getStatus().getDatastoreId());
             if (lost
                     && memory.renewed()
                             .filter(last -> last.lastStartNanos() < former.getLossNanos())
@@ -139,6 +148,24 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         }
     }
 
+    /**
+     * While grants carry a lease, QEMU gives its connection up and dials again. The kernel would keep the old one with
+     * its writes: they could land after newer ones, and the run could neither be parked nor be proven to have ended.
+     */
+    private void preventOrphans() {
+        long now = host.bootNanos().getAsLong();
+        if (now - orphansNanos >= ORPHANS_NANOS) {
+            orphansNanos = now;
+            runs.all().stream()
+                    .filter(run -> !parking.holds(run)
+                            && !run.getDatastoresList().stream().allMatch(leases::storageHeld))
+                    .map(GuardedRun::getProcess)
+                    .filter(process -> process.getPid() != 0)
+                    .distinct()
+                    .forEach(process -> QemuProcesses.leaveNoOrphans(process.getPid(), process.getStartTicks()));
+        }
+    }
+
     /** An orderly stop touches no VM. The watchdog stays armed while one lives. */
     public void stop() {
         stopping = true;
@@ -164,6 +191,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                     .setWrittenNanos(host.bootNanos().getAsLong())
                     .setStopping(stopping)
                     .addAllKilled(fence.killed())
+                    .addAllFrozen(parking.list())
                     .setWatchdog(Watchdog.newBuilder()
                             .setArmed(watchdog.armed())
                             .setPath(watchdog.path())
@@ -176,7 +204,13 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
 
     @Override
     public boolean vmsAlive(String datastoreId) {
-        return runs.all().stream().anyMatch(run -> run.getDatastoresList().contains(datastoreId));
+        return runs.all().stream()
+                .anyMatch(run -> run.getDatastoresList().contains(datastoreId) && !parking.parked(run));
+    }
+
+    @Override
+    public OptionalLong granted(String datastoreId, long generation) {
+        return board.granted(datastoreId, generation);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.holdfast.protocol.lease.SlotRun;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,13 +49,18 @@ public final class LeaseRenewal implements OwnLease {
 
     /** The rest of the keeper, as a lease sees it. All methods return at once. */
     public interface Surroundings {
-        /** A VM process with a disk on this datastore lives, or may live. */
+        /** A VM process with a disk on this datastore lives, or may live, and is not parked. */
         boolean vmsAlive(String datastoreId);
 
         Contents contents();
 
         /** The leading manager has taken this machine for the host. */
         boolean admitted();
+
+        /** When the report behind the latest grant that the agent has taken for this generation was sent. */
+        default OptionalLong granted(String datastoreId, long generation) {
+            return OptionalLong.empty();
+        }
 
         /** The status of the lease has changed. */
         void changed();
@@ -69,6 +75,9 @@ public final class LeaseRenewal implements OwnLease {
 
     private LeaseRule rule;
     private SlotClaim claim = SlotClaim.NOTHING;
+    /** The latest look at another machine's slot at which no manager had admitted this one. */
+    private long unadmittedNanos = LeaseRule.NEVER;
+
     private long sequence;
     private long acknowledgedSequence;
     /** So many looks in a row have found an older value in the slot. */
@@ -100,8 +109,9 @@ public final class LeaseRenewal implements OwnLease {
         this.surroundings = surroundings;
         this.bootNanos = bootNanos;
         speed = StorageSpeed.unknown(times);
+        long now = bootNanos.getAsLong();
         rule = memory.renewed()
-                .map(r -> LeaseRule.restored(times, r.generation(), r.lastStartNanos(), bootNanos.getAsLong()))
+                .map(r -> LeaseRule.restored(times, r.generation(), r.lastStartNanos(), granted(r.generation()), now))
                 .orElse(LeaseRule.none(times));
         sequence = memory.renewed().map(r -> r.sequence() + SEQUENCE_GAP).orElse(0L);
         mailboxAcknowledged = memory.obeyed().commandId();
@@ -119,8 +129,18 @@ public final class LeaseRenewal implements OwnLease {
 
     /** The rule as of now. */
     public synchronized LeaseRule rule() {
-        rule = rule.tick(bootNanos.getAsLong());
+        // The clock first: a pause of this process must not make a lease look lost that was granted meanwhile.
+        long now = bootNanos.getAsLong();
+        rule = withGrant().tick(now);
         return rule;
+    }
+
+    private synchronized LeaseRule withGrant() {
+        return rule.handedOver(rule.generation(), granted(rule.generation()));
+    }
+
+    private long granted(long generation) {
+        return surroundings.granted(identity.datastoreId(), generation).orElse(LeaseRule.NEVER);
     }
 
     public synchronized long sequence() {
@@ -137,23 +157,36 @@ public final class LeaseRenewal implements OwnLease {
         return speed.slow();
     }
 
-    @Override
+    /** One of the legs holds. */
     public boolean held() {
         return rule().phase() == Phase.HELD;
+    }
+
+    @Override
+    public boolean storageHeld() {
+        long now = bootNanos.getAsLong();
+        return rule().storageHeld(now);
     }
 
     /** For the agent. */
     RenewalStatus status() {
         LeaseRule now = rule();
-        long age = now.ageNanos(bootNanos.getAsLong());
+        long at = bootNanos.getAsLong();
+        long age = now.ageNanos(at);
+        long sincePause = now.sincePauseNanos(at);
         return RenewalStatus.newBuilder()
                 .setLossNanos(now.lastStartNanos() + times.lossNanos())
+                .setGrantedUntilNanos(
+                        now.grantedNanos() == LeaseRule.NEVER ? 0 : now.grantedNanos() + times.lossNanos())
+                .setLegNanos(times.lossNanos())
                 .setStatus(LeaseStatus.newBuilder()
                         .setDatastoreId(identity.datastoreId())
                         .setGeneration(now.generation())
                         .setSequence(sequence())
                         .setAgeMillis(age < 0 ? -1 : age / 1_000_000)
                         .setHeld(now.phase() == Phase.HELD)
+                        .setTwoLegs(true)
+                        .setSincePauseMillis(sincePause < 0 ? 0 : Math.max(1, sincePause / 1_000_000))
                         .setError(error)
                         .setLastWriteMillis(lastWriteMillis)
                         .setSlow(slow())
@@ -261,9 +294,8 @@ public final class LeaseRenewal implements OwnLease {
         claim = claim.see(slot.generation(), slot.sequence(), now);
         boolean sameMachine = slot.machine() == identity.machine() || slot.machine() == 0;
         long wait = claim.waitNanos(sameMachine, times, now);
-        if (!sameMachine && !surroundings.admitted()) {
-            // Without a watchdog an expired lease proves nothing: VMs of the other machine may live on.
-            wait = Math.max(wait, times.renewNanos());
+        if (!sameMachine) {
+            wait = Math.max(wait, admissionWait(now));
         }
         if (wait == 0) {
             claim = SlotClaim.NOTHING;
@@ -275,6 +307,17 @@ public final class LeaseRenewal implements OwnLease {
                     + " before; its lease is taken over when it has expired and a manager has admitted this machine");
         }
         return wait;
+    }
+
+    /**
+     * Another machine's slot is taken only E after a manager has admitted this one. Until the admission, grants may
+     * have carried the other's lease. And without a watchdog, a standstill alone proves nothing.
+     */
+    private long admissionWait(long nowNanos) {
+        if (!surroundings.admitted()) {
+            unadmittedNanos = nowNanos;
+        }
+        return unadmittedNanos == LeaseRule.NEVER ? 0 : Math.max(0, unadmittedNanos + times.expiryNanos() - nowNanos);
     }
 
     /** Null: unwritten. An unreadable slot counts as such: the highest generation is on this host's own disk too. */
@@ -294,7 +337,7 @@ public final class LeaseRenewal implements OwnLease {
     private void awaitEndOfFormerOwner(HostSlot slot, LeaseRule over) throws IOException {
         long now = bootNanos.getAsLong();
         claim = claim.see(slot.generation(), slot.sequence(), now);
-        if (claim.waitNanos(false, times, now) > 0 || over.generation() != 0 || !surroundings.admitted()) {
+        if (admissionWait(now) > 0 || claim.waitNanos(false, times, now) > 0 || over.generation() != 0) {
             throw new IOException("slot " + identity.slot() + " belongs to host " + slot.hostId()
                     + "; if that host has been removed, switch it off, and its slot is taken over");
         }
@@ -302,15 +345,20 @@ public final class LeaseRenewal implements OwnLease {
     }
 
     /** The owner's look at the slot. It comes just before the renewal, which would overwrite what there is to see. */
-    private boolean stillOwn() {
+    private boolean stillOwn() throws IOException {
+        // Under grants the slot may have stood still for so long that another machine has taken it.
+        boolean lapsed = !storageHeld();
         // The look must never cost the lease: on slow storage the renewals need all of F.
-        if (lastWriteMillis * 1_000_000L > times.lossNanos() / 10 && putBack == 0) {
+        if (!lapsed && lastWriteMillis * 1_000_000L > times.lossNanos() / 10 && putBack == 0) {
             return true;
         }
         HostSlot slot;
         try {
             slot = ownSlot();
         } catch (IOException e) {
+            if (lapsed) {
+                throw e;
+            }
             LOG.debug("{}: the own slot can't be read: {}", identity.datastoreId(), e.getMessage());
             slot = null;
         }
@@ -363,7 +411,7 @@ public final class LeaseRenewal implements OwnLease {
         }
         LeaseRule after;
         synchronized (this) {
-            rule = rule.renewAcknowledged(current.generation(), start, end);
+            rule = withGrant().renewAcknowledged(current.generation(), start, end);
             after = rule;
         }
         if (after.phase() == Phase.HELD) {

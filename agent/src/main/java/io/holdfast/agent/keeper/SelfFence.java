@@ -1,10 +1,13 @@
 package io.holdfast.agent.keeper;
 
+import io.holdfast.agent.lease.GuardedTools;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.GuardedRun;
+import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.VirtualMachine;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,26 +20,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills every VM that has a disk on a datastore whose lease is not held (safety argument, section 4), paused VMs
- * included. It wakes exactly when a lease runs out, and kills again until the process is gone.
+ * Parks or kills every VM that has a disk on a datastore whose lease is not held (safety argument, section 4), paused
+ * VMs included. It acts exactly when a lease runs out, and again until the VM is parked or gone. It also wakes parked
+ * VMs when the agent asks.
  */
 final class SelfFence implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SelfFence.class);
-    /** While a VM is uncovered: it's killed again until it has been reaped. */
+    /** While a VM is uncovered: it's looked at again until it is parked or has been reaped. */
     private static final long URGENT_NANOS = 20_000_000;
     /** Else: a VM may have been started meanwhile. Losses themselves are waited for exactly. */
     private static final long CALM_NANOS = 200_000_000;
 
     private final KeptLeases leases;
     private final LivingRuns runs;
+    private final Parking parking;
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<RunId, VirtualMachine> killed = new ConcurrentHashMap<>();
 
     /** {@code post} tells the agent of {@link #killed}. */
-    SelfFence(KeptLeases leases, LivingRuns runs, Runnable post, LongSupplier bootNanos) {
+    SelfFence(KeptLeases leases, LivingRuns runs, Parking parking, Runnable post, LongSupplier bootNanos) {
         this.leases = leases;
         this.runs = runs;
+        this.parking = parking;
         this.post = post;
         this.bootNanos = bootNanos;
     }
@@ -57,30 +63,65 @@ final class SelfFence implements Runnable {
 
     /** True when a VM is uncovered. */
     private boolean tick() {
-        List<GuardedRun> uncovered = uncovered();
-        if (!uncovered.isEmpty()) {
-            kill(uncovered, EndCause.END_CAUSE_SELF_FENCED, "killed on loss of a lease");
+        List<GuardedRun> all = runs.all();
+        parking.review(all);
+        // Only the agent's announcement tells whether a process may be parked. The search lists it once more.
+        Map<ProcessId, GuardedRun> parkable = new HashMap<>();
+        for (GuardedRun run : all) {
+            if (parking.possible(run) && !killed.containsKey(RunId.of(run))) {
+                parkable.put(run.getProcess(), run);
+            }
+        }
+        Set<GuardedRun> toPark = new HashSet<>();
+        List<GuardedRun> doomed = new ArrayList<>();
+        for (GuardedRun run : all) {
+            GuardedRun announced = parkable.get(run.getProcess());
+            if (announced == null && (parking.holds(run) || !covered(run))) {
+                doomed.add(run);
+            } else if (announced != null && !covered(run)) {
+                toPark.add(announced);
+            }
+        }
+        killOnLoss(doomed);
+        if (!toPark.isEmpty()) {
+            killOnLoss(parking.park(List.copyOf(toPark)));
+        }
+        for (GuardedRun run : parkable.values()) {
+            parking.wake(run, () -> mayWake(run));
         }
         if (!killed.isEmpty()) {
             Set<RunId> known = runs.all().stream().map(RunId::of).collect(Collectors.toCollection(HashSet::new));
             known.addAll(runs.ended());
             killed.keySet().retainAll(known);
         }
-        return !uncovered.isEmpty();
+        return !doomed.isEmpty() || !toPark.isEmpty();
     }
 
-    /** The runs that live without a lease. The watchdog may be fed only while there is none. */
-    List<GuardedRun> uncovered() {
-        List<GuardedRun> uncovered = new ArrayList<>();
-        for (GuardedRun run : runs.all()) {
-            for (String datastore : run.getDatastoresList()) {
-                if (!leases.held(datastore)) {
-                    uncovered.add(run);
-                    break;
-                }
-            }
+    private void killOnLoss(List<GuardedRun> doomed) {
+        if (!doomed.isEmpty()) {
+            kill(doomed, EndCause.END_CAUSE_SELF_FENCED, "killed on loss of a lease");
         }
-        return uncovered;
+    }
+
+    private boolean mayWake(GuardedRun run) {
+        return run.getWakeCount() > 0
+                && run.getDatastoresList().stream()
+                        .allMatch(datastore -> run.getWakeList().stream()
+                                .anyMatch(meant ->
+                                        meant.getDatastoreId().equals(datastore) && leases.storageHeld(meant)));
+    }
+
+    /** The runs that may write without a lease. The watchdog may be fed only while there is none. */
+    List<GuardedRun> uncovered() {
+        return runs.all().stream().filter(run -> !covered(run)).toList();
+    }
+
+    /** Others take a tool for ended when this host's slot has expired, whatever the manager grants. */
+    private boolean covered(GuardedRun run) {
+        if (parking.holds(run)) {
+            return parking.parked(run);
+        }
+        return run.getDatastoresList().stream().allMatch(GuardedTools.isTool(run) ? leases::storageHeld : leases::held);
     }
 
     /**

@@ -42,12 +42,16 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
         LeaseArea observed = areas.open(datastore, times);
         forCommands = areas.open(datastore, times);
         observer = new LeaseObserver(
-                this, observed, System::nanoTime, letter -> listener.mail(this, letter), listener::changed);
+                this, observed, LibC::bootNanos, letter -> listener.mail(this, letter), listener::changed);
         observing = new LeaseLoop("observe-" + identity.datastoreId(), observer::step, observed);
     }
 
     void start() {
         observing.start();
+    }
+
+    boolean reserved() {
+        return datastore.getSan().getReserved();
     }
 
     boolean madeOf(Identity who, Datastore where, LeaseTimes when) {
@@ -65,8 +69,8 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
     }
 
     @Override
-    public boolean held() {
-        return keeper.held(identity.datastoreId());
+    public boolean storageHeld() {
+        return KeeperView.storageHeld(keeper.lease(identity.datastoreId()));
     }
 
     /** For the report. */
@@ -103,8 +107,11 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
     @Override
     public void close() {
         observing.close();
-        synchronized (forCommands) {
-            forCommands.close();
-        }
+        // A command may hang there with its storage, and the caller's thread also brings the grants.
+        Thread.ofPlatform().daemon().name("close-" + identity.datastoreId()).start(() -> {
+            synchronized (forCommands) {
+                forCommands.close();
+            }
+        });
     }
 }

@@ -1,12 +1,15 @@
 package io.holdfast.agent.lease;
 
 import io.holdfast.agent.state.StatusBoard;
+import io.holdfast.protocol.agent.FrozenRun;
 import io.holdfast.protocol.agent.KeeperStatus;
 import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.LeaseStatusOrBuilder;
 import io.holdfast.protocol.agent.RenewalStatus;
 import io.holdfast.protocol.agent.VirtualMachine;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,8 +35,13 @@ public record KeeperView(StatusBoard board, LongSupplier bootNanos) {
         for (RenewalStatus renewal : keeper.getLeasesList()) {
             LeaseStatus told = renewal.getStatus();
             if (told.getDatastoreId().equals(datastoreId)) {
+                boolean renewed = now < renewal.getLossNanos();
+                boolean held = told.getHeld() && (renewed || now < grantedUntil(renewal));
+                long sincePause = told.getSincePauseMillis();
                 lease = told.toBuilder()
-                        .setHeld(told.getHeld() && now < renewal.getLossNanos())
+                        .setHeld(held)
+                        .setStorageSilent(held && !renewed)
+                        .setSincePauseMillis(sincePause == 0 ? 0 : sincePause + since / 1_000_000)
                         .setAgeMillis(told.getAgeMillis() < 0 ? -1 : told.getAgeMillis() + since / 1_000_000);
             }
         }
@@ -43,9 +51,40 @@ public record KeeperView(StatusBoard board, LongSupplier bootNanos) {
                         "the lease keeper does not run, or hangs; type on this host: systemctl restart holdfast-keeper");
     }
 
-    /** VMs may run there now. */
+    /** A posted grant counts at once, because the keeper takes it before it judges a loss, also after a restart. */
+    private long grantedUntil(RenewalStatus renewal) {
+        LeaseStatus told = renewal.getStatus();
+        OptionalLong sent = board.granted(told.getDatastoreId(), told.getGeneration());
+        long posted = sent.isPresent() && told.getTwoLegs() ? sent.getAsLong() + renewal.getLegNanos() : 0;
+        return Math.max(posted, renewal.getGrantedUntilNanos());
+    }
+
+    /** VMs may go on running there: one of the legs holds. */
     public boolean held(String datastoreId) {
         return lease(datastoreId).getHeld();
+    }
+
+    /** The storage leg holds. Whatever begins something on a datastore needs it. */
+    public static boolean storageHeld(LeaseStatusOrBuilder lease) {
+        return lease.getHeld() && !lease.getStorageSilent();
+    }
+
+    /** The keeper's word on a run that it has frozen, or is freezing. */
+    public Optional<FrozenRun> frozen(String vmId, long run) {
+        return board.keeper().getFrozenList().stream()
+                .filter(each ->
+                        each.getRun().getVmId().equals(vmId) && each.getRun().getRun() == run)
+                .findFirst();
+    }
+
+    /** The run is frozen, with no write under way. */
+    public boolean parked(String vmId, long run) {
+        return frozen(vmId, run).filter(FrozenRun::getParked).isPresent();
+    }
+
+    /** The keeper has died or hangs. */
+    public boolean silent() {
+        return bootNanos.getAsLong() - board.keeper().getWrittenNanos() >= SILENT_NANOS;
     }
 
     /** The keeper's word on a run that it has killed. */

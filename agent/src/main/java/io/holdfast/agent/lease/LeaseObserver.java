@@ -23,12 +23,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the slots of the other hosts of one datastore and this host's mailbox, every r/2 and once more exactly when a
- * slot has stood still for 2 r, and for E. {@link #step} is called by a thread of its own.
+ * slot has stood still for 2 r, and for E. While a failure may be decided, it reads more often. {@link #step} is called
+ * by a thread of its own.
  */
 public final class LeaseObserver {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseObserver.class);
     /** Slots at most this far apart are read in one go. */
     private static final int GAP = 8;
+
+    /** While a standstill is young, the manager's last look waits for the next read. */
+    private static final long QUICK_NANOS = 100_000_000;
+
+    private static final long QUICK_UNTIL_NANOS = 4_500_000_000L;
+    /** In a larger cluster so many reports would hold the manager up. */
+    private static final int QUICK_HOSTS = 32;
 
     /** A host to watch. */
     public record Subject(String hostId, int slot) {}
@@ -38,11 +46,17 @@ public final class LeaseObserver {
      *
      * @param unchangedNanos see {@link ObserverRule}
      * @param slot empty: never written, or unreadable
-     * @param observerHeld this host's own lease was held at the latest read
+     * @param observerHeld the storage leg of this host's own lease held at the latest read
+     * @param readNanos when that read began
      */
-    public record Observation(Subject subject, long unchangedNanos, Optional<HostSlot> slot, boolean observerHeld) {
+    public record Observation(
+            Subject subject, long unchangedNanos, Optional<HostSlot> slot, boolean observerHeld, long readNanos) {
+        public Observation(Subject subject, long unchangedNanos, Optional<HostSlot> slot, boolean observerHeld) {
+            this(subject, unchangedNanos, slot, observerHeld, 0);
+        }
+
         private Observation outdated() {
-            return new Observation(subject, unchangedNanos, slot, false);
+            return new Observation(subject, unchangedNanos, slot, false, readNanos);
         }
     }
 
@@ -117,6 +131,9 @@ public final class LeaseObserver {
         LeaseTimes times = keeper.times();
         long now = monotonicNanos.getAsLong();
         long next = begun + times.renewNanos() / 2;
+        if (!failing && quick(observations)) {
+            next = Math.min(next, begun + QUICK_NANOS);
+        }
         for (ObserverRule<ByteBuffer> rule : rules.values()) {
             for (long mark : marks(times)) {
                 long read = rule.readNanos(mark);
@@ -126,6 +143,16 @@ public final class LeaseObserver {
             }
         }
         return next;
+    }
+
+    private boolean quick(List<Observation> seen) {
+        long from = keeper.times().renewNanos() * 3 / 2;
+        return seen.size() < QUICK_HOSTS
+                && seen.stream()
+                        .anyMatch(each -> each.observerHeld()
+                                && each.slot().isPresent()
+                                && each.unchangedNanos() >= from
+                                && each.unchangedNanos() <= QUICK_UNTIL_NANOS);
     }
 
     /**
@@ -148,7 +175,7 @@ public final class LeaseObserver {
             from = to;
         }
         rules.keySet().retainAll(hosts.stream().map(Subject::hostId).toList());
-        boolean decisive = decisive(observations, seen);
+        boolean decisive = decisive(observations, seen) || quick(seen);
         lookedNanos = monotonicNanos.getAsLong();
         observations = List.copyOf(seen);
         if (decisive) {
@@ -163,7 +190,7 @@ public final class LeaseObserver {
         long start = monotonicNanos.getAsLong();
         byte[] bytes = area.read(LeaseAreaLayout.slotOffset(first), count * LeaseAreaLayout.SECTOR_BYTES);
         long end = monotonicNanos.getAsLong();
-        boolean held = keeper.held();
+        boolean held = keeper.storageHeld();
         for (Subject subject : group) {
             byte[] sector = new byte[LeaseAreaLayout.SECTOR_BYTES];
             System.arraycopy(bytes, (subject.slot() - first) * LeaseAreaLayout.SECTOR_BYTES, sector, 0, sector.length);
@@ -174,7 +201,7 @@ public final class LeaseObserver {
                             && present.hostId().equals(subject.hostId())
                     ? Optional.of(present)
                     : Optional.empty();
-            seen.add(new Observation(subject, rule.unchangedNanos(), slot, held));
+            seen.add(new Observation(subject, rule.unchangedNanos(), slot, held, start));
         }
     }
 

@@ -4,6 +4,7 @@ import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.KeeperStatus;
 import io.holdfast.protocol.agent.LeaseProfile;
+import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.MailboxRecord;
@@ -23,6 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Leases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Leases.class);
+    /** After a pause, QEMU's own connections may need this long to notice that the storage is back. */
+    private static final long RECOVERY_MILLIS = 60_000;
 
     /** The rest of the agent. All methods return at once. */
     public interface Listener {
@@ -45,6 +48,7 @@ public final class Leases implements AutoCloseable {
     private final KeeperView keeper;
     private final Listener listener;
     private final GuardedTools tools;
+    private final Grants grants;
     private final Map<String, DatastoreLease> byDatastore = new ConcurrentHashMap<>();
 
     public Leases(String hostId, long machine, LeaseAreas areas, KeeperView keeper, Listener listener) {
@@ -54,6 +58,16 @@ public final class Leases implements AutoCloseable {
         this.keeper = keeper;
         this.listener = listener;
         tools = new GuardedTools(keeper.board().agent().getRunsList());
+        grants = new Grants(keeper, this::worthCarrying, listener::tellKeeper);
+    }
+
+    /**
+     * An array may refuse this host's paths, and it registers them again only in a new generation. So grants must not
+     * keep the old one alive for nothing.
+     */
+    private boolean worthCarrying(String datastoreId) {
+        boolean reserved = find(datastoreId).filter(DatastoreLease::reserved).isPresent();
+        return !reserved || storageHeld(datastoreId) || listener.vmsAlive(datastoreId);
     }
 
     /** What the keeper guards beside the runs. */
@@ -132,9 +146,31 @@ public final class Leases implements AutoCloseable {
         return List.copyOf(byDatastore.values());
     }
 
-    /** VMs may run there now. */
-    public boolean held(String datastoreId) {
-        return keeper.held(datastoreId);
+    /** The storage leg holds there. */
+    public boolean storageHeld(String datastoreId) {
+        return KeeperView.storageHeld(keeper.lease(datastoreId));
+    }
+
+    /** The storage has answered for a while, so a guest or a program that does not answer has no excuse in it. */
+    public boolean steady(String datastoreId) {
+        LeaseStatus.Builder lease = keeper.lease(datastoreId);
+        long sincePause = lease.getSincePauseMillis();
+        return KeeperView.storageHeld(lease) && (sincePause == 0 || sincePause >= RECOVERY_MILLIS);
+    }
+
+    /** The keeper has frozen this run, so its QEMU answers nothing. */
+    public boolean frozen(String vmId, long run) {
+        return keeper.frozen(vmId, run).isPresent();
+    }
+
+    /** The run is frozen, with no write under way. */
+    public boolean parked(String vmId, long run) {
+        return keeper.parked(vmId, run);
+    }
+
+    /** The manager leg of the leases. */
+    public Grants grants() {
+        return grants;
     }
 
     /**

@@ -15,6 +15,6 @@ public interface OwnLease {
 
     LeaseTimes times();
 
-    /** VMs may run there now. */
-    boolean held();
+    /** The storage leg holds. */
+    boolean storageHeld();
 }

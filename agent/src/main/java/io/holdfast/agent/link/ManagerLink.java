@@ -9,6 +9,7 @@ import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CpuAbilities;
+import io.holdfast.protocol.agent.Grant;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VmCopy;
@@ -41,6 +42,9 @@ public final class ManagerLink implements Runnable {
         void commanded(Command command, ManagerLink from);
 
         void keep(VmCopy copy);
+
+        /** Returns at once. */
+        void granted(Grant grant);
 
         /** A stream has ended or a manager has welcomed the agent. */
         void linkChanged();
@@ -254,6 +258,7 @@ public final class ManagerLink implements Runnable {
                     }
                 }
                 case COMMAND -> receiver.commanded(message.getCommand(), ManagerLink.this);
+                case GRANT -> receiver.granted(message.getGrant());
                 case VM_COPY -> receiver.keep(message.getVmCopy());
                 case CERTIFICATE -> certificate.renew(message.getCertificate()).ifPresent(ManagerLink.this::certified);
                 case AUTHORITIES ->

@@ -38,8 +38,14 @@ public final class ReportContent {
         for (DatastoreLease lease : leases.all()) {
             LeaseStatus.Builder status = lease.status();
             space.addTo(status);
+            List<Observation> observations = lease.observer().observations();
+            observations.stream()
+                    .map(Observation::readNanos)
+                    .min(Long::compare)
+                    .flatMap(earliest -> leases.grants().readAfter(lease.times(), earliest))
+                    .ifPresent(status::setReadAfter);
             report.addLeases(status);
-            seen.put(status.getDatastoreId(), lease.observer().observations());
+            seen.put(status.getDatastoreId(), observations);
         }
         slots.addTo(report, seen);
     }
@@ -47,6 +53,7 @@ public final class ReportContent {
     public static void addVms(
             Report.Builder report,
             LocalRuns localRuns,
+            Leases leases,
             RunJournal journal,
             GuestHeartbeats heartbeats,
             IoErrors ioErrors,
@@ -55,10 +62,11 @@ public final class ReportContent {
         for (LocalRun localRun : localRuns.all()) {
             if (localRun.phase() != LocalRun.Phase.REAPED) {
                 Heartbeat heartbeat = heartbeats.of(localRun.vmId(), localRun.run());
+                boolean parked = leases.parked(localRun.vmId(), localRun.run());
                 report.addVms(VirtualMachine.newBuilder()
                         .setVmId(localRun.vmId())
                         .setRun(localRun.run())
-                        .setState(state(localRun))
+                        .setState(parked ? VmState.VM_PARKED : state(localRun))
                         .setDetail(localRun.detail())
                         .setIoError(ioErrors.concern(localRun.vmId(), localRun.run()))
                         .setWaitsForRoom(thinDisks.lacksRoom(localRun.vmId(), localRun.run()))

@@ -138,13 +138,17 @@ public record LeaseRule(
      */
     public LeaseRule granted(long ofGeneration, long sentNanos, long nowNanos) {
         LeaseRule current = tick(nowNanos);
-        if (ofGeneration != generation
-                || current.phase != Phase.HELD
-                || sentNanos <= grantedNanos
-                || sentNanos > nowNanos) {
-            return current;
-        }
-        return new LeaseRule(times, Phase.HELD, generation, lastStartNanos, sentNanos, pauses);
+        return sentNanos > nowNanos ? current : current.handedOver(ofGeneration, sentNanos);
+    }
+
+    /**
+     * The same for a grant of which the agent has seen that it arrived while the lease held. The keeper hears of it a
+     * moment later, and takes it before it looks at the clock.
+     */
+    public LeaseRule handedOver(long ofGeneration, long sentNanos) {
+        return ofGeneration == generation && phase == Phase.HELD && sentNanos > grantedNanos
+                ? new LeaseRule(times, Phase.HELD, generation, lastStartNanos, sentNanos, pauses)
+                : this;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.holdfast.agent.san;
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.rule.SlotClaim;
+import io.holdfast.agent.system.LibC;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.GroupClaim;
 import io.holdfast.protocol.lease.HostSlot;
@@ -39,12 +40,17 @@ public final class GroupLock {
         /** Its place in the lease area. */
         int slot() throws IOException;
 
-        /** What it would claim now; null: it holds no lease, or its keeper guards nothing. */
+        /** What it would claim now; null: the storage leg of its lease does not hold, or its keeper guards nothing. */
         @Nullable
         GroupClaim claim();
 
         /** E, as this host knows it. */
         long expiryNanos();
+
+        /** If {@link #claim} is the same after at most this time, nobody has seen the lease expire in between. */
+        default long trustNanos() {
+            return expiryNanos() / 2;
+        }
 
         /** How long a write of an ended process may still be on its way. */
         long inFlightNanos();
@@ -81,6 +87,9 @@ public final class GroupLock {
     private final Map<Integer, Watch> watches = new HashMap<>();
     /** A write of the claim has failed. Until then it could still land on top of a later one. */
     private long doubtUntilNanos = System.nanoTime();
+
+    /** When the storage leg was seen to hold, just before the present claim was written. */
+    private long claimedNanos;
 
     public GroupLock(Host host) {
         this.host = host;
@@ -122,6 +131,7 @@ public final class GroupLock {
 
     private GroupClaim acquire(long deadline) throws IOException {
         while (true) {
+            claimedNanos = LibC.bootNanos();
             GroupClaim own = host.claim();
             if (own == null) {
                 throw new IOException("this host holds no lease on the datastore; check its paths");
@@ -151,6 +161,10 @@ public final class GroupLock {
                 host.guard(process);
                 // After the keeper has been told: either it sees the process, or the loss of the lease is seen here.
                 requireSame(own);
+                // Grants keep a generation alive while others see its slot expire, and take the claim for ended.
+                if (LibC.bootNanos() - claimedNanos > host.trustNanos()) {
+                    throw new IOException("the datastore has paused meanwhile; try again");
+                }
                 gate.write('\n');
             }
             while (process.isAlive()) {
@@ -214,10 +228,12 @@ public final class GroupLock {
                 watch = new Watch(claim);
                 watches.put(slot, watch);
             }
-            if (!watch.ended && (slot == own ? !host.guardsAny() : proven(slot, watch))) {
-                watch.ended = true;
+            // A proof is sought each time: a host may renew again in the same generation, and claim the same anew.
+            boolean ended = slot == own ? watch.ended || !host.guardsAny() : proven(slot, watch);
+            if (ended && !watch.ended) {
                 watch.endedNanos = System.nanoTime();
             }
+            watch.ended = ended;
             if (!over(watch)) {
                 obstacle = claim instanceof Decoded.Present<GroupClaim>(GroupClaim other)
                         ? "host " + other.hostId() + " has begun a change. If it has failed, start it or remove it"

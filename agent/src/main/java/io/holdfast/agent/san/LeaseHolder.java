@@ -1,6 +1,7 @@
 package io.holdfast.agent.san;
 
 import io.holdfast.agent.lease.DatastoreLease;
+import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.LeaseProfile;
@@ -32,7 +33,7 @@ record LeaseHolder(String datastoreId, Leases leases, Supplier<Welcome> welcome)
         LeaseStatus own = lease.status().build();
         Watchdog watchdog = leases.watchdog();
         boolean resets = watchdog.getArmed() && watchdog.getTimeoutMillis() <= times.getWatchdogMillis();
-        return own.getHeld()
+        return KeeperView.storageHeld(own)
                 ? new GroupClaim(lease.identity().hostId(), own.getGeneration(), times.getExpiryMillis(), resets)
                 : null;
     }
@@ -40,6 +41,13 @@ record LeaseHolder(String datastoreId, Leases leases, Supplier<Welcome> welcome)
     @Override
     public long expiryNanos() {
         return NANOS_PER_MILLI * welcome.get().getLease().getExpiryMillis();
+    }
+
+    /** A storage leg that holds at two instants has stood still for their distance and F at most. */
+    @Override
+    public long trustNanos() {
+        LeaseProfile times = leases.profile().orElseGet(LeaseProfile::getDefaultInstance);
+        return NANOS_PER_MILLI * (times.getExpiryMillis() - times.getLossMillis()) * 9 / 10;
     }
 
     @Override

@@ -2,8 +2,10 @@ package io.holdfast.agent.state;
 
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.KeeperStatus;
+import io.holdfast.protocol.agent.TakenGrant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 
 /** Where the agent and the lease keeper of one host leave their status for each other. Never waits. */
 public final class StatusBoard {
@@ -49,6 +51,14 @@ public final class StatusBoard {
     public KeeperStatus keeper() {
         KeeperStatus status = keeper.read();
         return ours(status.getHostId(), status.getBootId()) ? status : KeeperStatus.getDefaultInstance();
+    }
+
+    /** When the report behind the agent's latest grant for this generation was sent; empty: it has posted none. */
+    public OptionalLong granted(String datastoreId, long generation) {
+        TakenGrant grant = agent().getGrantsMap().get(datastoreId);
+        return grant != null && grant.getGeneration() == generation
+                ? OptionalLong.of(grant.getSentNanos())
+                : OptionalLong.empty();
     }
 
     private boolean ours(String host, String boot) {

@@ -5,6 +5,7 @@ import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class WelcomeMemory {
     private static final Logger LOG = LoggerFactory.getLogger(WelcomeMemory.class);
+    private static final int DEFAULT_REPORT_MILLIS = 500;
 
     private final Path file;
     private volatile Welcome last;
@@ -40,6 +42,12 @@ public final class WelcomeMemory {
         return last;
     }
 
+    /** The time between two reports. */
+    public int reportMillis() {
+        int millis = last.getReportIntervalMillis();
+        return millis > 0 ? millis : DEFAULT_REPORT_MILLIS;
+    }
+
     /** The TCP port of a datastore that QEMU itself reaches over the network; empty for others. */
     public Optional<Integer> storagePort(String datastoreId) {
         return storagePort(last, datastoreId);
@@ -52,6 +60,15 @@ public final class WelcomeMemory {
                 .map(d -> d.getIscsi().getPortal())
                 .map(portal -> Integer.parseInt(portal.substring(portal.lastIndexOf(':') + 1)))
                 .findFirst();
+    }
+
+    /** Whether all these datastores are known, and none of them is a shared path. */
+    public static boolean writesNoFile(Welcome welcome, Collection<String> datastoreIds) {
+        return welcome.getDatastoresList().stream()
+                .filter(d -> d.hasIscsi() || d.hasCeph() || d.hasSan())
+                .map(d -> d.getDatastoreId())
+                .toList()
+                .containsAll(datastoreIds);
     }
 
     /** The name of the network that each bridge of this host carries. */

@@ -37,6 +37,7 @@ public final class LibC {
     public static final int EDQUOT = 122;
 
     private static final int SYS_READ = 0;
+    private static final int SYS_CONNECT = 42;
     private static final int SYS_EVENTFD2 = 290;
     private static final int CLOCK_BOOTTIME = 7;
     private static final int SOL_SOCKET = 1;
@@ -96,6 +97,10 @@ public final class LibC {
     }
 
     private static final class Sockets {
+        static final MethodHandle GETSOCKOPT = handle(
+                "getsockopt",
+                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, ADDRESS),
+                KEEP_ERRNO);
         static final MethodHandle SETSOCKOPT = handle(
                 "setsockopt",
                 FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT),
@@ -254,6 +259,33 @@ public final class LibC {
     public static void discardOnClose(int socket) throws NativeException {
         try (Arena arena = Arena.ofConfined()) {
             setOption(socket, SOL_SOCKET, SO_LINGER, arena.allocateFrom(JAVA_INT, 1, 0));
+        }
+    }
+
+    /**
+     * Resets a TCP connection and discards what it has queued, also when another process shares the socket. That
+     * process sees a connection that its peer has reset.
+     */
+    static void disconnect(int socket) throws NativeException {
+        try (Arena arena = Arena.ofConfined()) {
+            // All zeros: the family AF_UNSPEC.
+            syscall("connect", SYS_CONNECT, socket, arena.allocate(16, 8).address(), 16, 0);
+        }
+    }
+
+    /** An option of the level SOL_SOCKET whose value is an int. */
+    static int socketOption(int socket, int option) throws NativeException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(CAPTURE);
+            MemorySegment value = arena.allocate(JAVA_INT);
+            MemorySegment size = arena.allocateFrom(JAVA_INT, Integer.BYTES);
+            int result = (int) Sockets.GETSOCKOPT.invokeExact(state, socket, SOL_SOCKET, option, value, size);
+            checked(result, state, "getsockopt");
+            return value.get(JAVA_INT, 0);
+        } catch (NativeException e) {
+            throw e;
+        } catch (Throwable e) {
+            throw Foreign.broken(e);
         }
     }
 

@@ -22,6 +22,8 @@ public final class QemuProcesses {
     private static final int SYS_PIDFD_GETFD = 438;
     private static final int SIGKILL = 9;
     private static final int STATE_FIELD = 0;
+    private static final int FLAGS_FIELD = 6;
+    private static final int PF_EXITING = 4;
     private static final int THREADS_FIELD = 17;
     private static final int START_FIELD = 19;
 
@@ -101,6 +103,17 @@ public final class QemuProcesses {
         }
     }
 
+    /** Whether the process has begun to end, or is gone. Freeing much memory takes seconds. */
+    public static boolean dying(int pid) {
+        try {
+            String stat = Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+            return (Long.parseLong(fields[FLAGS_FIELD]) & PF_EXITING) != 0;
+        } catch (IOException | IndexOutOfBoundsException gone) {
+            return true;
+        }
+    }
+
     /**
      * A pidfd of exactly this process: pids are reused, so the start time is compared after opening. Empty: it has
      * ended.
@@ -142,6 +155,19 @@ public final class QemuProcesses {
         });
     }
 
+    /** From now on, a connection that the process closes leaves nothing queued in the kernel. */
+    public static void leaveNoOrphans(int pid, long startTicks) {
+        open(pid, startTicks).ifPresent(descriptor -> {
+            discardQueuedWrites(pid, descriptor);
+            LibC.close(descriptor);
+        });
+    }
+
+    /** A descriptor of this process for what another one has open. {@code process} is a pidfd. */
+    static int borrow(int process, int descriptor) throws LibC.NativeException {
+        return (int) LibC.syscall("pidfd_getfd", SYS_PIDFD_GETFD, process, descriptor, 0, 0);
+    }
+
     private static void discardQueuedWrites(int pid, int process) {
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(PROC.resolve(pid + "/fd"))) {
             for (Path entry : descriptors) {
@@ -164,7 +190,7 @@ public final class QemuProcesses {
 
     private static void discardOnClose(int process, int descriptor) {
         try {
-            int copy = (int) LibC.syscall("pidfd_getfd", SYS_PIDFD_GETFD, process, descriptor, 0, 0);
+            int copy = borrow(process, descriptor);
             try {
                 LibC.discardOnClose(copy);
             } finally {

@@ -153,6 +153,9 @@ final class Admission {
                         "generation", "the command or this host has no lease generation for datastore " + datastore);
             }
             LeaseStatus own = lease.get().status().build();
+            if (own.getStorageSilent()) {
+                throw new Refusal("generation", "datastore " + datastore + " does not answer this host");
+            }
             if (!own.getHeld() || own.getGeneration() != meant.getFirst().getGeneration()) {
                 throw new Refusal(
                         "generation",

@@ -71,7 +71,7 @@ final class DiskMirror {
         Datastore datastore = environment.datastores().get(target.getDatastoreId());
         String problem = "";
         try {
-            if (datastore == null || !parts.leases().held(target.getDatastoreId())) {
+            if (datastore == null || !parts.leases().storageHeld(target.getDatastoreId())) {
                 throw new IOException("the host holds no lease on the target's datastore");
             }
             if (datastore.hasSharedPath() && first(disk, "driver").hasAttribute("discard")) {
@@ -107,7 +107,7 @@ final class DiskMirror {
         }
     }
 
-    /** A later generation begins only after every announced run has ended, so this one stays the run's. */
+    /** A later generation begins only after every announced run is parked or has ended, so this one is the run's. */
     private long generation() {
         String datastore = asked.getTarget().getDatastoreId();
         boolean announced = parts.localRuns()
@@ -182,7 +182,7 @@ final class DiskMirror {
     private MirrorStatus.Builder over(String problem, boolean held) throws Hypervisor.Failure, IOException {
         if (held && parts.hypervisor().pause(run.uuid()) == Hypervisor.Pause.WISHED) {
             LocalRun now = parts.localRuns().find(run.vmId()).orElse(run);
-            if (!now.datastores().stream().allMatch(parts.leases()::held)) {
+            if (!now.datastores().stream().allMatch(parts.leases()::storageHeld)) {
                 throw new IOException("the host has lost a lease of the run");
             }
             parts.hypervisor().resume(run.uuid());

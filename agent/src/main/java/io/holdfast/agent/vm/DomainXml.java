@@ -9,14 +9,18 @@ import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Iscsi;
+import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.lease.InitiatorName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The libvirt domain of a run. It's transient: nothing but a manager's command ever starts a VM. */
@@ -40,7 +44,18 @@ public final class DomainXml {
             String emulator,
             String initiator,
             Map<String, Datastore> datastores,
-            Map<String, String> bridges) {}
+            Map<String, String> bridges) {
+        /** With the datastores and networks of a Welcome. */
+        public static Environment of(String hostId, boolean kvm, String emulator, Welcome welcome) {
+            return new Environment(
+                    hostId,
+                    kvm,
+                    emulator,
+                    InitiatorName.of(hostId),
+                    welcome.getDatastoresList().stream().collect(Collectors.toMap(Datastore::getDatastoreId, d -> d)),
+                    welcome.getNetworksList().stream().collect(Collectors.toMap(Network::getName, Network::getBridge)));
+        }
+    }
 
     private DomainXml() {}
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,13 +34,26 @@ public final class GuestHeartbeats implements Runnable {
 
     private final LocalRuns localRuns;
     private final Hypervisor hypervisor;
+    private final Predicate<LocalRun> frozen;
+    private final Predicate<LocalRun> excused;
     private final ExecutorService workers;
     private final Runnable changed;
     private final ConcurrentMap<String, Known> byVm = new ConcurrentHashMap<>();
     private final Set<String> asking = ConcurrentHashMap.newKeySet();
 
-    /** @param changed called when a guest has answered for the first time: a decision may wait for it */
-    public GuestHeartbeats(LocalRuns localRuns, Hypervisor hypervisor, ExecutorService workers, Runnable changed) {
+    /**
+     * @param excused the run is parked or waits for its storage, so its silence says nothing
+     * @param changed called when a guest has answered for the first time: a decision may wait for it
+     */
+    public GuestHeartbeats(
+            LocalRuns localRuns,
+            Hypervisor hypervisor,
+            Predicate<LocalRun> frozen,
+            Predicate<LocalRun> excused,
+            ExecutorService workers,
+            Runnable changed) {
+        this.frozen = frozen;
+        this.excused = excused;
         this.localRuns = localRuns;
         this.hypervisor = hypervisor;
         this.workers = workers;
@@ -69,6 +83,9 @@ public final class GuestHeartbeats implements Runnable {
         for (LocalRun localRun : localRuns.all()) {
             here.add(localRun.vmId());
             if (localRun.phase() != Phase.RUNNING || localRun.transfer() != Transfer.NONE) {
+                answered(localRun, Answer.CANNOT_BE_ASKED, nowNanos);
+            } else if (frozen.test(localRun)) {
+                // Questions to many frozen guests would take up all of libvirt's workers.
                 answered(localRun, Answer.CANNOT_BE_ASKED, nowNanos);
             } else if (due(localRun, nowNanos) && asking.add(localRun.vmId())) {
                 hand(localRun);
@@ -107,7 +124,8 @@ public final class GuestHeartbeats implements Runnable {
         }
     }
 
-    private void answered(LocalRun localRun, Answer answer, long beganNanos) {
+    private void answered(LocalRun localRun, Answer given, long beganNanos) {
+        Answer answer = given == Answer.SILENT && excused.test(localRun) ? Answer.CANNOT_BE_ASKED : given;
         boolean before = of(localRun.vmId(), localRun.run()).answered();
         Known known = byVm.compute(localRun.vmId(), (vm, last) -> {
             boolean same = last != null && last.run() == localRun.run();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +38,10 @@ public final class HungLibvirtd implements Runnable {
     /** Looks are counted, not time: an agent that stood still itself must not blame the daemon. */
     private final AtomicInteger silentLooks = new AtomicInteger();
 
-    public HungLibvirtd(LocalRuns runs) {
+    /** @param excused the run waits for its storage, and so may the daemon: a new one would hang as well */
+    public HungLibvirtd(LocalRuns runs, Predicate<LocalRun> excused) {
         this(
-                () -> runs.all().stream().anyMatch(run -> run.pid() == 0),
+                () -> runs.all().stream().anyMatch(run -> run.pid() == 0 && !excused.test(run)),
                 HungLibvirtd::killDaemon,
                 HungLibvirtd::endAgent);
     }

@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Guests that QEMU has paused because a disk answered with an error: they are let run again while every lease of their
- * disks is held. QEMU then repeats the writes that failed, so a guest whose lease was lost is never let run, but killed
- * by the self-fence. One that has run for a while without a new error counts as running again. {@link #run} belongs to
- * a thread of its own, the calls to workers: one that hangs doesn't delay the others.
+ * Guests that QEMU has paused because a disk answered with an error: they are let run again while the storage leg of
+ * every lease of their disks holds. QEMU then repeats the writes that failed, so a guest whose lease was lost is not
+ * let run, but parked or killed by the self-fence. One that has run for a while without a new error counts as running
+ * again. {@link #run} belongs to a thread of its own, the calls to workers: one that hangs doesn't delay the others.
  */
 public final class IoErrors implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(IoErrors.class);
@@ -26,6 +26,7 @@ public final class IoErrors implements Runnable {
     private final LocalRuns localRuns;
     private final Hypervisor hypervisor;
     private final Predicate<String> leaseHeld;
+    private final Predicate<LocalRun> frozen;
     private final OneAtATime workers;
     private final Runnable changed;
     /** When each was let run last. */
@@ -36,11 +37,13 @@ public final class IoErrors implements Runnable {
             LocalRuns localRuns,
             Hypervisor hypervisor,
             Predicate<String> leaseHeld,
+            Predicate<LocalRun> frozen,
             Executor workers,
             Runnable changed) {
         this.localRuns = localRuns;
         this.hypervisor = hypervisor;
         this.leaseHeld = leaseHeld;
+        this.frozen = frozen;
         this.workers = new OneAtATime(workers);
         this.changed = changed;
     }
@@ -83,6 +86,9 @@ public final class IoErrors implements Runnable {
                 localRuns.find(key.vmId()).filter(r -> r.run() == key.run()).orElse(null);
         if (localRun == null || !localRun.lasting()) {
             paused.remove(key);
+            return;
+        }
+        if (frozen.test(localRun)) {
             return;
         }
         try {

@@ -104,6 +104,14 @@ public record LocalRun(
                 transfer);
     }
 
+    /** Its process is a guest's QEMU that has run, and is to run on or to shut down in order. */
+    public boolean parkable() {
+        boolean wanted = phase == Phase.STOPPING
+                ? intended == EndCause.END_CAUSE_COMMANDED
+                : lasting() && phase != Phase.STARTING;
+        return wanted && pid != 0 && transfer != Transfer.INCOMING;
+    }
+
     /** The agent itself isn't ending it, and it hasn't ended. */
     boolean lasting() {
         return intended == EndCause.END_CAUSE_NONE && phase != Phase.REAPED;

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,9 +80,12 @@ public final class ThinDisks implements Runnable {
     private final Semaphore extensions = new Semaphore(WORKERS / 2);
 
     private final Map<Key, Watch> watches = new ConcurrentHashMap<>();
+    /** A question to a frozen QEMU hangs, and a few of them block the connection to libvirt. */
+    private Predicate<LocalRun> frozen = _ -> false;
 
     public ThinDisks(VmCommands.Parts parts, Executor workers) {
         this(parts.localRuns(), parts.hypervisor(), () -> folders(parts), parts.groups()::keepAhead, workers);
+        frozen = run -> parts.leases().frozen(run.vmId(), run.run());
     }
 
     /** @param folders each thin SAN, by the folder of its devices */
@@ -130,6 +134,7 @@ public final class ThinDisks implements Runnable {
         for (LocalRun run : localRuns.all()) {
             // A guest that shuts down writes too. One that comes from another host is that host's to care for.
             if (run.pid() != 0
+                    && !frozen.test(run)
                     && run.phase() != Phase.STARTING
                     && run.phase() != Phase.REAPED
                     && run.transfer() != LocalRun.Transfer.INCOMING

@@ -134,7 +134,7 @@ public final class TpmSaver implements Runnable {
         }
 
         private boolean leased() {
-            return localRun.datastores().stream().allMatch(parts.leases()::held);
+            return localRun.datastores().stream().allMatch(parts.leases()::storageHeld);
         }
 
         private void save() {

@@ -257,7 +257,7 @@ public final class VmCommands {
     public CommandResult stop(Command command) {
         StopVm stop = command.getStopVm();
         try {
-            if (stop.getForce()) {
+            if (stop.getForce() || parts.leases().frozen(stop.getVmId(), stop.getRun())) {
                 kill(stop.getVmId(), stop.getRun(), "destroyed on command");
             } else {
                 shutDown(stop);

@@ -12,6 +12,7 @@ import io.holdfast.protocol.agent.AgentLinkGrpc;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CpuAbilities;
+import io.holdfast.protocol.agent.Grant;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VirtualMachine;
@@ -123,6 +124,9 @@ class ManagerLinkTest {
 
         @Override
         public void keep(VmCopy copy) {}
+
+        @Override
+        public void granted(Grant grant) {}
 
         @Override
         public void linkChanged() {}

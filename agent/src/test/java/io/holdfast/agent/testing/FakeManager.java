@@ -12,7 +12,10 @@ import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Grant;
 import io.holdfast.protocol.agent.Hello;
+import io.holdfast.protocol.agent.LeaderInstant;
+import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.UsageSample;
@@ -44,6 +47,7 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
     private volatile @Nullable StreamObserver<ManagerMessage> agent;
     private volatile long epoch = 1;
     private volatile boolean leader = true;
+    private volatile boolean granting;
     private @Nullable Server server;
     private int port;
 
@@ -84,7 +88,25 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
         leader = value;
     }
 
-    public void welcome(Welcome value) {
+    /** Whether it answers each report with a grant for every lease that is held; it does not from the start. */
+    public void granting(boolean value) {
+        granting = value;
+    }
+
+    private synchronized void grant(Report answered, StreamObserver<ManagerMessage> toAgent) {
+        Grant.Builder grant = Grant.newBuilder()
+                .setGiven(LeaderInstant.newBuilder().setEpoch(epoch).setNanos(System.nanoTime()))
+                .setBootId(hellos.getLast().getBootId())
+                .setReportSentNanos(answered.getSentNanos());
+        answered.getLeasesList().stream()
+                .filter(LeaseStatus::getHeld)
+                .forEach(lease -> grant.addLeasesBuilder()
+                        .setDatastoreId(lease.getDatastoreId())
+                        .setGeneration(lease.getGeneration()));
+        toAgent.onNext(ManagerMessage.newBuilder().setGrant(grant).build());
+    }
+
+    public synchronized void welcome(Welcome value) {
         welcome = value;
         StreamObserver<ManagerMessage> stream = agent;
         if (stream != null) {
@@ -113,7 +135,12 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
                                 .setWelcome(current())
                                 .build());
                     }
-                    case REPORT -> report = message.getReport();
+                    case REPORT -> {
+                        report = message.getReport();
+                        if (granting) {
+                            grant(message.getReport(), toAgent);
+                        }
+                    }
                     case USAGE -> usage = message.getUsage();
                     case RESULT -> results.put(message.getResult().getOperationId(), message.getResult());
                     case CERTIFICATE_ENDS_WALL_MILLIS, KIND_NOT_SET -> {}

@@ -23,10 +23,11 @@ class GuestHeartbeatsTest {
     private Answer answer = Answer.ANSWERED;
     private boolean libvirtGone;
     private int changes;
+    private boolean excused;
     private long now = System.nanoTime();
 
     private final GuestHeartbeats heartbeats =
-            new GuestHeartbeats(localRuns, new Guests(), new Later(), () -> changes++);
+            new GuestHeartbeats(localRuns, new Guests(), _ -> false, _ -> excused, new Later(), () -> changes++);
 
     private final class Guests implements Hypervisor {
         @Override
@@ -163,6 +164,19 @@ class GuestHeartbeatsTest {
         round(10);
         assertThat(asked).hasSize(before);
         assertThat(heartbeats.of("vm1", 1).silent()).isFalse();
+    }
+
+    @Test
+    void aGuestThatWaitsForItsStorageIsNotSilent() {
+        runs("vm1", 1);
+        round(1);
+        answer = Answer.SILENT;
+        excused = true;
+        round(10);
+        assertThat(heartbeats.of("vm1", 1).silent()).isFalse();
+        excused = false;
+        round(10);
+        assertThat(heartbeats.of("vm1", 1).silent()).isTrue();
     }
 
     @Test

@@ -36,7 +36,8 @@ class IoErrorsTest {
                 }
             });
 
-    private final IoErrors errors = new IoErrors(localRuns, hypervisor, datastore -> held, Runnable::run, () -> {});
+    private final IoErrors errors =
+            new IoErrors(localRuns, hypervisor, datastore -> held, _ -> false, Runnable::run, () -> {});
 
     @BeforeEach
     void aGuestIsStopped() {

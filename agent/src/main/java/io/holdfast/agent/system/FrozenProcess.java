@@ -1,0 +1,156 @@
+package io.holdfast.agent.system;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds out whether a process that the {@link Freezer} holds has a write under way (docs/decisions/parking.md). It
+ * covers threads, TCP connections and block devices. The kernel does not tell which requests to a <em>file</em> it
+ * holds, so the caller must know that the process writes none.
+ */
+public record FrozenProcess(int pid, long startTicks) {
+    private static final int SO_TYPE = 3;
+    private static final int SO_ACCEPTCONN = 30;
+    private static final int SO_DOMAIN = 39;
+    private static final int AF_INET = 2;
+    private static final int AF_INET6 = 10;
+    private static final int SOCK_STREAM = 1;
+    private static final int FILE_TYPE = 0xf000;
+    private static final int BLOCK_DEVICE = 0x6000;
+    private static final int THREADS_FIELD = 17;
+    private static final int WRITES_FIELD = 1;
+
+    /**
+     * Whether every thread has left its last system call. The freezer wakes each thread that can be interrupted, so one
+     * that sleeps now sleeps in the freezer. The group's own word won't do: it never says "frozen" while KVM or vhost
+     * has a kernel thread there.
+     */
+    public boolean still() throws IOException {
+        List<Path> threads = list(proc("task"));
+        for (Path thread : threads) {
+            try {
+                if (!"STt".contains(stat(thread.resolve("stat"))[0])) {
+                    return false;
+                }
+            } catch (NoSuchFileException ended) {
+                return false;
+            }
+        }
+        return Integer.parseInt(stat(proc("stat"))[THREADS_FIELD]) == threads.size();
+    }
+
+    /** Whether a thread waits for something that the freezer can't interrupt. */
+    public boolean stuck() throws IOException {
+        for (Path thread : list(proc("task"))) {
+            if (stat(thread.resolve("stat"))[0].equals("D")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Resets every TCP connection of the process, and discards what they have queued. */
+    public void resetConnections() throws IOException {
+        int process = QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));
+        try {
+            for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+                if (open.getValue().startsWith("socket:")) {
+                    reset(QemuProcesses.borrow(process, open.getKey()));
+                }
+            }
+        } finally {
+            LibC.close(process);
+        }
+    }
+
+    /** The socket is asked itself. The kernel's table of connections can skip a line while others come and go. */
+    private static void reset(int socket) throws IOException {
+        try {
+            int family = LibC.socketOption(socket, SO_DOMAIN);
+            if ((family == AF_INET || family == AF_INET6)
+                    && LibC.socketOption(socket, SO_TYPE) == SOCK_STREAM
+                    && LibC.socketOption(socket, SO_ACCEPTCONN) == 0) {
+                LibC.disconnect(socket);
+            }
+        } finally {
+            LibC.close(socket);
+        }
+    }
+
+    /** The block devices that the process has open, as their folders in /sys. */
+    public List<Path> devices() throws IOException {
+        List<Path> devices = new ArrayList<>();
+        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+            // Nothing else is looked at: a file on a server that is away would hang this thread.
+            if (open.getValue().startsWith("/dev/")) {
+                Map<String, Object> node = Files.readAttributes(proc("fd/" + open.getKey()), "unix:mode,rdev");
+                if (node.get("mode") instanceof Integer mode
+                        && (mode & FILE_TYPE) == BLOCK_DEVICE
+                        && node.get("rdev") instanceof Long device) {
+                    long major = (device >> 8) & 0xfff;
+                    long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
+                    devices.add(Path.of("/sys/dev/block/" + major + ":" + minor));
+                }
+            }
+        }
+        return devices;
+    }
+
+    /**
+     * Whether the kernel holds no write to these devices. A suspended mapping holds requests that it has not counted
+     * yet, and a device that has counted no read counts nothing.
+     */
+    public static boolean drained(List<Path> devices) throws IOException {
+        for (Path device : devices) {
+            Path suspended = device.resolve("dm/suspended");
+            if ((Files.exists(suspended) && !words(suspended)[0].equals("0"))
+                    || words(device.resolve("stat"))[0].equals("0")
+                    || !words(device.resolve("inflight"))[WRITES_FIELD].equals("0")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Map<Integer, String> descriptors() throws IOException {
+        Map<Integer, String> targets = new HashMap<>();
+        for (Path entry : list(proc("fd"))) {
+            targets.put(
+                    Integer.parseInt(entry.getFileName().toString()),
+                    Files.readSymbolicLink(entry).toString());
+        }
+        return targets;
+    }
+
+    private Path proc(String name) {
+        return Path.of("/proc/" + pid + "/" + name);
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        List<Path> entries = new ArrayList<>();
+        try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
+            stream.forEach(entries::add);
+        } catch (DirectoryIteratorException e) {
+            throw new IOException(e);
+        }
+        return entries;
+    }
+
+    private static String[] stat(Path file) throws IOException {
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        return text.substring(text.lastIndexOf(')') + 2).split(" ");
+    }
+
+    private static String[] words(Path file) throws IOException {
+        return Files.readString(file).strip().split("\\s+");
+    }
+}
