@@ -69,6 +69,7 @@ final class FakeHost {
     /** Its keeper is an older one all the same. */
     boolean olderKeeper;
 
+    boolean neverRenewed;
     boolean full;
     boolean unboundedWrites;
     /** Its runs hang in the kernel: they can't be parked or killed. */
@@ -90,6 +91,7 @@ final class FakeHost {
     LinkTrouble trouble = LinkTrouble.NONE;
 
     LinkTrouble managementTrouble = LinkTrouble.NONE;
+    Space space = Space.UNKNOWN;
     Space spaceOnSecond = Space.UNKNOWN;
     List<LunPath> paths = List.of();
     final Map<VmId, GuestHeartbeat> heartbeats = new HashMap<>();
@@ -217,6 +219,9 @@ final class FakeHost {
             newGenerationTold = true;
         }
         if (!power || !agent || storageCut || full || lockedOut || nanos < bootedNanos) {
+            return;
+        }
+        if (!held && stuck && !running.isEmpty()) {
             return;
         }
         if (newGenerationTold) {
@@ -422,12 +427,12 @@ final class FakeHost {
                 datastore,
                 generation,
                 sequence,
-                ageNanos / 1_000_000,
+                neverRenewed ? -1 : ageNanos / 1_000_000,
                 holds,
                 "",
                 5,
                 storageSlow,
-                datastore.equals(SECOND) ? spaceOnSecond : Space.UNKNOWN,
+                datastore.equals(SECOND) ? spaceOnSecond : space,
                 forgedMail,
                 paths,
                 noCarrier);

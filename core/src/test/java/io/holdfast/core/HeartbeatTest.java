@@ -188,6 +188,19 @@ class HeartbeatTest {
     }
 
     @Test
+    void guestThatWaitsForItsDisksIsNotReset() {
+        world.withTwoLegs().withVms(1);
+        change(1, RestartPriority.MEDIUM, RESETS);
+        world.hosts.values().forEach(host -> host.storageCut = true);
+        world.run(61_000);
+        silent(1, 61_000);
+        world.run(10_000);
+        world.hosts.values().forEach(host -> host.storageCut = false);
+        world.run(10_000);
+        assertThat(world.firstRunsGoOn()).isTrue();
+    }
+
+    @Test
     void guestThatGoesOnHangingIsResetThreeTimesInAnHourAndThenLeft() {
         world.withVms(1);
         change(1, RestartPriority.MEDIUM, RESETS);

@@ -95,6 +95,17 @@ final class Invariants {
                 && now.equals(old.guardedBy(now.generations().getLast()))) {
             return; // The same run with one more lease, because a disk moves there.
         }
+        if (old.live() && now.equals(old.under(now.generations()))) {
+            assertThat(before.recoveries().get(now.vm()))
+                    .as("a run that must leave is woken")
+                    .matches(recovery -> recovery == null || !recovery.leaving() || recovery.failover() == null);
+            assertThat(now.generations())
+                    .as("a parked run keeps its leases, in later generations")
+                    .hasSameSizeAs(old.generations())
+                    .allMatch(lease -> old.generationOn(lease.datastore()) > 0
+                            && old.generationOn(lease.datastore()) <= lease.generation());
+            return;
+        }
         if (now.run() == old.run()) {
             assertThat(now.live()).as("an ended run never lives again: %s", now).isFalse();
             covered(before, now, now.ended());
@@ -151,7 +162,8 @@ final class Invariants {
             case Proof.LeaseExpired expired ->
                 expired.datastore().equals(datastore)
                         && state.datastores().get(datastore).expiryProves()
-                        && expired.generation() == placement.generationOn(datastore)
+                        && placement.generationOn(datastore) > 0
+                        && expired.generation() >= placement.generationOn(datastore)
                         && expired.unchangedMillis() >= expired.boundMillis();
         };
     }

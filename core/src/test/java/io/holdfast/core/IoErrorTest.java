@@ -3,6 +3,7 @@ package io.holdfast.core;
 import static io.holdfast.core.World.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.health.Space;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
@@ -87,6 +88,14 @@ class IoErrorTest {
         world.hosts.values().forEach(host -> host.failingDisks.clear());
         world.run(2000);
         assertThat(world.database.stored.alarms()).isEmpty();
+        assertThat(world.sent(Command.StopVm.class)).isEmpty();
+    }
+
+    @Test
+    void theOnlyGuestThatWritesToAFullDatastoreStays() {
+        world.hosts.values().forEach(host -> host.space = new Space(100L << 30, 0));
+        itsHost().failingDisks.add(VM);
+        world.run(120_000);
         assertThat(world.sent(Command.StopVm.class)).isEmpty();
     }
 

@@ -156,6 +156,15 @@ class VolumeTest {
                 5_000,
                 () -> world.runningOn(VM) != null && world.state.recoveries().isEmpty());
 
+        FakeHost host = world.hosts.get(world.runningOn(VM));
+        host.failingDisks.add(VM);
+        world.run(90_000);
+        assertThat(world.sent(Command.StopVm.class))
+                .as("no other host reaches a repository that is away")
+                .isEmpty();
+        host.failingDisks.clear();
+        world.run(1000);
+
         Request snapshot = new Request.AddSnapshot(new SnapshotId("s"), VM, "s");
         assertThat(ask(snapshot)).isEqualTo(Refusal.REJECT_VOLUME_UNFINISHED);
         Volume.Source.Copy from = new Volume.Source.Copy(STORE, "disk-1", DiskFormat.QCOW2);

@@ -147,6 +147,24 @@ final class World {
         return cluster.withSettings(cluster.settings().withLease(lease));
     }
 
+    /** A new cluster with hosts of today, whose leader has led for a while. */
+    static World withDefaults(int hosts, int vms) {
+        World world = new World(Cluster.of(new ClusterId("c1"), "cluster"), hosts);
+        world.hosts.values().forEach(host -> host.watchdogMillis = host.lease.watchdogMillis());
+        return world.withTwoLegs().withVms(vms);
+    }
+
+    void storageLocksOut() {
+        Datastore store = state.datastores().get(FakeHost.STORE);
+        request(new Request.ChangeDatastore(new Datastore(store.id(), store.name(), store.location(), "head", true)));
+    }
+
+    /** Every guest runs, and none was ever started again. */
+    boolean firstRunsGoOn() {
+        return state.placements().values().stream()
+                .allMatch(placement -> placement.only(1) && runningOn(placement.vm()) != null);
+    }
+
     /** From now on the hosts take grants and park. */
     World withTwoLegs() {
         hosts.values().forEach(host -> host.twoLegs = true);
@@ -390,7 +408,7 @@ final class World {
                 });
             case Command.StopVm stop ->
                 after(30, () -> {
-                    if (reaches(host) && stop.epoch() >= host.highestEpoch) {
+                    if (reaches(host) && !host.stuck && stop.epoch() >= host.highestEpoch) {
                         stop(host, stop);
                     }
                 });

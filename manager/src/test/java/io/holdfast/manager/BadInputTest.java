@@ -96,7 +96,7 @@ class BadInputTest {
                             .path("lease")
                             .path("expiryMillis")
                             .asInt())
-                    .isEqualTo(15000);
+                    .isEqualTo(8000);
             assertThat(manager.send("DELETE", "/hosts/" + cluster.hostOf("vm1"), null)
                             .status())
                     .isEqualTo(409);

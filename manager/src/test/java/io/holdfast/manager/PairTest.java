@@ -109,7 +109,7 @@ class PairTest {
             assertThat(pair.first.leads()).isTrue();
             RestClient.Answer late = pair.first.post("/clusters/default", "{}");
             assertThat(pair.first
-                            .send("PATCH", "/clusters/default", "{\"lease\": {\"profile\": \"fast\"}}")
+                            .send("PATCH", "/clusters/default", "{\"lease\": {\"profile\": \"standard\"}}")
                             .code())
                     .isEqualTo("not-leader");
             assertThat(late.status()).isGreaterThanOrEqualTo(400);
@@ -119,7 +119,7 @@ class PairTest {
                             .path("lease")
                             .path("profile")
                             .asText())
-                    .isEqualTo("standard");
+                    .isEqualTo("fast");
             await().atMost(Duration.ofSeconds(20)).until(() -> !pair.first.leads());
             pair.first.clock.go();
             pair.first.row.go();

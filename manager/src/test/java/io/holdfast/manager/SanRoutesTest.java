@@ -29,6 +29,8 @@ class SanRoutesTest {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(directory, agents, panel)) {
             SmallCluster.build(manager, agents, panel, 2, 0);
+            // These agents have one leg, so the lease must outlast a dead path.
+            manager.send("PATCH", "/clusters/default", "{\"lease\": {\"profile\": \"standard\"}}");
             byte[] token = agents.read("");
             assertThat(refusal(manager, SAN.replace("3600", "../"))).contains("is no WWID");
 

@@ -42,7 +42,10 @@ public final class StorageLoss {
     public static void reported(StepDraft turn, HostId host, @Nullable Report last, Report report) {
         for (int at = 0; at < report.leases().size(); at++) {
             LeaseStatus lease = report.leases().get(at);
-            if (!fresh(turn, lease)) {
+            if (lease.legs().full()) {
+                // No restart could help. The waiting begins when there is room again.
+                turn.leases = turn.leases.withReturn(lease.datastore(), turn.nanos());
+            } else if (!fresh(turn, lease)) {
                 judge(turn, host, lease);
             } else if (last == null
                     || at >= last.leases().size()
@@ -57,7 +60,7 @@ public final class StorageLoss {
     }
 
     private static void judge(StepDraft turn, HostId host, LeaseStatus lease) {
-        if (turn.liveOn(host).isEmpty() || lease.legs().full()) {
+        if (turn.liveOn(host).isEmpty()) {
             return;
         }
         int renewing = 0;

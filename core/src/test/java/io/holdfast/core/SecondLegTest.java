@@ -1,0 +1,117 @@
+package io.holdfast.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.inventory.VmId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Grants, and what they change for the proofs and for force. */
+class SecondLegTest {
+    private final World world = World.withDefaults(3, 3);
+    private final FakeHost host = world.at(1);
+    private final VmId vm = world.on(1).getFirst();
+
+    private boolean runsElsewhere() {
+        return world.runningOn(vm) != null && !host.id.equals(world.runningOn(vm));
+    }
+
+    @Test
+    void powerLostWithTheBmcCostsLessThanTenSeconds() {
+        host.bmcDead = true;
+        host.powerOff();
+        assertThat(world.until(20_000, this::runsElsewhere)).isBetween(7500L, 10_000L);
+    }
+
+    @Test
+    void aHungHostIsSwitchedOffBeforeItsLeaseIsLost() {
+        host.agent = false;
+        host.managementCut = true;
+        assertThat(world.until(20_000, () -> !world.sent(Command.PowerOff.class).isEmpty()))
+                .isBetween(2000L, 2900L);
+        world.until(2000, this::runsElsewhere);
+    }
+
+    @Test
+    void aDeadHostIsLockedOutBeforeItsLeaseIsLost() {
+        world.storageLocksOut();
+        host.bmcDead = true;
+        host.powerOff();
+        assertThat(world.until(20_000, this::runsElsewhere)).isBetween(2000L, 3100L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 200, 300, 400})
+    void twoSecondsWithoutAnyNetworkCostAHostNothing(int phase) {
+        world.run(phase);
+        host.managementCut = true;
+        host.storageCut = true;
+        world.run(2000);
+        host.managementCut = false;
+        host.storageCut = false;
+        world.run(20_000);
+        assertThat(world.sent(Command.PowerOff.class)).isEmpty();
+        assertThat(world.firstRunsGoOn()).isTrue();
+    }
+
+    @Test
+    void aLeaseThatGrantsHaveCarriedExpiresOnlyLongAfterTheLastGrant() {
+        host.bmcDead = true;
+        host.storageCut = true;
+        world.run(20_000);
+        host.managementCut = true;
+        assertThat(world.until(20_000, this::runsElsewhere)).isGreaterThan(7400);
+    }
+
+    @Test
+    void aNewLeaderCountsItsTakeOverAsAGrant() {
+        host.bmcDead = true;
+        host.storageCut = true;
+        world.run(20_000);
+        host.managementCut = true;
+        world.restartManager();
+        assertThat(world.until(20_000, this::runsElsewhere)).isGreaterThan(8000);
+    }
+
+    @Test
+    void aStandstillOfBeforeTheLastGrantProvesNothing() {
+        host.bmcDead = true;
+        host.storageCut = true;
+        world.run(20_000);
+        world.at(2).readsHang = true;
+        world.at(3).readsHang = true;
+        host.storageCut = false;
+        world.run(1000);
+        host.managementCut = true;
+        world.run(40_000);
+        assertThat(world.database.proofs).isEmpty();
+        assertThat(world.runningOn(vm)).isEqualTo(host.id);
+    }
+
+    @Test
+    void aPersonIsNotBelievedWhileAGrantMayCarryTheLease() {
+        host.bmcDead = true;
+        host.storageCut = true;
+        world.run(20_000);
+        host.managementCut = true;
+        world.run(2200);
+        Request confirm = new Request.ConfirmIsolation(host.id, "host1", "I pulled its cord");
+        assertThat(world.request(confirm)).isNotNull();
+        world.run(1500);
+        assertThat(world.request(confirm)).isNull();
+    }
+
+    @Test
+    void nobodyGetsGrantsWhileAnOlderAgentCouldNotProveTheirEnd() {
+        World mixed = new World(3);
+        mixed.at(1).twoLegs = true;
+        mixed.run(2000);
+        assertThat(mixed.sent(Command.Grant.class))
+                .isNotEmpty()
+                .allMatch(grant -> grant.leases().isEmpty());
+        mixed.withTwoLegs();
+        assertThat(mixed.sent(Command.Grant.class).getLast().leases()).isNotEmpty();
+        assertThat(mixed.database.stored.facts().values()).allMatch(facts -> facts.granted());
+    }
+}

@@ -1,0 +1,137 @@
+package io.holdfast.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What the leader makes of a datastore that hosts no longer reach. */
+class StorageLossTest {
+    private final World world = World.withDefaults(3, 6);
+    private final FakeHost host = world.at(1);
+
+    private void storage(boolean there) {
+        world.hosts.values().forEach(each -> each.storageCut = !there);
+    }
+
+    private void nobodyWasHarmed() {
+        world.run(40_000);
+        assertThat(world.firstRunsGoOn()).isTrue();
+        assertThat(world.sent(Command.StopVm.class)).isEmpty();
+        assertThat(world.state.alarms()).isEmpty();
+    }
+
+    @Test
+    void storageThatIsAwayForEverybodyEndsNoGuestAndIsOneAlarm() {
+        storage(false);
+        world.hosts.values().forEach(each -> each.failingDisks.addAll(each.running.keySet()));
+        world.run(150_000);
+        world.restartManager();
+        world.run(150_000);
+        assertThat(world.state.alarms()).containsOnlyKeys("ALARM_DATASTORE_DOWN/store");
+        storage(true);
+        world.run(1000);
+        world.hosts.values().forEach(each -> each.failingDisks.clear());
+        nobodyWasHarmed();
+    }
+
+    @Test
+    void hostsThatComeBackOneByOneKeepTheirGuests() {
+        storage(false);
+        world.hosts.values().forEach(each -> each.noCarrier = true);
+        world.run(60_000);
+        for (FakeHost each : world.hosts.values()) {
+            each.storageCut = false;
+            each.noCarrier = false;
+            world.run(20_000);
+        }
+        nobodyWasHarmed();
+    }
+
+    @Test
+    void fullStorageEndsNoGuestEvenWhereOneHostStillRenews() {
+        world.at(1).full = true;
+        world.at(2).full = true;
+        world.run(120_000);
+        assertThat(world.state.alarms()).containsOnlyKeys("ALARM_DATASTORE_NO_ROOM/store");
+        world.hosts.values().forEach(each -> each.full = false);
+        nobodyWasHarmed();
+    }
+
+    @Test
+    void aHostThatAloneIsSilentLosesItsGuestsAfterTheWait() {
+        List<VmId> there = world.on(1);
+        host.storageCut = true;
+        assertThat(world.until(40_000, () -> host.running.isEmpty())).isBetween(29_000L, 31_000L);
+        world.until(3000, () -> there.stream().allMatch(vm -> world.runningOn(vm) != null));
+        assertThat(world.state.alarms()).containsOnlyKeys("ALARM_STORAGE/host1/store");
+    }
+
+    @Test
+    void aHostWithoutCarrierLosesItsGuestsSoon() {
+        host.storageCut = true;
+        host.noCarrier = true;
+        assertThat(world.until(40_000, () -> host.running.isEmpty())).isBetween(2500L, 4000L);
+    }
+
+    @Test
+    void onlyAsManyGuestsAreEndedAsOtherHostsCanStart() {
+        World tight = World.withDefaults(2, 0);
+        for (int number = 1; number <= 4; number++) {
+            Vm small = World.machine(number);
+            tight.request(new Request.AddVm(new Vm(
+                    small.id(),
+                    small.name(),
+                    1,
+                    9L << 30,
+                    small.disks(),
+                    small.nics(),
+                    small.boot(),
+                    small.requested(),
+                    small.priority(),
+                    -1,
+                    small.ha())));
+        }
+        tight.run(5000);
+        assertThat(tight.on(1)).hasSize(2);
+        tight.at(1).storageCut = true;
+        tight.run(90_000);
+        assertThat(tight.on(2)).hasSize(3);
+        assertThat(tight.at(1).running).hasSize(1);
+    }
+
+    @Test
+    void aHostThatCannotEndItsGuestsGetsNoMoreGrantsAndIsReset() {
+        VmId vm = world.on(1).getFirst();
+        host.storageCut = true;
+        host.stuck = true;
+        assertThat(world.until(60_000, () -> host.boot == 2)).isGreaterThan(40_000);
+        world.until(10_000, () -> world.runningOn(vm) != null);
+    }
+
+    @Test
+    void aStopThatHangsInACommonOutageResetsNoHost() {
+        storage(false);
+        host.stuck = true;
+        world.run(5000);
+        world.request(new Request.StopVm(world.on(1).getFirst(), true, 0));
+        world.run(120_000);
+        assertThat(host.boot).isEqualTo(1);
+    }
+
+    @Test
+    void aHostThatBootsWithoutItsDatastoreRaisesAnAlarm() {
+        World empty = World.withDefaults(3, 0);
+        empty.at(1).storageCut = true;
+        empty.at(1).reboot(empty.nanos);
+        empty.at(1).neverRenewed = true;
+        empty.run(40_000);
+        assertThat(empty.state.alarms()).containsOnlyKeys("ALARM_STORAGE_MISSING/host1/store");
+        empty.at(1).storageCut = false;
+        empty.at(1).neverRenewed = false;
+        empty.run(2000);
+        assertThat(empty.state.alarms()).isEmpty();
+    }
+}
