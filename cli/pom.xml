@@ -9,6 +9,8 @@
     <commonmark.version>0.29.0</commonmark.version>
   </properties>
   <dependencies>
+    <!-- Only for its reader of the text files that people save. -->
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-protocol</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>

@@ -26,7 +26,10 @@ final class BackupPolicyCommands implements Runnable {
 
     /** The options of a policy; null leaves a setting as it is. */
     static final class Settings {
-        @Option(names = "--repository", paramLabel = "NAME", description = "Where the backups go")
+        @Option(
+                names = "--repository",
+                paramLabel = "NAME",
+                description = "Where the backups go. Default: the only one")
         @Nullable
         String repository;
 
@@ -157,6 +160,9 @@ final class BackupPolicyCommands implements Runnable {
             if (Json.string(present, "name").equals(name)) {
                 body.setAll((ObjectNode) present);
             }
+        }
+        if (!body.has("repository") && !given.has("repository")) {
+            body.put("repository", new RepositoryOption().chosen(root, session));
         }
         body.remove("name");
         if (body.path("windowHours").equals(body.path("everyHours"))) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -115,6 +116,22 @@ public final class Main {
         CommandLine commandLine = new CommandLine(root);
         commands(root).values().forEach(command -> commandLine.addSubcommand(command.get()));
         return commandLine;
+    }
+
+    /** The words of every command that does something, such as {@code vm list}; tests take their list from here. */
+    public static List<String> everyCommand() {
+        return below(whole(new Holdfast(Terminal.standard(), name -> "")))
+                .map(command -> command.getCommandSpec().qualifiedName().replaceFirst("^holdfast ", ""))
+                .toList();
+    }
+
+    /** A group counts as a command only if it takes arguments of its own, as {@code import} does. */
+    private static Stream<CommandLine> below(CommandLine group) {
+        return group.getSubcommands().values().stream().distinct().flatMap(command -> {
+            boolean acts = command.getSubcommands().isEmpty()
+                    || !command.getCommandSpec().positionalParameters().isEmpty();
+            return Stream.concat(acts ? Stream.of(command) : Stream.empty(), below(command));
+        });
     }
 
     /**

@@ -28,7 +28,7 @@ final class SnapshotCommands implements Runnable {
     int list(@Parameters(paramLabel = "VM", description = "Name or id") String vm) {
         Session session = root.session();
         return session.show(session.api().get(of(vm)), answer -> {
-            Table table = session.table("name", "time", "stage", "frozen", "reason");
+            Table table = session.table("name", "time", "stage", "frozen", "problem");
             for (JsonNode snapshot : answer.path("items")) {
                 table.row(
                         View.value(snapshot, "name"),

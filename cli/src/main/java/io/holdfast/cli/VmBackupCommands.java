@@ -207,7 +207,10 @@ final class VmBackupCommands implements Runnable {
         Session session = root.session();
         String path = ApiClient.path(
                 "backup-repositories", repository.chosen(root, session), "backups", id, "actions", "delete");
-        return follow(session, reading(session, () -> session.api().post(path, null)));
+        return awaitDone(
+                        session, Json.parse(reading(session, () -> session.api().post(path, null))))
+                .map(done -> session.done(done.toString(), "vmBackup.deleted", id))
+                .orElse(ExitCode.FAILED);
     }
 
     @Command(name = "prune", description = "Deletes the backups that the policies no longer keep")

@@ -45,9 +45,9 @@ class RepositoryTest {
             "core", Set.of(),
             "protocol", Set.of(),
             "agent", Set.of("protocol"),
-            "manager", Set.of("core", "protocol"),
-            "supervisor", Set.of(),
-            "cli", Set.of(),
+            "manager", Set.of("core", "protocol", "cli"),
+            "supervisor", Set.of("protocol"),
+            "cli", Set.of("protocol"),
             "simulator", Set.of("core", "protocol", "agent"),
             "bench", Set.of("core", "agent", "manager"),
             "lab", Set.of("cli", "supervisor", "agent", "manager"));

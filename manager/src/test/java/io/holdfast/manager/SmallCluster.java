@@ -124,6 +124,11 @@ final class SmallCluster {
         return Objects.requireNonNull(host);
     }
 
+    /** Every guest has a guest agent that answers. */
+    void guestsAnswer() {
+        hosts.values().forEach(TwinHost::guestsAnswer);
+    }
+
     String bmc(String host) {
         return "bmc-" + host;
     }

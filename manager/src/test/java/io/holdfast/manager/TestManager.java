@@ -86,13 +86,17 @@ final class TestManager extends RestClient {
 
     /** One where what can lose data takes two people, and duties are kept apart. */
     static TestManager startWithFourEyes(Path state, TwinAgents agents) {
-        return start(state, agents, new Panel(), ledger -> ledger, () -> {}, true);
+        return start(state, agents, new Panel(), ledger -> ledger, () -> {}, true, false);
+    }
+
+    static TestManager startWithHttps(Path state, TwinAgents agents, Panel panel) {
+        return start(state, agents, panel, ledger -> ledger, () -> {}, false, true);
     }
 
     /** @param wrap puts something between the manager and its ledger */
     static TestManager start(
             Path state, TwinAgents agents, PowerControl panel, UnaryOperator<Ledger> wrap, Runnable deposed) {
-        return start(state, agents, panel, wrap, deposed, false);
+        return start(state, agents, panel, wrap, deposed, false, false);
     }
 
     private static TestManager start(
@@ -101,7 +105,8 @@ final class TestManager extends RestClient {
             PowerControl panel,
             UnaryOperator<Ledger> wrap,
             Runnable deposed,
-            boolean fourEyes) {
+            boolean fourEyes,
+            boolean https) {
         try {
             Files.createDirectories(state.resolve("pki"));
             Database database = Database.sqlite(state.resolve("holdfast.db"));
@@ -125,7 +130,7 @@ final class TestManager extends RestClient {
                     List.of("/bin/false"),
                     state,
                     true,
-                    false,
+                    https,
                     fourEyes,
                     fourEyes,
                     false);

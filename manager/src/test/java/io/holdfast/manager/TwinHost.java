@@ -283,6 +283,7 @@ final class TwinHost {
                         command.getResumeVm().getVmId(), command.getResumeVm().getRun());
             case ACKNOWLEDGE_ENDED -> ended.remove(command.getAcknowledgeEnded().getVmId());
             case PROBE_PEER -> result.setPeerAnswer(PeerAnswer.PEER_SILENT);
+            case ASK_GUEST -> result.getGuestBuilder().setHostName("twin").addAddresses("192.0.2.7");
             case CEPH -> result.setCephStatus(world.ceph);
             case INSPECT_LUN -> result.setLun(world.lun);
             case PROBE_DATASTORE -> {

@@ -1,9 +1,12 @@
 package io.holdfast.manager;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.manager.backups.BackupSignatures;
+import io.holdfast.protocol.agent.BackupFile;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupSignal;
 import io.holdfast.protocol.agent.BackupWork;
+import io.holdfast.protocol.agent.BrowseDisk;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.ServedDisk;
@@ -86,6 +89,18 @@ final class TwinRepository {
                 progress.setFinished(asked.getOutputBytes() > 0)
                         .setOutput(Objects.requireNonNull(backups.get(work.getFetchFile()))
                                 .getDefinitionBytes());
+            case BROWSE -> {
+                if (work.getBrowse().getAction() == BrowseDisk.Action.LIST) {
+                    ByteString file = BackupFile.newBuilder()
+                            .setName("hosts")
+                            .setSizeBytes(9)
+                            .build()
+                            .toByteString();
+                    progress.setFinished(asked.getOutputBytes() > 0)
+                            .setOutput(ByteString.copyFrom(new byte[] {(byte) file.size()})
+                                    .concat(file));
+                }
+            }
             case RESTORE -> {
                 files.add(work.getRestore().getFile());
                 progress.setFinished(!slow || work.getRestore().getOverlay());

@@ -8,12 +8,15 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ConvertGuest;
 import io.holdfast.protocol.agent.Outcome;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Raw disks that twin hosts receive, volumes that they send, and their screens, which stay dark. */
 final class TwinTransfers {
@@ -34,6 +37,9 @@ final class TwinTransfers {
     /** @param ended the manager has ended the call */
     record Conversion(ConvertGuest asked, Consumer<Outcome> answer, AtomicBoolean ended) {}
 
+    /** Hosts take every upload and send every volume at once, without the test's help. */
+    volatile boolean unattended;
+
     private final Set<String> files;
 
     TwinTransfers(Set<String> files) {
@@ -44,7 +50,10 @@ final class TwinTransfers {
         Carried greeting =
                 Carried.newBuilder().setSessionId(command.getOperationId()).build();
         CommandResult.Builder result = CommandResult.newBuilder().setOperationId(command.getOperationId());
-        if (command.getSendVolume().getFile().startsWith("web-download")) {
+        if (unattended && command.hasReceiveVolume()) {
+            receive(host, command, manager, result).onNext(greeting);
+        } else if (command.getSendVolume().getFile().startsWith("web-download")
+                || (unattended && command.hasSendVolume())) {
             new Sending(host, manager).call.onNext(greeting);
         } else if (command.hasOpenScreen()) {
             manager.dialled(host, new TwinHost.TwinCall()).onNext(greeting);
@@ -70,6 +79,38 @@ final class TwinTransfers {
             return false;
         }
         return true;
+    }
+
+    private StreamObserver<Carried> receive(
+            String host, Command command, AgentListener manager, CommandResult.Builder result) {
+        files.add(command.getReceiveVolume().getFile());
+        result.setOutcome(Outcome.DONE)
+                .getDiskContentBuilder()
+                .setFormat(command.getReceiveVolume().getFile().contains("debian") ? "raw" : "qcow2")
+                .setSizeBytes(1 << 20)
+                .setBootRecord(true);
+        return manager.dialled(host, new TwinHost.TwinCall() {
+            private final MessageDigest sum = sha256();
+
+            @Override
+            public void onNext(Carried piece) {
+                sum.update(piece.getData().toByteArray());
+            }
+
+            @Override
+            public void onCompleted() {
+                result.setToken(ByteString.copyFrom(sum.digest()));
+                Thread.startVirtualThread(() -> manager.resulted(host, result.build()));
+            }
+        });
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     private void convert(
@@ -109,7 +150,16 @@ final class TwinTransfers {
         /** The first request is for the greeting. */
         @Override
         public void request(int count) {
-            if (requests.incrementAndGet() == 2) {
+            if (requests.incrementAndGet() != 2) {
+                return;
+            }
+            if (unattended) {
+                // Its length, then "disk".
+                Thread.startVirtualThread(() -> Stream.of("0000000000000004", "6469736b")
+                        .forEach(piece -> call.onNext(Carried.newBuilder()
+                                .setData(ByteString.fromHex(piece))
+                                .build())));
+            } else {
                 downloads.add(call);
             }
         }

@@ -8,11 +8,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.protocol.agent.Outcome;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VsphereRoutesTest {
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final String PASSWORD = "s<&>t";
+    private static final String PASSWORD = VsphereSimulator.PASSWORD;
     private static final String RULES = "PUT /clusters/default/rules/vsphere-";
     private static final List<String> WRITES = """
             PATCH /clusters/default/policy {"actions":{"fault-ok-ok":"stop-and-restart"}}
@@ -51,34 +49,11 @@ class VsphereRoutesTest {
     private final TwinAgents agents = new TwinAgents();
     private TestManager manager;
     private SmallCluster cluster;
-    private Process simulator;
-    private List<String> server = List.of();
+    private VsphereSimulator simulator;
 
     @BeforeAll
     void start() throws Exception {
-        // Without the optimiser the first build takes half as long; later ones come from the cache.
-        ProcessBuilder go = new ProcessBuilder(
-                "go",
-                "run",
-                "-gcflags=github.com/...=-N -l -dwarf=false",
-                "-ldflags=-s -w",
-                "src/test/resources/vcsim.go");
-        go.environment()
-                .putAll(Map.of(
-                        "GO111MODULE",
-                        "off",
-                        "GOPATH",
-                        "/usr/share/gocode",
-                        "GOCACHE",
-                        Path.of("../.tools/go-cache")
-                                .toAbsolutePath()
-                                .normalize()
-                                .toString()));
-        Path log = Path.of("target/vcsim.log");
-        simulator = go.redirectError(log.toFile()).start();
-        String said = simulator.inputReader().readLine();
-        assertThat(said).as(Files.readString(log)).isNotNull();
-        server = List.of(said.split(" "));
+        simulator = new VsphereSimulator();
         TestManager.Panel panel = new TestManager.Panel();
         manager = TestManager.start(directory, agents, panel);
         cluster = SmallCluster.build(manager, agents, panel, 2, 3);
@@ -86,8 +61,7 @@ class VsphereRoutesTest {
 
     @AfterAll
     void stop() throws Exception {
-        simulator.getOutputStream().close();
-        simulator.waitFor();
+        simulator.close();
         manager.close();
         agents.close();
     }
@@ -95,8 +69,8 @@ class VsphereRoutesTest {
     private ObjectNode login() {
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("url", "https://" + server.get(0))
-                .put("thumbprint", server.get(1))
+                .put("url", "https://" + simulator.address)
+                .put("thumbprint", simulator.thumbprint)
                 .put("user", "reader")
                 .put("password", PASSWORD);
     }
@@ -148,16 +122,11 @@ class VsphereRoutesTest {
     void aStrangeCertificateAWrongPasswordOrAMistypedNameIsRefused() {
         assertThat(rules(login().put("thumbprint", "")).toString()).contains("vsphere-untrusted");
         assertThat(rules(login().put("thumbprint", "00")).toString()).contains("its fingerprint is");
-        assertThat(rules(login().put("url", "http://" + server.get(0))).toString())
+        assertThat(rules(login().put("url", "http://" + simulator.address)).toString())
                 .contains("field-value");
         assertThat(rules(login().put("password", "wrong")).toString()).contains("refuses Login");
         assertThat(rules(login().put("from", "other")).toString()).contains("vsphere-which-cluster", "DC0_C0");
         assertThat(rules(login(), "typo=vm1").toString()).contains("typo=vm1");
-    }
-
-    private void source(String state) throws IOException {
-        simulator.outputWriter().append(state + "\n").flush();
-        assertThat(simulator.inputReader().readLine()).isEqualTo("done");
     }
 
     private RestClient.Answer begin(String network) {
@@ -175,7 +144,7 @@ class VsphereRoutesTest {
     }
 
     private TwinTransfers.Arrival copied(ObjectNode body) throws IOException {
-        source("poweredOff");
+        simulator.source("poweredOff");
         RestClient.Answer begun = begin("business", body);
         assertThat(begun.status()).as("%s", begun.body()).isEqualTo(202);
         return await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
@@ -197,13 +166,13 @@ class VsphereRoutesTest {
 
     @Test
     void onlyAVmThatIsOffAndHasItsNetworksHereIsCopied() throws Exception {
-        source("poweredOn");
+        simulator.source("poweredOn");
         assertThat(manager.post("/vsphere/vms/preview", login().toString()).items())
                 .hasSize(8);
         assertThat(begin("business").code()).isEqualTo("vsphere-runs");
-        source("snapshot");
+        simulator.source("snapshot");
         assertThat(begin("business").code()).isEqualTo("vsphere-snapshot");
-        source("poweredOff");
+        simulator.source("poweredOff");
         assertThat(manager.post(
                                 "/vsphere/vms/preview",
                                 login().put("vm", "old shop").toString())
@@ -225,8 +194,8 @@ class VsphereRoutesTest {
     @Test
     void aSourceThatRanDuringTheCopyLeavesNothing() throws Exception {
         TwinTransfers.Arrival disk = copied();
-        source("poweredOn");
-        source("poweredOff");
+        simulator.source("poweredOn");
+        simulator.source("poweredOff");
         disk.answer().run();
         assertThat(outcome()).contains("vsphere-changed");
         nothingIsLeft();
@@ -262,7 +231,7 @@ class VsphereRoutesTest {
     @Test
     void withoutAHostThatConvertsNothingIsCopied() throws Exception {
         agents.transfers.converter = "";
-        source("poweredOff");
+        simulator.source("poweredOff");
         assertThat(begin("business", login().put("installDrivers", true)).code())
                 .isEqualTo("import-no-converter");
         assertThat(manager.post("/imports/drivers/preview", "{\"datastore\": \"shared\"}")

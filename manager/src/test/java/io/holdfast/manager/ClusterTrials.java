@@ -1,0 +1,135 @@
+package io.holdfast.manager;
+
+import io.holdfast.core.health.PowerState;
+import io.holdfast.protocol.agent.Usage;
+import io.holdfast.protocol.agent.UsageSample;
+import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+
+/** For {@link EveryCommandTest}: clusters, hosts, rules, and what failures leave to be seen. */
+final class ClusterTrials {
+    private ClusterTrials() {}
+
+    static void add(Trials trials) {
+        rules(trials);
+        drills(trials);
+        hosts(trials);
+        oldDatabase(trials);
+        failures(trials);
+        secondCluster(trials);
+    }
+
+    private static void rules(Trials trials) {
+        trials.type("rule apart spread vm1 vm2 --soft", "spread");
+        trials.type("rule together near twin fresh", "near");
+        trials.type("rule hosts licence twin --on host1=10 --on host2", "licence");
+        trials.type("rule depends order twin --on imported", "order");
+        trials.type("rule list", "spread", "near", "licence", "order");
+        trials.type("rule show licence", "host1");
+        trials.type("rule remove spread", "spread");
+        trials.type("policy preview ok-ok-fault=keep");
+        trials.type("policy set ok-ok-fault=keep");
+        trials.type("policy show", "ok-ok-fault");
+        trials.type("policy show --vm vm1", "ok-ok-fault");
+        trials.type("policy reset");
+        trials.type("what-if host1", "host1").exits(0, 6);
+        trials.type("forecast");
+        trials.type("balance");
+        trials.type("check", "host1").exits(6);
+    }
+
+    private static void drills(Trials trials) {
+        trials.type("drill allow vm1", "vm1");
+        trials.type("drill run vm vm1 --dry-run", "vm1").untilTaken();
+        trials.type("drill run vm vm1", "vm1");
+        trials.type(
+                "drill schedule vm vm1 --at " + LocalDate.now(ZoneOffset.UTC).plusDays(9) + "T03:00 --every-days 7");
+        trials.keep("drill", "/clusters/default/drills", "/drills/0/id");
+        trials.keep("schedule", "/clusters/default/drills", "/schedules/0/id");
+        trials.type("drill list", "vm1");
+        trials.type("drill show $drill", "vm1");
+        trials.type("drill unschedule $schedule");
+        trials.type("drill forbid vm1", "vm1");
+    }
+
+    private static void hosts(Trials trials) {
+        trials.then(typist -> {
+            String host = typist.cluster.hostOf("vm1");
+            typist.values.put("host", host);
+            Usage usage = Usage.newBuilder().setCpuCores(0.5).build();
+            typist.agents.sample(
+                    typist.cluster.host(host),
+                    UsageSample.newBuilder()
+                            .setHost(usage)
+                            .putVms(typist.cluster.vmId("vm1"), usage)
+                            .build());
+        });
+        trials.type("performance host $host");
+        trials.type("performance vm vm1");
+        trials.type("host set host1 --rack a1", "host1");
+        trials.type("host list", "host1", "host3");
+        trials.type("host show host1", "a1", "bmc-host1", "vmbr0");
+        trials.type("host maintenance host3 on --no-drain", "host3");
+        trials.type("host maintenance host3 off", "host3");
+        trials.type("host lift-hold host3", "host3");
+        trials.type("ha status", "manager-1");
+        trials.type("spare list");
+        trials.type("spare after 60");
+        // Only a pair has spares.
+        trials.type("spare remove 10.0.0.9", "10.0.0.9").exits(3);
+    }
+
+    /** The manager gets a database back that does not know the last start of vm2. */
+    private static void oldDatabase(Trials trials) {
+        trials.then(typist -> typist.restartManager(
+                stopped -> Files.copy(typist.state().resolve("holdfast.db"), typist.folder.resolve("old.db"))));
+        trials.await("/status", "/hosts/connected", "3");
+        trials.type("vm stop vm2 --force", "vm2");
+        trials.awaitVm("vm2", "stopped");
+        trials.type("vm start vm2", "vm2").untilTaken();
+        trials.awaitVm("vm2", "running");
+        trials.then(typist -> typist.restartManager(stopped -> Files.copy(
+                typist.folder.resolve("old.db"),
+                typist.state().resolve("holdfast.db"),
+                StandardCopyOption.REPLACE_EXISTING)));
+        trials.type("cluster adopt default --confirm default", "default").untilTaken();
+        trials.type("cluster set default --ha-mode active", "default");
+    }
+
+    /** A host dies with its BMC, so that only a person can say that it is off. */
+    private static void failures(Trials trials) {
+        trials.then(typist -> {
+            String host = typist.cluster.hostOf("vm1");
+            typist.values.put("host", host);
+            typist.panel.set(typist.cluster.bmc(host), PowerState.UNREACHABLE);
+            typist.cluster.host(host).powerOff();
+        });
+        trials.type("host confirm-isolation $host --confirm $host --reason 'both plugs pulled'", "$host")
+                .untilTaken();
+        trials.await("/status", "/activeFailovers", "0");
+        trials.type("failover list", "$host");
+        trials.type("failover show", "$host", "vm1");
+        trials.type("alarm list", "$host");
+        trials.type("event list", "$host");
+        trials.type("availability", "vm1");
+        trials.type("status", "manager-1");
+        trials.type("cluster release-brake");
+        trials.type("host replace $host --address 10.0.0.91 --out $here/replaced", "$host")
+                .untilTaken();
+    }
+
+    private static void secondCluster(Trials trials) {
+        trials.type("cluster add branch --reserve-hosts 0", "branch");
+        trials.type("cluster set branch --starts-per-host 3", "branch");
+        trials.type("cluster list", "default", "branch");
+        trials.type("cluster show branch", "branch");
+        trials.type("host add far --address 10.0.1.1 --cluster branch --network business=vmbr0:b0", "far");
+        trials.type("host enrol far --out $here/far", "far");
+        trials.type("host remove far", "far");
+        trials.then(typist -> typist.values.put("host", typist.cluster.hostOf("vm1")));
+        trials.type("host reboot $host", "$host");
+        trials.type("host shutdown $host", "$host");
+    }
+}

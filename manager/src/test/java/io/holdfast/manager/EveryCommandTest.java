@@ -1,0 +1,178 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Nothing ships untried: every command of the command line is typed at a whole manager, in both languages, as text and
+ * with {@code --json}. What the commands have printed is in {@code target/typed-*.txt} afterwards.
+ */
+class EveryCommandTest {
+    private static final String LAB = "lab/src/main/java/io/holdfast/lab/";
+    private static final String LAB_TESTS = "lab/src/test/java/io/holdfast/lab/";
+
+    /** A page whose blocks {@code lab installation} types, or a class of the lab; and the words by which it does. */
+    private record Story(String file, String words) {}
+
+    /** Commands that change a server or need a pair. */
+    private static final Map<String, Story> TYPED_IN_THE_LAB = Map.ofEntries(
+            Map.entry("setup", new Story("docs/installing.md", "install.sh setup --yes")),
+            Map.entry("join", new Story("docs/installing.md", "install.sh join 10.")),
+            Map.entry("upgrade", new Story(LAB + "Installation.java", "holdfast upgrade /")),
+            Map.entry("backup schedule", new Story("docs/restore-manager.md", "\nholdfast backup schedule /")),
+            Map.entry("backup create", new Story("docs/restore-manager.md", "\nholdfast backup create")),
+            Map.entry("backup restore", new Story("docs/restore-manager.md", "\nholdfast backup restore /")),
+            Map.entry("datastore create", new Story("docs/ceph.md", "\nholdfast datastore create ceph")),
+            Map.entry("datastore expand", new Story(LAB + "InstalledCeph.java", "change(\"expand ")),
+            Map.entry("datastore shrink", new Story(LAB + "InstalledCeph.java", "change(\"shrink ")),
+            Map.entry("ha enable", new Story(LAB_TESTS + "HaEnableTest.java", "\"ha\", \"enable\"")),
+            Map.entry("ha disable", new Story(LAB_TESTS + "HaEnableTest.java", "\"ha\", \"disable\"")),
+            Map.entry("ha upgrade", new Story(LAB_TESTS + "InstalledPairTest.java", "\"ha\", \"upgrade\"")),
+            Map.entry("ha switch-over", new Story(LAB + "Installation.java", "holdfast ha switch-over")),
+            Map.entry("ha add-node", new Story(LAB + "NodesStory.java", "\"ha add-node ")),
+            Map.entry("ha remove-node", new Story(LAB + "NodesStory.java", "\"ha remove-node ")),
+            Map.entry("arbiter enable", new Story(LAB + "NodesStory.java", "\"arbiter enable ")),
+            Map.entry("arbiter disable", new Story(LAB + "NodesStory.java", "\"arbiter disable")),
+            Map.entry("arbiter status", new Story(LAB_TESTS + "HaEnableTest.java", "\"arbiter\", \"status\"")),
+            Map.entry("spare add", new Story(LAB + "NodesStory.java", "\"spare add ")));
+
+    @SuppressWarnings("NullAway.Init")
+    private static BuiltCommandLine commandLine;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void load() throws IOException {
+        commandLine = new BuiltCommandLine();
+    }
+
+    @AfterAll
+    static void unload() throws IOException {
+        commandLine.close();
+    }
+
+    private static Trials dailyWork() {
+        Trials trials = new Trials();
+        VmTrials.add(trials);
+        AccessTrials.add(trials);
+        ClusterTrials.add(trials);
+        AccessTrials.certificates(trials);
+        return trials;
+    }
+
+    @Test
+    void everyCommandHasATrial() throws Exception {
+        List<String> commands = commandLine.commands();
+        Set<String> tried = new HashSet<>(TYPED_IN_THE_LAB.keySet());
+        Stream.of(dailyWork(), VmTrials.fromVsphere())
+                .flatMap(trials -> trials.lines().stream())
+                .forEach(line -> commands.stream()
+                        .filter(command -> (line + " ").startsWith(command + " "))
+                        .max(Comparator.comparingInt(String::length))
+                        .ifPresent(tried::add));
+
+        assertThat(commands).contains("vm list", "import", "import vm").containsAll(TYPED_IN_THE_LAB.keySet());
+        assertThat(commands.stream().filter(command -> !tried.contains(command)))
+                .as("""
+                        Commands that no test types. Add a line such as
+                            trials.type("snapshot list web", "a word that it prints");
+                        to VmTrials, AccessTrials or ClusterTrials, at a place where there is something to show.
+                        A command that changes a server is typed in a story of the lab: name it in TYPED_IN_THE_LAB.
+                        """)
+                .isEmpty();
+    }
+
+    @Test
+    void theStoriesOfTheLabHaveTheirCommands() {
+        assertThat(TYPED_IN_THE_LAB)
+                .allSatisfy((command, story) -> assertThat(Path.of("..", story.file()))
+                        .content(StandardCharsets.UTF_8)
+                        .contains(story.words()));
+    }
+
+    @Test
+    void dailyWorkIsTyped() throws Exception {
+        HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        web.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        web.start();
+        GreenMail mail = new GreenMail(new ServerSetup(0, "127.0.0.1", "smtp").dynamicPort());
+        mail.start();
+        try (RealDirectory directory = new RealDirectory(folder.resolve("ldap"));
+                OpenIdProvider provider = new OpenIdProvider()) {
+            typeInEveryForm(
+                    "daily",
+                    dailyWork(),
+                    Map.of(
+                            "web", "http://127.0.0.1:" + web.getAddress().getPort(),
+                            "smtp", "127.0.0.1:" + mail.getSmtp().getPort(),
+                            "ldap", "ldaps://localhost:" + directory.tlsPort,
+                            "pem", folder.resolve("ldap").toString(),
+                            "issuer", provider.issuer()));
+        } finally {
+            web.stop(0);
+            mail.stop();
+        }
+    }
+
+    @Test
+    void theImportFromVsphereIsTyped() throws Exception {
+        try (VsphereSimulator vsphere = new VsphereSimulator()) {
+            vsphere.source("poweredOff");
+            typeInEveryForm(
+                    "vsphere",
+                    VmTrials.fromVsphere(),
+                    Map.of("vcenter", vsphere.address, "thumbprint", vsphere.thumbprint));
+        }
+    }
+
+    /** Side by side, each with a manager of its own: most of the time goes by in waiting for hosts. */
+    private void typeInEveryForm(String story, Trials trials, Map<String, String> values) {
+        List<Executable> ends = new ArrayList<>();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (String language : List.of("en", "zh")) {
+                for (String form : List.of("text", "json")) {
+                    String name = String.join("-", story, language, form);
+                    Path transcript = Path.of("target/typed-" + name + ".txt");
+                    Future<?> typing = threads.submit(() -> {
+                        try (Typist typist = new Typist(
+                                commandLine, folder.resolve(name), language, form.equals("json"), transcript)) {
+                            typist.values.putAll(values);
+                            typist.take(trials);
+                        }
+                        return name;
+                    });
+                    ends.add(typing::get);
+                }
+            }
+        }
+        assertAll(ends);
+    }
+}

@@ -1,0 +1,191 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+
+/** For {@link EveryCommandTest}: virtual machines, their disks, networks and backups. */
+final class VmTrials {
+    private static final String NAS = "/backup-repositories/nas";
+
+    private VmTrials() {}
+
+    static void add(Trials trials) {
+        volumes(trials);
+        machines(trials);
+        snapshots(trials);
+        networks(trials);
+        backups(trials);
+        copies(trials);
+    }
+
+    private static void volumes(Trials trials) {
+        trials.then(typist -> {
+            Files.write(typist.folder.resolve("debian.iso"), new byte[4096]);
+            Files.writeString(typist.folder.resolve("id.pub"), "ssh-ed25519 AAAAC3Nza admin@desk\n");
+        });
+        trials.type("image upload $here/debian.iso", "debian.iso");
+        trials.type("image upload $here/debian.iso --name cloud", "cloud");
+        // The manager fetches nothing from its own loopback, and tests reach nothing else.
+        trials.type("image download $web/cloud.qcow2", "127.0.0.1").exits(4);
+        trials.type("image list", "debian.iso", "cloud");
+        trials.type("import $here/debian.iso --name imported --memory 64MiB --nic business", "imported");
+        trials.type("datastore add second --path /srv/second", "second");
+        trials.type("datastore set second --in-flight-millis 500", "second");
+        trials.type("datastore list", "shared", "second");
+        trials.type("datastore show shared", "/srv/shared", "host1");
+        trials.type("volume create data 20MiB --datastore shared", "data");
+        trials.type("volume copy data data2", "data2");
+        trials.type("volume clone cloud thin", "thin");
+        trials.type("volume upload sent $here/debian.iso --datastore shared", "sent");
+        trials.type("volume download sent $here/sent.qcow2", "sent.qcow2");
+        trials.then(typist -> assertThat(typist.folder.resolve("sent.qcow2")).hasContent("disk"));
+        trials.type("volume show data", "20 MiB");
+        trials.type("volume list", "data2", "imported");
+        trials.type("volume delete data2", "data2");
+    }
+
+    private static void machines(Trials trials) {
+        trials.type("vm systems", "win11");
+        trials.type(
+                "vm create web --cpu 1 --memory 64MiB --disk shared:16MiB --cdrom debian.iso --nic business --start",
+                "web");
+        trials.awaitVm("web", "running");
+        trials.type("vm set web --priority high --tag shop --notes 'the shop'", "web");
+        trials.type("vm schedule web --start 07:30 --days mon-fri", "07:30");
+        trials.type("vm plug web --disk shared:data:20MiB --nic business", "web");
+        trials.type("volume resize data 30MiB", "data");
+        trials.type("vm show web", "the shop", "disk1", "07:30", "debian");
+        trials.type("vm schedule web --off", "web");
+        trials.type("vm list", "web", "vm1", "64 MiB");
+        trials.type("vm guest web", "192.0.2.7");
+        trials.type("vm console web").reads("").verbatim();
+        trials.type("vm disc web", "web");
+        trials.type("vm reset web", "web");
+        trials.type("volume move web disk1 --datastore second").untilTaken();
+        trials.type("vm unplug web disk1", "disk1").untilTaken();
+        trials.then(typist ->
+                typist.values.put("other", typist.cluster.hostOf("web").equals("host1") ? "host2" : "host1"));
+        trials.type("vm move web $other", "$other");
+        trials.await("/vms/web", "/host/name", "$other");
+        trials.awaitVm("web", "running");
+    }
+
+    private static void snapshots(Trials trials) {
+        trials.type("snapshot create web before", "before").untilTaken();
+        trials.type("snapshot list web", "before");
+        trials.type("snapshot plan web --hours 24 --keep 3", "24");
+        trials.type("snapshot plan web", "24");
+        trials.type("snapshot plan web --off", "web");
+        trials.type("vm stop web", "web");
+        trials.awaitVm("web", "stopped");
+        trials.type("snapshot revert web before", "before");
+        trials.type("snapshot delete web before", "before").untilTaken();
+        trials.type("vm start web", "web").untilTaken();
+        trials.awaitVm("web", "running");
+    }
+
+    private static void networks(Trials trials) {
+        trials.type("switch create vms --uplinks eno3,eno4", "vms");
+        trials.type("switch set vms --mtu 9000", "vms");
+        trials.type("port-group add vms office --vlan 20", "vms");
+        trials.type("port-group set vms office --vlan 21 --anti-spoofing", "vms");
+        trials.type("port-group add-rule vms office deny in --protocol tcp --ports 23", "vms");
+        trials.type("switch apply vms", "vms");
+        trials.type("vm create desk --memory 64MiB --disk shared:16MiB --nic office", "desk");
+        trials.type("port-group bind vms office desk 192.0.2.9", "vms");
+        trials.type("port-group show vms office", "23", "192.0.2.9");
+        trials.type("switch list", "9000");
+        trials.type("switch show vms", "office", "eno3", "21");
+        trials.type("port-group remove-rule vms office 1", "vms");
+        trials.type("vm delete desk", "desk");
+        trials.type("port-group remove vms office", "vms");
+        trials.type("switch remove vms", "vms");
+    }
+
+    private static void backups(Trials trials) {
+        trials.then(typist -> typist.variables.put("HOLDFAST_REPOSITORY_PASSWORD", TwinRepository.PASSWORD));
+        trials.type("repository add nas /mnt/backup", "nas");
+        trials.type("repository list", "/mnt/backup");
+        trials.type("repository signing-key");
+        trials.type("vm-backup create web");
+        trials.keep("backup", NAS + "/backups", "/items/0/id");
+        trials.type("vm-backup list", "$backup", "web");
+        trials.type("vm-backup files web /part1/etc", "hosts");
+        trials.type("vm-backup restore web --name web-again", "web-again");
+        trials.then(typist -> typist.cluster.guestsAnswer());
+        trials.type("vm-backup test web");
+        trials.type("vm-backup-policy set nightly --tag nobody --keep-last 3", "nightly");
+        trials.type("vm-backup-policy list", "nightly", "nas");
+        trials.type("vm-backup status", "web");
+        trials.type("vm-backup prune");
+        trials.type("vm-backup-policy remove nightly", "nightly");
+
+        trials.type("recovery-plan set shop --group web", "shop");
+        trials.type("recovery-plan drill shop");
+        trials.type("recovery-plan list", "shop", "web");
+        trials.type("site-backup create");
+        trials.keep("site", NAS + "/site-backups", "/items/0/id");
+        trials.type("site-backup list", "$site");
+        trials.type("site-backup save $site $here/site.json", "site.json");
+        trials.type("recovery-plan remove shop", "shop");
+        trials.type("site-backup import $site", "shop");
+        trials.type("vm stop web --force", "web");
+        trials.awaitVm("web", "stopped");
+        trials.type("vm delete web", "web");
+        trials.type("volume delete web-disk0", "web-disk0");
+        trials.type("recovery-plan recover shop --confirm shop");
+        trials.type("recovery-plan remove shop", "shop");
+
+        trials.then(typist -> {
+            typist.agents.repository.slow = true;
+            var begun = typist.manager().post("/vms/web/backups", "{\"repository\": \"nas\"}");
+            typist.values.put("job", begun.body().path("id").asText());
+        });
+        trials.type("vm-backup jobs", "$job");
+        trials.type("vm-backup cancel $job");
+        trials.await("/backup-jobs/$job", "/stage", "failed");
+        trials.then(typist -> typist.agents.repository.slow = false);
+        trials.type("vm-backup delete $backup", "$backup");
+        trials.type("repository remove nas", "nas").untilTaken();
+    }
+
+    private static void copies(Trials trials) {
+        trials.type("vm clone imported twin", "twin");
+        trials.type("vm template imported golden", "golden");
+        trials.type("vm create fresh --memory 64MiB --image golden --user admin --ssh-key $here/id.pub", "fresh");
+        trials.type("image delete debian.iso", "debian.iso");
+        trials.type("datastore add third --path /srv/third", "third");
+        trials.type("datastore remove third", "third");
+    }
+
+    static Trials fromVsphere() {
+        Trials trials = new Trials();
+        trials.then(typist -> typist.variables.put("HOLDFAST_VSPHERE_PASSWORD", VsphereSimulator.PASSWORD));
+        String login = " --vcenter $vcenter --thumbprint $thumbprint --user reader";
+        trials.type("import vsphere --map DC0_C0_RP0_VM0=vm1" + login, "priority=highest")
+                .untranslated();
+        trials.type("import vm" + login, "old shop");
+        trials.type("import vm 'old shop' --name shop --nic business" + login, "shop");
+        trials.then(typist -> {
+            typist.agents.transfers.unattended = false;
+            String body = """
+                    {"url": "https://%s", "thumbprint": "%s", "user": "reader", "password": "%s",
+                     "vm": "old shop", "name": "late", "datastore": "shared", "networks": ["business"]}""";
+            assertThat(typist.manager().send("DELETE", "/vms/shop", null).status())
+                    .isEqualTo(204);
+            var begun = typist.manager()
+                    .post(
+                            "/imports",
+                            body.formatted(
+                                    typist.values.get("vcenter"),
+                                    typist.values.get("thumbprint"),
+                                    VsphereSimulator.PASSWORD));
+            assertThat(begun.status()).as("%s", begun.body()).isEqualTo(202);
+        });
+        trials.type("import list", "shop", "late");
+        trials.type("import cancel late", "late");
+        trials.await("/imports/late", "/state", "cancelled");
+        return trials;
+    }
+}

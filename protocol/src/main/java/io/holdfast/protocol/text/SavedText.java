@@ -1,0 +1,116 @@
+package io.holdfast.protocol.text;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Properties;
+
+/** Reads a text file as any editor has saved it: settings, keys, passwords, user data. */
+public final class SavedText {
+    /** No such file is larger; a disk image that was named by mistake is. */
+    private static final int MOST_BYTES = 4 << 20;
+
+    private static final char MARK = '\uFEFF';
+
+    private SavedText() {}
+
+    /**
+     * The text of a file in UTF-8 or UTF-16, without a byte order mark and with line feeds.
+     *
+     * @throws IOException also when it is in another encoding, which can't be told from its bytes
+     */
+    public static String read(Path file) throws IOException {
+        byte[] bytes = bytes(file);
+        try {
+            String text =
+                    encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            if (text.indexOf('\0') >= 0) {
+                throw noText(file);
+            }
+            return plain(text);
+        } catch (CharacterCodingException other) {
+            throw noText(file);
+        }
+    }
+
+    /** The same for a text that somebody has pasted, or that a script has read without care. */
+    public static String plain(String text) {
+        // Files that were joined by cat have a mark at the beginning of each.
+        String lines = text.replace("\r\n", "\n").replace('\r', '\n').replace("\n" + MARK, "\n");
+        return !lines.isEmpty() && lines.charAt(0) == MARK ? lines.substring(1) : lines;
+    }
+
+    /** A password or a key that stands alone in its file. */
+    public static String secret(Path file) throws IOException {
+        return trimmed(read(file));
+    }
+
+    /** Settings, with their names in small letters, and without blanks around names and values. */
+    public static Properties properties(Path file) throws IOException {
+        String text = read(file);
+        try {
+            return properties(text);
+        } catch (IOException wrong) {
+            throw new IOException(file + ": " + wrong.getMessage(), wrong);
+        }
+    }
+
+    /** As {@link #properties(Path)}. */
+    public static Properties properties(String text) throws IOException {
+        Properties settings = new Properties();
+        // Told in the order of the lines, so the last one counts, however its name is written.
+        Properties lines = new Properties() {
+            @Override
+            public synchronized Object put(Object name, Object value) {
+                return settings.put(trimmed(name.toString()).toLowerCase(Locale.ROOT), trimmed(value.toString()));
+            }
+        };
+        try {
+            // Properties knows only ASCII's blanks: a comment behind another one would become a setting.
+            lines.load(new StringReader(
+                    plain(text).replaceAll("(?m)^\\h+", "").replaceAll("(?m)^([\\w.-]+)\\h+=", "$1=")));
+        } catch (IllegalArgumentException escape) {
+            throw new IOException(escape.getMessage() + "; write \\\\ for one backslash", escape);
+        }
+        return settings;
+    }
+
+    /** Also without the blank that doesn't break, which web pages and word processors leave behind. */
+    private static String trimmed(String text) {
+        return text.replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
+    }
+
+    private static byte[] bytes(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MOST_BYTES + 1);
+            if (bytes.length > MOST_BYTES) {
+                throw new IOException(file + " has more than 4 MiB, and so is not the text that is needed here");
+            }
+            return bytes;
+        }
+    }
+
+    /** Without a mark, UTF-16 shows by the zero in its first character. */
+    private static Charset encoding(byte[] bytes) {
+        if (bytes.length < 2) {
+            return StandardCharsets.UTF_8;
+        }
+        int first = Byte.toUnsignedInt(bytes[0]);
+        int second = Byte.toUnsignedInt(bytes[1]);
+        if ((first == 0xFF && second == 0xFE) || second == 0) {
+            return StandardCharsets.UTF_16LE;
+        }
+        return (first == 0xFE && second == 0xFF) || first == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
+    }
+
+    private static IOException noText(Path file) {
+        return new IOException(file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
+    }
+}

@@ -1,0 +1,56 @@
+package io.holdfast.protocol.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SavedTextTest {
+    @TempDir
+    Path folder;
+
+    private Path saved(String text, String encoding) throws IOException {
+        return Files.write(folder.resolve("saved"), text.getBytes(Charset.forName(encoding)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void marksAndLineEndsMakeNoDifference(String encoding) throws IOException {
+        for (String mark : List.of("", "\uFEFF")) {
+            for (String end : List.of("\n", "\r\n", "\r")) {
+                assertThat(SavedText.read(saved(mark + "# 北京" + end + "  a: b " + end, encoding)))
+                        .isEqualTo("# 北京\n  a: b \n");
+                assertThat(SavedText.secret(saved(mark + " Open Sesame " + end, encoding)))
+                        .isEqualTo("Open Sesame");
+            }
+        }
+    }
+
+    @Test
+    void blanksAndCapitalsAroundASettingMakeNoDifference() throws IOException {
+        String text =
+                "\uFEFF# one\n\u3000# two\nstate=/old\n STATE\u00a0= /var/My State \t\n\uFEFFManager.ID=\u00a0M1\u00a0\n";
+
+        assertThat(SavedText.properties(saved(text, "UTF-8")))
+                .isEqualTo(Map.of("state", "/var/My State", "manager.id", "M1"));
+    }
+
+    @Test
+    void whatWouldBeMisreadIsRefusedByItsName() {
+        assertThatThrownBy(() -> SavedText.read(saved("name=北京", "GBK"))).hasMessageContainingAll("saved", "UTF-8");
+        assertThatThrownBy(() -> SavedText.read(saved("a=b", "UTF-32LE"))).hasMessageContaining("UTF-8");
+        assertThatThrownBy(() -> SavedText.read(saved("x".repeat(5 << 20), "UTF-8")))
+                .hasMessageContaining("4 MiB");
+        assertThatThrownBy(() -> SavedText.properties(saved("a=C:\\users", "UTF-8")))
+                .hasMessageContainingAll("saved", "backslash");
+    }
+}
