@@ -69,7 +69,11 @@ lab_packages() {
   case ${1:-} in installation | soak) echo "$1" ;; esac
   [ "${2:-}" != cloud-image ] || echo installation
   [ "${2:-}" != peers ] || echo peers
-  case ${2:-} in planes | storage) echo "$2" ;; esac
+  case ${2:-} in
+    planes) echo planes ;;
+    storage) printf 'storage\nceph\n' ;;
+    pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;
+  esac
   case " $* " in *" --storage ceph "* | *" --storage=ceph "*) echo ceph ;; esac
   case " $* " in " bench management "* | *" --management pair "* | *" --management=pair "*) echo management ;; esac
 }

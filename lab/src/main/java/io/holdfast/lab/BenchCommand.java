@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         subcommands = {
             BenchCommand.Failover.class,
+            PausesBench.class,
             PeersBench.class,
             BenchCommand.Migration.class,
             PlanesBench.class,
@@ -28,8 +29,7 @@ final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new LabException(
-                "what shall be measured? There are: ./holdfast lab bench failover --trials 10, ./holdfast lab bench migration --moves 30, ./holdfast lab bench backup, ./holdfast lab bench storage, ./holdfast lab bench planes and ./holdfast lab bench management --trials 10");
+        throw new LabException("what shall be measured? ./holdfast lab bench --help lists what there is");
     }
 
     @Command(

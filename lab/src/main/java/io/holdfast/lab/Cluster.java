@@ -23,7 +23,7 @@ public final class Cluster {
     private static final long VM_MEMORY_BYTES = 96L << 20;
     private static final long CONNECT_LIMIT_MILLIS = 120_000;
     private static final long RUNNING_LIMIT_MILLIS = 120_000;
-    private static final long PAIR_LIMIT_MILLIS = 180_000;
+    static final long PAIR_LIMIT_MILLIS = 180_000;
     private static final long LOOK_EVERY_MILLIS = 100;
     private static final long NOTICED_MILLIS = 2_000;
 
@@ -115,13 +115,20 @@ public final class Cluster {
         lab.hosts().forEach(host -> client.post("/hosts/" + host.name() + "/actions/lift-hold", Map.of()));
     }
 
+    /** Whether every host is connected and well, and holds its leases. */
+    boolean well() {
+        return client.items("/hosts").stream()
+                .allMatch(host ->
+                        holdsLeases(host) && host.at("/agent/state").asText().equals("connected"));
+    }
+
     private long connected() {
         return client.items("/hosts").stream()
                 .filter(host -> host.path("agent").path("state").asText("").equals("connected"))
                 .count();
     }
 
-    private String hostStates() {
+    String hostStates() {
         return client.items("/hosts").stream()
                 .map(host ->
                         host.path("name").asText("") + " " + host.path("state").asText(""))
@@ -154,6 +161,11 @@ public final class Cluster {
     }
 
     private void addDatastore() {
+        if (lab.options().storage() == LabOptions.Storage.DIRECTORY) {
+            String path = lab.directory().path().toString();
+            client.post("/datastores", Map.of("name", DATASTORE, "sharedPath", Map.of("path", path)));
+            return;
+        }
         if (lab.options().ceph()) {
             lab.ceph().start();
             client.post(
@@ -207,9 +219,11 @@ public final class Cluster {
             body.put("cluster", CLUSTER);
             body.put("cpuCores", 1);
             body.put("memoryBytes", VM_MEMORY_BYTES);
-            String volume = lab.options().ceph()
-                    ? lab.ceph().makeImage(number)
-                    : String.valueOf(StorageServer.FIRST_VOLUME_LUN + number);
+            String volume = switch (lab.options().storage()) {
+                case ISCSI -> String.valueOf(StorageServer.FIRST_VOLUME_LUN + number);
+                case CEPH -> lab.ceph().makeImage(number);
+                case DIRECTORY -> String.valueOf(lab.directory().volume(number).getFileName());
+            };
             body.put(
                     "disks",
                     List.of(Map.of("datastore", DATASTORE, "volume", volume, "sizeBytes", StorageServer.VOLUME_BYTES)));

@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A guest of one sector, for hosts that are emulated themselves. It reads the count in its second sector once, and then
@@ -44,7 +45,7 @@ final class CountingGuest {
 
     private final Path lun;
     private final long offset;
-    private int falls;
+    private final AtomicInteger falls = new AtomicInteger();
 
     private CountingGuest(Path lun, long offset) {
         this.lun = lun;
@@ -119,9 +120,20 @@ final class CountingGuest {
         }
     }
 
-    /** How often the count has fallen in {@link #longestPause}. */
+    /** How often the count has fallen in {@link #longestPause}, or since {@link #watch}. */
     int falls() {
-        return falls;
+        return falls.get();
+    }
+
+    /** Looks for falls of the count from now until the lab ends. */
+    void watch() {
+        Thread.ofPlatform().daemon().name("count").start(() -> {
+            for (int before = count(); true; Waiting.pause(10)) {
+                int now = count();
+                falls.addAndGet(now < before ? 1 : 0);
+                before = now;
+            }
+        });
     }
 
     /** The longest time without a write, in milliseconds: during the action, and until the first write after it. */
@@ -135,7 +147,7 @@ final class CountingGuest {
             longest = Math.max(longest, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last));
             int now = count();
             if (now != count) {
-                falls += now < count ? 1 : 0;
+                falls.addAndGet(now < count ? 1 : 0);
                 count = now;
                 last = System.nanoTime();
                 over = done;

@@ -104,6 +104,11 @@ final class DiskJournal {
                 (id, seen) -> new Boot(id, record.run(), seen == null ? now : seen.firstSeenNanos(), now));
     }
 
+    /** How many records have been seen. */
+    synchronized long records() {
+        return next;
+    }
+
     /** The boots seen so far, oldest first. */
     synchronized List<Boot> boots() {
         return List.copyOf(boots.values());

@@ -71,6 +71,13 @@ final class Fabric {
                 .toList());
     }
 
+    /** They pass everything on again. */
+    void unmute(String machine, Network... networks) {
+        batch(Arrays.stream(networks)
+                .map(network -> "link set " + network.port(machine) + " master " + network.bridge())
+                .toList());
+    }
+
     /**
      * Takes the cables away for good. The kernel ends a namespace some time after its last process: without this the
      * next power-on would find the old ports still there.

@@ -33,6 +33,7 @@ public final class Lab {
     private final Fabric fabric = new Fabric();
     private final StorageServer storage;
     private final CephServer ceph;
+    private final Optional<SharedDirectory> directory;
     private final Management manager;
     private final ManagerClient client;
     private final List<LabHost> hosts;
@@ -62,6 +63,9 @@ public final class Lab {
         this.programs = Programs.here();
         this.storage = new StorageServer(paths, fabric, options.vms());
         this.ceph = new CephServer(storage, programs.home());
+        this.directory = options.storage() == LabOptions.Storage.DIRECTORY
+                ? Optional.of(new SharedDirectory(paths, programs, options.vms()))
+                : Optional.empty();
         this.manager = managing.make(paths, fabric, programs);
         this.client = new ManagerClient(manager.address(), options.guarded());
         this.hosts = IntStream.rangeClosed(1, options.hosts())
@@ -71,7 +75,11 @@ public final class Lab {
                 .map(host -> new BmcSimulator(host.number(), paths, fabric))
                 .toList();
         this.journals = IntStream.rangeClosed(1, options.vms())
-                .mapToObj(vm -> options.ceph() ? ceph.journal(vm) : new DiskJournal(vmName(vm), storage.volume(vm)))
+                .mapToObj(vm -> switch (options.storage()) {
+                    case ISCSI -> new DiskJournal(vmName(vm), storage.volume(vm));
+                    case CEPH -> ceph.journal(vm);
+                    case DIRECTORY -> new DiskJournal(vmName(vm), directory().volume(vm));
+                })
                 .toList();
     }
 
@@ -345,6 +353,16 @@ public final class Lab {
     /** The Ceph that the storage server can run. */
     CephServer ceph() {
         return ceph;
+    }
+
+    /** The directory of a lab on that kind of storage. */
+    SharedDirectory directory() {
+        return directory.orElseThrow();
+    }
+
+    /** Its switches and cables. */
+    Fabric fabric() {
+        return fabric;
     }
 
     /** The journals, one a VM, in the order of the VMs. */

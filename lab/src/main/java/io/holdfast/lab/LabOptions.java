@@ -8,11 +8,19 @@ package io.holdfast.lab;
  * @param bmc whether the hosts have a BMC in the inventory; without, only the lease is left as proof
  * @param profile lease profile of the cluster: {@code standard} or {@code fast}
  * @param pair two management nodes and an arbiter instead of one manager
- * @param ceph leases and disks lie on Ceph instead of iSCSI
+ * @param storage where leases and disks lie
  * @param guarded the manager has HTTPS and demands a sign-in, as an installed one does. Measuring clients open a
  *     connection for each request, so benches and most tests do without.
  */
-public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolean pair, boolean ceph, boolean guarded) {
+public record LabOptions(
+        int hosts, int vms, boolean bmc, String profile, boolean pair, Storage storage, boolean guarded) {
+
+    /** The kinds of storage that hosts without a kernel of their own can use. */
+    public enum Storage {
+        ISCSI,
+        CEPH,
+        DIRECTORY
+    }
 
     /** The lease profile that a new cluster has by itself. */
     static final String DEFAULT_PROFILE = "standard";
@@ -42,7 +50,7 @@ public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolea
 
     /** On iSCSI. */
     public LabOptions(int hosts, int vms, boolean bmc, String profile, boolean pair) {
-        this(hosts, vms, bmc, profile, pair, false, false);
+        this(hosts, vms, bmc, profile, pair, Storage.ISCSI, false);
     }
 
     /** With one manager, on iSCSI. */
@@ -55,7 +63,7 @@ public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolea
         if (!management.equals(SINGLE) && !management.equals(PAIR)) {
             throw new LabException("--management " + management + ": it is " + SINGLE + " or " + PAIR);
         }
-        return new LabOptions(hosts, vms, bmc, profile, management.equals(PAIR), ceph, guarded);
+        return new LabOptions(hosts, vms, bmc, profile, management.equals(PAIR), storage, guarded);
     }
 
     /** The same on that storage. @throws LabException when it is neither {@code iscsi} nor {@code ceph} */
@@ -63,12 +71,20 @@ public record LabOptions(int hosts, int vms, boolean bmc, String profile, boolea
         if (!storage.equals("iscsi") && !storage.equals("ceph")) {
             throw new LabException("--storage " + storage + ": it is iscsi or ceph");
         }
-        return new LabOptions(hosts, vms, bmc, profile, pair, storage.equals("ceph"), guarded);
+        return on(storage.equals("ceph") ? Storage.CEPH : Storage.ISCSI);
+    }
+
+    LabOptions on(Storage other) {
+        return new LabOptions(hosts, vms, bmc, profile, pair, other, guarded);
+    }
+
+    boolean ceph() {
+        return storage == Storage.CEPH;
     }
 
     /** The same for people: with HTTPS and sign-in. */
     LabOptions forPeople() {
-        return new LabOptions(hosts, vms, bmc, profile, pair, ceph, true);
+        return new LabOptions(hosts, vms, bmc, profile, pair, storage, true);
     }
 
     /** The watchdogs' time-out W. */

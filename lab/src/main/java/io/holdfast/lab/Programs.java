@@ -119,6 +119,13 @@ final class Programs {
                 home.resolve(module + "/src/main/dist/holdfast-" + module).toString());
     }
 
+    /** An empty folder, on which a lab mounts what its machines can't see below {@code /run}. */
+    Path mountPoint() {
+        Path folder = home.resolve(".tools/lab/mount").toAbsolutePath();
+        Shell.run("mkdir", "-p", folder.toString());
+        return folder;
+    }
+
     /** The built web console, where it has been built. */
     Optional<Path> console() {
         return Optional.of(home.resolve("console/dist")).filter(Files::isDirectory);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A host with a kernel of its own, for a SAN: a small VM with multipathd, libvirt, the agent and the lease keeper. */
+/**
+ * A host with a kernel of its own, for a SAN or NFS: a small VM with multipathd, libvirt, the agent and the lease
+ * keeper.
+ */
 final class SanHost implements AutoCloseable {
     private static final String MEBIBYTES = "1280";
     private static final int FIRST_ADDRESS = 10;
@@ -16,13 +19,15 @@ final class SanHost implements AutoCloseable {
 
     private final int number;
     private final Lab lab;
+    private final String storage;
     private final boolean resets;
     private final Fabric fabric = new Fabric();
     private Optional<SmallVm> vm = Optional.empty();
     private Map<String, String> enrolment = Map.of();
 
-    /** @param resets false: its watchdog is armed, but broken */
-    SanHost(int number, Lab lab, boolean resets) {
+    /** For the parameters, see {@link SmallCluster}. */
+    SanHost(int number, Lab lab, String storage, boolean resets) {
+        this.storage = storage;
         this.resets = resets;
         this.number = number;
         this.lab = lab;
@@ -33,7 +38,11 @@ final class SanHost implements AutoCloseable {
 
     /** Downloads and unpacks the packages, once. The lab itself has no network for that. */
     static void fetchPackages(Programs programs) {
-        Path folder = packages(programs);
+        unpack(PACKAGES, packages(programs));
+    }
+
+    /** Makes a folder with the files of these Debian packages, unless it is there. */
+    static void unpack(String packages, Path folder) {
         if (!Files.isDirectory(folder)) {
             String script = """
                     rm -rf "$1.new"; mkdir -p "$1.new"; cd "$1.new"
@@ -41,7 +50,7 @@ final class SanHost implements AutoCloseable {
                     for package in *.deb; do dpkg-deb -x "$package" root; done
                     mv root "$1"; rm -r "$1.new"
                     """;
-            Shell.patiently(List.of("sh", "-ec", script, "sh", folder.toString(), PACKAGES));
+            Shell.patiently(List.of("sh", "-ec", script, "sh", folder.toString(), packages));
         }
     }
 
@@ -82,7 +91,7 @@ final class SanHost implements AutoCloseable {
     void start() {
         Path script = lab.programs().home().resolve(".tools/lab/guest-source/san-host.sh");
         run("modprobe softdog soft_noboot=" + (resets ? 0 : 1));
-        run("bash " + script + " " + number + " " + packages(lab.programs()));
+        run("bash " + script + " " + number + " " + packages(lab.programs()) + " " + storage);
         enrolment.forEach(
                 (name, content) -> run("printf %s " + Programs.quoted(List.of(content)) + " >/etc/holdfast/" + name));
         List<String> agent = lab.programs().agent(Lab.AGENT_PROPERTIES);
@@ -95,6 +104,24 @@ final class SanHost implements AutoCloseable {
 
     String run(String script) {
         return vm.orElseThrow(() -> new LabException(name() + " has no power")).run(script);
+    }
+
+    /** The id of its kernel's boot; empty after its watchdog has struck, for that ends the VM. */
+    String boot() {
+        return answer("cat /proc/sys/kernel/random/boot_id");
+    }
+
+    /** The process ids of its QEMUs. */
+    String qemus() {
+        return answer("pgrep '^qemu-system' || true");
+    }
+
+    private String answer(String script) {
+        try {
+            return run(script).strip();
+        } catch (LabException ended) {
+            return "";
+        }
     }
 
     /** These paths fall silent. */

@@ -18,10 +18,9 @@ final class SanTrials implements AutoCloseable {
     static final List<String> CASES =
             List.of("san-path", "san-no-path", "san-thin", "san-move", "san-volumes", "san-power-cut", "san-backup");
 
-    static final String VM = "counter";
+    static final String VM = SmallCluster.VM;
     private static final long LUN_BYTES = 512L << 20;
-    private static final long LIMIT_MILLIS = 180_000;
-    private static final Network[] PATHS = {Network.STORAGE, Network.BUSINESS};
+    static final Network[] PATHS = {Network.STORAGE, Network.BUSINESS};
 
     /** Targets of the storage server: for all hosts, for the first one only, and over one network only. */
     private static final int SHARED = 2;
@@ -29,9 +28,10 @@ final class SanTrials implements AutoCloseable {
     private static final int OF_ONE_HOST = 3;
     private static final int OF_ONE_NETWORK = 4;
 
-    private final Lab lab = new Lab(new LabOptions(2, 1, false, LabOptions.DEFAULT_PROFILE));
-    private final Cluster cluster = new Cluster(lab);
-    private final ManagerClient api = lab.client();
+    private final SmallCluster small;
+    private final Lab lab;
+    private final Cluster cluster;
+    private final ManagerClient api;
     private final Terminal terminal;
     private final List<SanHost> hosts;
     private final boolean reserved;
@@ -41,8 +41,11 @@ final class SanTrials implements AutoCloseable {
     SanTrials(Terminal terminal, boolean reserved) {
         this.terminal = terminal;
         this.reserved = reserved;
-        lab.buildWithoutHosts();
-        hosts = List.of(new SanHost(1, lab, !reserved), new SanHost(2, lab, !reserved));
+        small = new SmallCluster("iscsi", !reserved);
+        lab = small.lab();
+        cluster = small.cluster();
+        api = lab.client();
+        hosts = small.hosts();
     }
 
     /** Boots the hosts, has bad LUNs refused, adds a good one, and starts the guest from an upload. */
@@ -58,8 +61,6 @@ final class SanTrials implements AutoCloseable {
     }
 
     private String addHosts() {
-        // A QEMU needs many seconds to start on an emulated host.
-        api.patch("/clusters/" + Cluster.CLUSTER, Map.of("startTimeoutMillis", 60_000));
         lab.storage().addPortal();
         serve(SHARED, 3, "ALL");
         serve(
@@ -70,23 +71,7 @@ final class SanTrials implements AutoCloseable {
         serve(OF_ONE_NETWORK, 1, PATHS[0].address(0) + "/24");
         Shell.run("mkfs.ext4", "-q", lun(SHARED, 3).toString());
         lab.storage().administer("tgtadm --lld iscsi --op delete --mode target --tid 1");
-        for (SanHost host : hosts) {
-            api.post("/hosts", Map.of("name", host.name(), "address", host.address(Network.MANAGEMENT)));
-            host.enrol(cluster.enrolment(host.name(), Map.of()));
-        }
-        boot();
-        return "each in a VM with Debian's kernel";
-    }
-
-    private void boot() {
-        Parallel.run(hosts.stream()
-                .filter(SanHost::powerOn)
-                .<Runnable>map(host -> host::start)
-                .toList());
-        until(
-                () -> api.items("/hosts").stream()
-                        .allMatch(host -> host.at("/agent/state").asText().equals("connected")),
-                "the agents do not connect");
+        return small.addHosts();
     }
 
     private void serve(int target, int luns, String... initiators) {
@@ -151,38 +136,19 @@ final class SanTrials implements AutoCloseable {
     }
 
     private String addGuest(Path disk) {
-        JsonNode volume = api.post(
-                "/volumes",
-                Map.of(
-                        "datastore",
-                        "san1",
-                        "name",
-                        "upload",
-                        "sizeBytes",
-                        disk.toFile().length(),
-                        "upload",
-                        true));
-        api.content("PUT", volume.path("id").asText(), disk);
-        Map<String, ?> first = Map.of(
-                "datastore", "san1", "volume", volume.path("file").asText(), "sizeBytes", CountingGuest.DISK_BYTES);
-        Map<String, ?> empty = Map.of("datastore", "san1", "sizeBytes", CountingGuest.DISK_BYTES);
-        Map<String, ?> plain = Map.of("machine", "pc", "drive", false);
-        List<?> disks = List.of(first, empty);
-        api.post(
-                "/vms", Map.of("name", VM, "cpuCores", 1, "memoryBytes", 64L << 20, "disks", disks, "hardware", plain));
+        small.addGuest("san1", disk);
         start();
         return "counts on an uploaded disk";
     }
 
     void start() {
-        api.post("/vms/" + VM + "/actions/start", Map.of());
-        cluster.awaitState(VM, "running");
+        small.start();
         guest();
     }
 
     /** @param trial from 1 */
     StorageTrials.Result run(String name, int trial) {
-        boot();
+        small.boot();
         awaitPaths(datastore());
         SanLockOutTrials lockOut = new SanLockOutTrials(this, api);
         if (reserved) {
@@ -202,6 +168,10 @@ final class SanTrials implements AutoCloseable {
         };
         falls += guest.falls();
         return result;
+    }
+
+    SmallCluster small() {
+        return small;
     }
 
     /** How often a count has fallen: a lost write, or a second writer. */
@@ -275,7 +245,7 @@ final class SanTrials implements AutoCloseable {
     }
 
     void until(BooleanSupplier holds, String late) {
-        Waiting.until(holds, 500, LIMIT_MILLIS, () -> late + "; alarms: " + api.get("/alarms"));
+        small.until(holds, late);
     }
 
     static void require(boolean holds, String otherwise) {
@@ -286,7 +256,6 @@ final class SanTrials implements AutoCloseable {
 
     @Override
     public void close() {
-        hosts.forEach(SanHost::keepLogs);
-        hosts.forEach(SanHost::close);
+        small.close();
     }
 }

@@ -3,7 +3,6 @@ package io.holdfast.lab;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.cli.Terminal;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,25 +79,16 @@ final class StorageBench implements Callable<Integer> {
         return !later.isEmpty() && code == 0 ? inSecondLab(later) : code;
     }
 
-    /** The hosts of a SAN are of another kind, and a process has only one lab. */
+    /** The hosts of a SAN are of another kind. */
     private int inSecondLab(List<String> onSan) throws IOException, InterruptedException {
-        Path part = Files.createTempFile("holdfast-san", ".json");
-        try {
-            List<String> command = new ArrayList<>(
-                    List.of(Programs.here().home().resolve("holdfast").toString(), "lab", "bench", "storage"));
-            command.addAll(List.of("--trials=" + trials, "--cases=" + String.join(",", onSan), "--json=" + part));
-            command.addAll(keep ? List.of("--keep") : List.of());
-            int code = new ProcessBuilder(command).inheritIO().start().waitFor();
-            for (Path file : file().stream().toList()) {
-                for (Path each : List.of(file, part)) {
-                    new ObjectMapper().readTree(each.toFile()).forEachEntry(figures::put);
-                }
-                MigrationBench.write(file, figures);
-            }
-            return code;
-        } finally {
-            Files.delete(part);
+        for (Path file : file().stream().toList()) {
+            new ObjectMapper().readTree(file.toFile()).forEachEntry(figures::put);
         }
+        int code = FurtherLab.bench(
+                List.of("storage", "--trials=" + trials, "--cases=" + String.join(",", onSan), "--keep=" + keep),
+                figures);
+        file().ifPresent(file -> MigrationBench.write(file, figures));
+        return code;
     }
 
     private int measure() throws IOException {

@@ -27,6 +27,15 @@ public record WriterCheck(int records, int boots, List<String> twoWriters, List<
         return new WriterCheck(records, boots, twoWriters, lostWrites);
     }
 
+    /** Without the signs that an earlier check had found. */
+    WriterCheck since(WriterCheck earlier) {
+        List<String> writers = new ArrayList<>(twoWriters);
+        List<String> lost = new ArrayList<>(lostWrites);
+        earlier.twoWriters.forEach(writers::remove);
+        earlier.lostWrites.forEach(lost::remove);
+        return new WriterCheck(records, boots, writers, lost);
+    }
+
     /** True when nothing is wrong. */
     public boolean clean() {
         return twoWriters.isEmpty() && lostWrites.isEmpty();

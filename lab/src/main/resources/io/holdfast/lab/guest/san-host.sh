@@ -1,5 +1,6 @@
 #!/bin/bash
-# san-host.sh N PACKAGES: makes the small VM a hypervisor host with two iSCSI paths, as docs/san.md describes one.
+# san-host.sh N PACKAGES iscsi|nfs: makes the small VM a hypervisor host with two iSCSI paths, as docs/san.md describes
+# one, or with the lab's NFS export at /srv/vms.
 # PACKAGES is a folder with Debian's packages unpacked that this machine should not install.
 set -e
 n=$1
@@ -36,12 +37,18 @@ defaults {
 }
 X
 install -D -t /etc/udev/rules.d "$(dirname "$0")/../../../packaging/debian/57-holdfast.rules"
-/lib/systemd/systemd-udevd --daemon
-iscsid
-multipathd
-for portal in 10.77.2.2 10.77.3.2; do iscsiadm -m discovery -t sendtargets -p $portal; done
-iscsiadm -m node --login
-udevadm settle
+if [ "$3" = nfs ]; then
+  modprobe nfsv4
+  mkdir -p /srv/vms
+  mount -i -t nfs4 -o "vers=4.2,addr=10.77.2.3,clientaddr=10.77.2.$((10 + n))" 10.77.2.3:/ /srv/vms
+else
+  /lib/systemd/systemd-udevd --daemon
+  iscsid
+  multipathd
+  for portal in 10.77.2.2 10.77.3.2; do iscsiadm -m discovery -t sendtargets -p $portal; done
+  iscsiadm -m node --login
+  udevadm settle
+fi
 
 cat >/etc/libvirt/qemu.conf <<X
 user = "root"

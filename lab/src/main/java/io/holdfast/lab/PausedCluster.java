@@ -1,0 +1,34 @@
+package io.holdfast.lab;
+
+import java.util.List;
+import java.util.Map;
+
+/** A cluster as a {@link PauseTrial} breaks it and sees it. Nothing here is the manager's word. */
+interface PausedCluster extends AutoCloseable {
+
+    Lab lab();
+
+    /** The networks over which hosts reach the storage. */
+    List<Network> storageNetworks();
+
+    /** Takes the storage from all hosts. Trials take turns at the ways in which that can happen. */
+    Outage storageAway(int trial);
+
+    /** For each host, what changes when it is reset or switched off. */
+    Map<String, String> hostBoots();
+
+    /** For each guest, what changes when it is started anew. */
+    Map<String, String> guestBoots();
+
+    /** For each guest, how many of its writes have reached the storage. */
+    Map<String, Long> writes();
+
+    /** Signs of two writers and of lost writes, since the lab began. */
+    WriterCheck check();
+
+    /** Switches on what a trial has left off, and waits until all guests write. */
+    void mend();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,102 @@
+package io.holdfast.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A manager, two {@link SanHost}s without BMCs, and a {@link CountingGuest}: for storage that needs a host's kernel.
+ */
+final class SmallCluster implements AutoCloseable {
+    static final String VM = "counter";
+    private static final long LIMIT_MILLIS = 180_000;
+
+    private final Lab lab = new Lab(new LabOptions(2, 1, false, LabOptions.DEFAULT_PROFILE));
+    private final Cluster cluster = new Cluster(lab);
+    private final ManagerClient api = lab.client();
+    private final List<SanHost> hosts;
+
+    /**
+     * @param storage how a host reaches its storage: {@code iscsi} or {@code nfs}
+     * @param resets false: the hosts' watchdogs are armed, but broken
+     */
+    SmallCluster(String storage, boolean resets) {
+        lab.buildWithoutHosts();
+        hosts = List.of(new SanHost(1, lab, storage, resets), new SanHost(2, lab, storage, resets));
+    }
+
+    Lab lab() {
+        return lab;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    List<SanHost> hosts() {
+        return hosts;
+    }
+
+    String addHosts() {
+        // A QEMU needs many seconds to start on an emulated host.
+        api.patch("/clusters/" + Cluster.CLUSTER, Map.of("startTimeoutMillis", 60_000));
+        for (SanHost host : hosts) {
+            api.post("/hosts", Map.of("name", host.name(), "address", host.address(Network.MANAGEMENT)));
+            host.enrol(cluster.enrolment(host.name(), Map.of()));
+        }
+        boot();
+        return "each in a VM with Debian's kernel";
+    }
+
+    /** Switches on the hosts that have no power, and waits for all agents. */
+    void boot() {
+        Parallel.run(hosts.stream()
+                .filter(SanHost::powerOn)
+                .<Runnable>map(host -> host::start)
+                .toList());
+        until(
+                () -> api.items("/hosts").stream()
+                        .allMatch(host -> host.at("/agent/state").asText().equals("connected")),
+                "the agents do not connect");
+    }
+
+    /** Makes the VM, with this file as its first disk, and an empty second one. */
+    void addGuest(String datastore, Path disk) {
+        JsonNode volume = api.post(
+                "/volumes",
+                Map.of(
+                        "datastore",
+                        datastore,
+                        "name",
+                        "upload",
+                        "sizeBytes",
+                        disk.toFile().length(),
+                        "upload",
+                        true));
+        api.content("PUT", volume.path("id").asText(), disk);
+        Map<String, ?> first = Map.of(
+                "datastore", datastore, "volume", volume.path("file").asText(), "sizeBytes", CountingGuest.DISK_BYTES);
+        Map<String, ?> empty = Map.of("datastore", datastore, "sizeBytes", CountingGuest.DISK_BYTES);
+        Map<String, ?> plain = Map.of("machine", "pc", "drive", false);
+        List<?> disks = List.of(first, empty);
+        api.post(
+                "/vms", Map.of("name", VM, "cpuCores", 1, "memoryBytes", 64L << 20, "disks", disks, "hardware", plain));
+    }
+
+    void start() {
+        api.post("/vms/" + VM + "/actions/start", Map.of());
+        cluster.awaitState(VM, "running");
+    }
+
+    void until(BooleanSupplier holds, String late) {
+        Waiting.until(holds, 500, LIMIT_MILLIS, () -> late + "; alarms: " + api.get("/alarms"));
+    }
+
+    @Override
+    public void close() {
+        hosts.forEach(SanHost::keepLogs);
+        hosts.forEach(SanHost::close);
+    }
+}
