@@ -192,8 +192,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 welcomes::last);
         reporter = new Reporter(this::report, links.all(), welcomes::reportMillis);
         HostProcesses processes = new HostProcesses(configuration.hostId());
-        ends = new RunEnds(
-                processes, localRuns, journal, watch, endWorkers, welcomes::storagePort, keeper, this::changed);
+        ends = new RunEnds(processes, localRuns, journal, watch, endWorkers, welcomes, keeper, this::changed);
         adoption = new Adoption(processes, localRuns, journal, ends, boot.bootId());
         leases = new Leases(configuration.hostId(), machine.mark(), areas, keeper, this);
         StorageWaits waits = new StorageWaits(leases);
@@ -227,7 +226,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::changed);
         vms = new VmCommands(parts);
         waking = new Waking(parts, welcomes::last);
-        status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking);
+        status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking, ends);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
         backups = new BackupJobs(
                 parts,
@@ -589,13 +588,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         stateDisk.addTo(report);
         ReportContent.addLeases(report, leases, space, slots);
         ReportContent.addVms(report, localRuns, leases, journal, heartbeats, ioErrors, thinDisks);
-        try {
-            HostFacts.Load load = facts.load();
-            report.setCpuLoadCores(load.cpuCores());
-            report.setMemoryUsedBytes(load.memoryUsedBytes());
-        } catch (IOException e) {
-            LOG.debug("/proc can't be read", e);
-        }
+        ReportContent.addLoad(report, facts);
         return report.build();
     }
 }

@@ -42,6 +42,8 @@ import io.holdfast.protocol.agent.SnapshotWork;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
 import io.holdfast.protocol.agent.VirtualMachine;
+import io.holdfast.protocol.agent.VmState;
+import io.holdfast.protocol.agent.WakeVm;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.agent.WorkOnDisks;
 import java.nio.charset.StandardCharsets;
@@ -154,28 +156,28 @@ class CephTest {
                         ProbeDatastore.newBuilder().setDatastore(STORE).setInitialise(true)));
     }
 
+    private static Welcome welcome(int number, int lossMillis) {
+        return Welcome.newBuilder()
+                .setClusterId("cluster-1")
+                .setLeaseSlot(number)
+                .setLease(LeaseProfile.newBuilder()
+                        .setRenewMillis(1000)
+                        .setLossMillis(lossMillis)
+                        .setKillMillis(500)
+                        .setWatchdogMillis(3000)
+                        .setInFlightMillis(1000)
+                        .setExpiryMillis(400_000)
+                        .setClockRateErrorPpm(10_000))
+                .addPeers(Peer.newBuilder().setHostId("host-" + (3 - number)).setLeaseSlot(3 - number))
+                .addDatastores(STORE)
+                .build();
+    }
+
     /** The lease is so long that no host ends its VMs by itself: only Ceph stops a writer here. */
     private Side side(int number, TestAuthority authority) throws Exception {
-        FakeManager manager = new FakeManager(
-                authority,
-                "127.0.0.1",
-                Welcome.newBuilder()
-                        .setClusterId("cluster-1")
-                        .setLeaseSlot(number)
-                        .setLease(LeaseProfile.newBuilder()
-                                .setRenewMillis(1000)
-                                .setLossMillis(300_000)
-                                .setKillMillis(500)
-                                .setWatchdogMillis(3000)
-                                .setInFlightMillis(1000)
-                                .setExpiryMillis(400_000)
-                                .setClockRateErrorPpm(10_000))
-                        .addPeers(Peer.newBuilder()
-                                .setHostId("host-" + (3 - number))
-                                .setLeaseSlot(3 - number))
-                        .addDatastores(STORE)
-                        .build());
+        FakeManager manager = new FakeManager(authority, "127.0.0.1", welcome(number, 300_000));
         TestHost host = new TestHost(directory.resolve("h" + number), manager.port(), network, number);
+        host.command("freezer");
         AgentProcess agent =
                 new AgentProcess(directory.resolve("a" + number), authority, "host-" + number, 7443, host.enter());
         if (number == 2) {
@@ -408,6 +410,33 @@ class CephTest {
                         .setDisk(DISK.toBuilder().setDiskId("disk1").setVolume("empty"))));
         assertThat(ceph("ceph osd blocklist ls")).contains("10.99.2.2:");
         two.kill(5);
+    }
+
+    @Test
+    @Order(20)
+    void parkedGuestWritesNothingAndGoesOnWithNewConnections() throws Exception {
+        two.manager().granting(true);
+        StartVm.Builder vm = two.vm(6);
+        two.done(Command.newBuilder().setStartVm(vm));
+        awaitWrites();
+        two.manager().welcome(welcome(2, 5000));
+        two.manager()
+                .awaitReport("shorter times", SOON, r -> r.getLeaseProfile().getLossMillis() == 5000);
+        two.manager().granting(false);
+        network.cut(TestNetwork.Cable.STORAGE, 2);
+        two.awaitRun(6, run -> run.getState() == VmState.VM_PARKED);
+        int last = count();
+
+        two.manager().granting(true);
+        network.join(TestNetwork.Cable.STORAGE, 2);
+        List<LeaseGeneration> next = two.vm(6).getGenerationsList();
+        assertThat(next).isNotEqualTo(vm.getGenerationsList());
+        assertThat(count()).isEqualTo(last);
+
+        two.done(Command.newBuilder()
+                .setWakeVm(WakeVm.newBuilder().setVmId(VM).setRun(6).addAllGenerations(next)));
+        await("the same guest counts on").atMost(SOON).until(() -> count() > last + 10);
+        two.kill(6);
     }
 
     /** A removal begins with a move to the trash. The seventh byte of the entry says why; 3 means "removing". */

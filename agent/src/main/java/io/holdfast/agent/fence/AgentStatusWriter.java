@@ -9,6 +9,7 @@ import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
+import io.holdfast.agent.vm.RunEnds;
 import io.holdfast.agent.vm.Waking;
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.ProcessId;
@@ -23,6 +24,7 @@ public final class AgentStatusWriter {
     private final RunJournal journal;
     private final Leases leases;
     private final Waking waking;
+    private final RunEnds ends;
     private final ProcessId self;
 
     public AgentStatusWriter(
@@ -31,13 +33,15 @@ public final class AgentStatusWriter {
             LocalRuns localRuns,
             RunJournal journal,
             Leases leases,
-            Waking waking) {
+            Waking waking,
+            RunEnds ends) {
         this.board = board;
         this.welcomes = welcomes;
         this.localRuns = localRuns;
         this.journal = journal;
         this.leases = leases;
         this.waking = waking;
+        this.ends = ends;
         int pid = (int) ProcessHandle.current().pid();
         self = ProcessId.newBuilder()
                 .setPid(pid)
@@ -85,7 +89,7 @@ public final class AgentStatusWriter {
                                 .orElse(RunJournal.NO_INDEX));
             }
         }
-        leases.grants().addTo(status);
+        leases.grants().addTo(status.addAllHarmless(ends.harmless()));
         status.addAllRuns(leases.tools().living());
         journal.unacknowledgedEnds()
                 .forEach(end -> status.addEndedBuilder().setVmId(end.vmId()).setRun(end.run()));

@@ -88,6 +88,7 @@ public final class LostRuns implements Runnable {
             }
         }
         lostSince = stillLost;
+        ends.endHarmless();
     }
 
     private boolean inKeepersHands(LocalRun run) {

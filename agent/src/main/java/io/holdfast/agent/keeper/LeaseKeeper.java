@@ -192,6 +192,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                     .setStopping(stopping)
                     .addAllKilled(fence.killed())
                     .addAllFrozen(parking.list())
+                    .addAllHarmless(runs.harmless())
                     .setWatchdog(Watchdog.newBuilder()
                             .setArmed(watchdog.armed())
                             .setPath(watchdog.path())

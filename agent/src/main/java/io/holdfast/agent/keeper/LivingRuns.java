@@ -2,6 +2,7 @@ package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.OrphanedConnections;
 import io.holdfast.agent.system.ProcessWatch;
@@ -21,12 +22,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The runs that may write on this host: those that the agent has announced, and every QEMU in /proc. An announced run
- * counts until the agent takes it back, or until its QEMU has been seen to end and the kernel holds none of its writes.
+ * counts until the agent takes it back, or until its QEMU has been seen to end, or to be dying harmlessly, and the
+ * kernel holds none of its writes.
  *
  * <p>A read of /proc can hang on a stuck process. So the search has a thread of its own, and questions never wait for
  * it.
@@ -45,6 +48,7 @@ final class LivingRuns implements Runnable {
     private final Set<GuardedRun> exited = ConcurrentHashMap.newKeySet();
     private final Set<GuardedRun> found = new HashSet<>();
     private final Set<RunId> ended = new HashSet<>();
+    private final DyingProcesses dying = new DyingProcesses();
 
     LivingRuns(Supplier<AgentStatus> agent, Supplier<Welcome> welcome, HostProcesses processes, ProcessWatch watch) {
         this.agent = agent;
@@ -67,6 +71,27 @@ final class LivingRuns implements Runnable {
     /** The announced runs that have ended. */
     synchronized Set<RunId> ended() {
         return Set.copyOf(ended);
+    }
+
+    /** Kills the process of a run, if it has one. */
+    void kill(GuardedRun run) {
+        if (run.getProcess().getPid() != 0) {
+            dying.kill(run.getProcess(), WelcomeMemory.writesNoFile(welcome.get(), datastores(run)));
+        }
+    }
+
+    /** The command line does not name a datastore that a disk has moved to. */
+    private List<String> datastores(GuardedRun run) {
+        return Stream.concat(
+                        Stream.of(run),
+                        all().stream().filter(each -> RunId.of(each).equals(RunId.of(run))))
+                .flatMap(each -> each.getDatastoresList().stream())
+                .toList();
+    }
+
+    /** The processes that this keeper has killed, and that write no more although they are not gone. */
+    List<ProcessId> harmless() {
+        return dying.harmless();
     }
 
     /** Has /proc searched soon. */
@@ -127,6 +152,11 @@ final class LivingRuns implements Runnable {
 
     /** Takes note of the processes that have ended. Not on the search's thread, which may hang. */
     void settle() {
+        Set<ProcessId> harmless = new HashSet<>(harmless());
+        harmless.addAll(agent.get().getHarmlessList());
+        synchronized (this) {
+            found.stream().filter(run -> harmless.contains(run.getProcess())).forEach(exited::add);
+        }
         try {
             for (GuardedRun run : exited) {
                 if (!writesQueued(run)) {

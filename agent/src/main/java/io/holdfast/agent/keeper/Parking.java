@@ -146,7 +146,8 @@ final class Parking {
                 return false;
             }
         }
-        return still && drained;
+        // A kill may have taken its descriptors away while they were listed.
+        return still && drained && !QemuProcesses.dying(process.pid());
     }
 
     private boolean onSan(GuardedRun run) {

@@ -1,7 +1,6 @@
 package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.lease.GuardedTools;
-import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -142,11 +141,7 @@ final class SelfFence implements Runnable {
             }
         }
         post.run();
-        for (GuardedRun run : doomed) {
-            if (run.getProcess().getPid() != 0) {
-                QemuProcesses.kill(run.getProcess().getPid(), run.getProcess().getStartTicks());
-            }
-        }
+        doomed.forEach(runs::kill);
         runs.hurry();
         news.forEach(run -> LOG.warn("VM {} run {}: {}", run.getVmId(), run.getRun(), why));
     }

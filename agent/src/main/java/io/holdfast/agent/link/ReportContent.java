@@ -5,6 +5,7 @@ import io.holdfast.agent.lease.LeaseObserver.Observation;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.rule.Heartbeat;
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.system.Links;
 import io.holdfast.agent.system.Uplinks;
 import io.holdfast.agent.vm.GuestHeartbeats;
@@ -21,15 +22,29 @@ import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.PlaneView;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Puts leases, VMs, uplinks and observations into the words of the agent contract. */
 public final class ReportContent {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ReportContent.class);
+
     private ReportContent() {}
+
+    public static void addLoad(Report.Builder report, HostFacts facts) {
+        try {
+            HostFacts.Load load = facts.load();
+            report.setCpuLoadCores(load.cpuCores()).setMemoryUsedBytes(load.memoryUsedBytes());
+        } catch (IOException e) {
+            LOG.debug("/proc can't be read", e);
+        }
+    }
 
     public static void addLeases(Report.Builder report, Leases leases, DatastoreSpace space, SlotReports slots) {
         space.look();

@@ -48,9 +48,7 @@ public final class GroupLock {
         long expiryNanos();
 
         /** If {@link #claim} is the same after at most this time, nobody has seen the lease expire in between. */
-        default long trustNanos() {
-            return expiryNanos() / 2;
-        }
+        long trustNanos();
 
         /** How long a write of an ended process may still be on its way. */
         long inFlightNanos();

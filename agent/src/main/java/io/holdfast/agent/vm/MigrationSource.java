@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.vm.Hypervisor.Pause;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
@@ -227,7 +228,7 @@ public final class MigrationSource {
                     .find(localRun.vmId())
                     .filter(r -> r.run() == localRun.run())
                     .ifPresent(r -> parts.ends().kill(r, EndCause.END_CAUSE_MIGRATED, r.detail()));
-            isGone(localRun, KILLED_MILLIS);
+            isGone(localRun, KILLED_MILLIS + DyingProcesses.freeingMillis());
         }
     }
 

@@ -2,6 +2,8 @@ package io.holdfast.agent.vm;
 
 import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.OrphanedConnections;
 import io.holdfast.agent.system.ProcessWatch;
@@ -9,21 +11,24 @@ import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Ends runs, notices that a process has ended, finds out why, and writes it down. It works while libvirt is dead. A run
- * has ended when its process is gone or a zombie <em>and</em> the kernel holds none of its queued writes to the
- * storage.
+ * has ended when its process is gone, a zombie or {@linkplain DyingProcesses harmless}, <em>and</em> the kernel holds
+ * none of its queued writes to the storage.
  */
 public final class RunEnds {
     private static final Logger LOG = LoggerFactory.getLogger(RunEnds.class);
@@ -38,20 +43,23 @@ public final class RunEnds {
     private final RunJournal journal;
     private final ProcessWatch watch;
     private final Executor executor;
-    private final Function<String, Optional<Integer>> storagePort;
+    private final WelcomeMemory welcomes;
     private final KeeperView keeper;
     private final Runnable changed;
     private final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
+    private final DyingProcesses dying = new DyingProcesses();
+    /** The harmless processes whose runs have been ended. */
+    private final Set<ProcessId> endedEarly = ConcurrentHashMap.newKeySet();
+
     private volatile Consumer<LocalRun> beforeReport = localRun -> {};
 
-    /** {@code storagePort}: TCP port of a datastore reached by QEMU itself over the network, empty for others. */
     public RunEnds(
             HostProcesses processes,
             LocalRuns localRuns,
             RunJournal journal,
             ProcessWatch watch,
             Executor executor,
-            Function<String, Optional<Integer>> storagePort,
+            WelcomeMemory welcomes,
             KeeperView keeper,
             Runnable changed) {
         this.keeper = keeper;
@@ -60,7 +68,7 @@ public final class RunEnds {
         this.journal = journal;
         this.watch = watch;
         this.executor = executor;
-        this.storagePort = storagePort;
+        this.welcomes = welcomes;
         this.changed = changed;
     }
 
@@ -94,7 +102,11 @@ public final class RunEnds {
                 localRun.run(),
                 r -> r.intended() == EndCause.END_CAUSE_NONE ? r.ending(cause, why) : r);
         if (localRun.pid() != 0) {
-            QemuProcesses.kill(localRun.pid(), localRun.startTicks());
+            // A disk may have moved since the caller looked.
+            LocalRun now =
+                    localRuns.change(localRun.vmId(), localRun.run(), r -> r).orElse(localRun);
+            dying.kill(id(localRun), WelcomeMemory.writesNoFile(welcomes.last(), now.datastores()));
+            endHarmless();
             return;
         }
         boolean found = false;
@@ -109,6 +121,38 @@ public final class RunEnds {
             // making is paused and writes nothing. It is killed when it is seen, for its run has ended.
             gone(localRun);
         }
+    }
+
+    /** Ends the runs whose processes, killed by the agent or the keeper, only wait for their memory to be freed. */
+    public void endHarmless() {
+        Set<ProcessId> harmless = new HashSet<>(harmless());
+        harmless.addAll(keeper.board().keeper().getHarmlessList());
+        endedEarly.retainAll(harmless);
+        for (LocalRun localRun : localRuns.all()) {
+            // Work on disks ends its run by itself.
+            if (localRun.phase() != LocalRun.Phase.STARTING
+                    && harmless.contains(id(localRun))
+                    && endedEarly.add(id(localRun))) {
+                gone(localRun);
+            }
+        }
+    }
+
+    /** The processes that this agent has killed, and that write no more although they are not gone. */
+    public List<ProcessId> harmless() {
+        return dying.harmless();
+    }
+
+    /** How much longer libvirt may still know a domain whose run has ended. */
+    long lingeringMillis() {
+        return endedEarly.isEmpty() ? 0 : DyingProcesses.freeingMillis();
+    }
+
+    private static ProcessId id(LocalRun localRun) {
+        return ProcessId.newBuilder()
+                .setPid(localRun.pid())
+                .setStartTicks(localRun.startTicks())
+                .build();
     }
 
     private void processEnded(LocalRun localRun) {
@@ -148,7 +192,7 @@ public final class RunEnds {
 
     private void awaitQueuedWrites(LocalRun localRun) throws InterruptedException {
         for (String datastore : localRun.datastores()) {
-            Optional<Integer> port = storagePort.apply(datastore);
+            Optional<Integer> port = welcomes.storagePort(datastore);
             boolean said = false;
             while (port.isPresent() && holdData(port.get())) {
                 if (!said) {

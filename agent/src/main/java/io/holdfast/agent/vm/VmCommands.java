@@ -4,6 +4,7 @@ import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.san.VolumeGroups;
 import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.vm.LocalRun.Phase;
@@ -192,7 +193,7 @@ public final class VmCommands {
 
     /** Libvirt may need a moment to notice that a killed domain of the same VM is gone. */
     private void create(String xml) throws Hypervisor.Failure, InterruptedException {
-        long deadline = System.nanoTime() + ALREADY_THERE_MILLIS * 1_000_000;
+        long deadline = System.nanoTime() + (ALREADY_THERE_MILLIS + parts.ends().lingeringMillis()) * 1_000_000;
         while (true) {
             try {
                 parts.hypervisor().create(xml);
@@ -262,7 +263,7 @@ public final class VmCommands {
             } else {
                 shutDown(stop);
             }
-            boolean ended = awaitEnd(stop.getVmId(), stop.getRun(), 20_000);
+            boolean ended = awaitEnd(stop.getVmId(), stop.getRun(), killedMillis());
             if (ended) {
                 parts.journal().neverStart(stop.getVmId(), stop.getRun(), parts.bootId());
             }
@@ -320,7 +321,7 @@ public final class VmCommands {
     /** True when the run isn't here any more. */
     public boolean killAndAwait(String vmId, long run, String why) throws InterruptedException, IOException {
         kill(vmId, run, why);
-        boolean ended = awaitEnd(vmId, run, 20_000);
+        boolean ended = awaitEnd(vmId, run, killedMillis());
         if (ended) {
             parts.journal().neverStart(vmId, run, parts.bootId());
         }
@@ -333,7 +334,7 @@ public final class VmCommands {
         all.forEach(r -> parts.ends().kill(r, EndCause.END_CAUSE_COMMANDED, why));
         boolean ended = true;
         for (LocalRun localRun : all) {
-            ended &= awaitEnd(localRun.vmId(), localRun.run(), 20_000);
+            ended &= awaitEnd(localRun.vmId(), localRun.run(), killedMillis());
         }
         return ended;
     }
@@ -419,5 +420,10 @@ public final class VmCommands {
             Thread.sleep(10);
         }
         return true;
+    }
+
+    /** How long a killed process may take to end. */
+    private static long killedMillis() {
+        return 20_000 + DyingProcesses.freeingMillis();
     }
 }

@@ -3,6 +3,7 @@ package io.holdfast.agent.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.agent.lease.Grants;
 import io.holdfast.agent.lease.GuardedTools;
 import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseArea;
@@ -14,9 +15,13 @@ import io.holdfast.agent.system.WatchdogDevice;
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.Grant;
 import io.holdfast.protocol.agent.GuardedRun;
+import io.holdfast.protocol.agent.LeaderInstant;
+import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.ProcessId;
+import io.holdfast.protocol.agent.TakenGrant;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import io.holdfast.protocol.lease.LeaseHeader;
@@ -28,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +53,7 @@ class LeaseKeeperTest {
     private final MemoryLeaseArea.Disk disk = new MemoryLeaseArea.Disk();
     private final AtomicLong ahead = new AtomicLong();
     private final List<Process> processes = new ArrayList<>();
+    private final List<MemoryLeaseArea> areas = new CopyOnWriteArrayList<>();
     private StatusBoard board;
     private KeeperView view;
     private LeaseKeeper keeper;
@@ -65,7 +72,10 @@ class LeaseKeeperTest {
         watchdog = Files.createFile(directory.resolve("watchdog"));
         keeper = new LeaseKeeper(
                 new KeptLeases.Host(hostId, 77, "boot", directory, directory, this::now),
-                (datastore, times) -> new MemoryLeaseArea(disk),
+                (datastore, times) -> {
+                    areas.add(new MemoryLeaseArea(disk));
+                    return areas.getLast();
+                },
                 new WatchdogDevice(watchdog.toString(), 0));
         keeper.start();
         await().atMost(SOON).until(() -> view.held("d1"));
@@ -127,6 +137,73 @@ class LeaseKeeperTest {
         assertThat(view.lease("d1").getGeneration()).isEqualTo(1);
         board.post(agent().addAllRuns(tools.living()));
         await().atMost(SOON).until(() -> view.held("d1") && view.lease("d1").getGeneration() == 2);
+    }
+
+    @Test
+    void aGrantKeepsARunAndFeedsTheWatchdogButAToolNeedsTheStorage() throws Exception {
+        Process qemu = process();
+        Process lvm = process();
+        GuardedTools tools = new GuardedTools(List.of());
+        tools.add("d1", (int) lvm.pid());
+        long half = LOSS_MILLIS * 500_000L;
+        areas.forEach(area -> area.cut(true));
+        await().atMost(SOON).until(() -> !view.lease("d1").getError().isEmpty());
+        ahead.addAndGet(half);
+        AgentStatus.Builder agent = agent().addRuns(run().toBuilder().setProcess(id(qemu)))
+                .putGrants(
+                        "d1",
+                        TakenGrant.newBuilder()
+                                .setGeneration(1)
+                                .setSentNanos(now())
+                                .build());
+        board.post(agent.clone().addAllRuns(tools.living()));
+
+        ahead.addAndGet(half);
+        await().atMost(SOON).until(() -> !lvm.isAlive());
+        board.post(agent);
+        long fed = Files.size(watchdog);
+        await().atMost(SOON).until(() -> Files.size(watchdog) > fed + 1);
+        assertThat(view.lease("d1").getStorageSilent()).isTrue();
+        assertThat(qemu.isAlive()).isTrue();
+
+        ahead.addAndGet(half);
+        await("an agent that can't wake it has it killed").atMost(SOON).until(() -> !qemu.isAlive());
+    }
+
+    @Test
+    void onlyAGrantOfThisBootEpochAndGenerationIsHandedOverAndOnlyWhileTheLeaseHolds() {
+        Grants grants = new Grants(view, _ -> true, () -> {});
+        Grant good = Grant.newBuilder()
+                .setGiven(LeaderInstant.newBuilder().setEpoch(5))
+                .setBootId("boot")
+                .setReportSentNanos(now())
+                .addLeases(LeaseGeneration.newBuilder().setDatastoreId("d1").setGeneration(1))
+                .build();
+        grants.received(good, "another boot", 5);
+        grants.received(good, "boot", 6);
+        grants.received(good.toBuilder().setReportSentNanos(Long.MAX_VALUE).build(), "boot", 5);
+        grants.received(
+                good.toBuilder()
+                        .setLeases(0, good.getLeases(0).toBuilder().setGeneration(2))
+                        .build(),
+                "boot",
+                5);
+        assertThat(handedOver(grants)).isEmpty();
+
+        grants.received(good, "boot", 5);
+        board.post(agent().addRuns(run()));
+        ahead.addAndGet(LOSS_MILLIS * 2_000_000L);
+        grants.received(good.toBuilder().setReportSentNanos(now()).build(), "boot", 5);
+
+        assertThat(handedOver(grants)).containsExactly(good.getReportSentNanos());
+    }
+
+    private static List<Long> handedOver(Grants grants) {
+        AgentStatus.Builder status = AgentStatus.newBuilder();
+        grants.addTo(status);
+        return status.getGrantsMap().values().stream()
+                .map(TakenGrant::getSentNanos)
+                .toList();
     }
 
     @Test

@@ -215,6 +215,33 @@ class LeaseRenewalTest {
         assertThat(slot().generation()).isEqualTo(3);
     }
 
+    /** Until the admission, grants may have kept the VMs of the other machine alive. */
+    @Test
+    void aReplacementWaitsForTheExpiryAgainAfterItsAdmission() throws IOException {
+        held();
+        admitted = false;
+        LeaseRenewal replacement = keeper("host-1", "boot-9", 88, Files.createDirectory(directory.resolve("new")));
+        untilHeld(replacement, 60 * S);
+        admitted = true;
+        assertThat(untilHeld(replacement, 60 * S)).isBetween(14 * S, 17 * S);
+    }
+
+    @Test
+    void aYoungStandstillIsReadAndToldTenTimesASecond() throws IOException {
+        LeaseRenewal keeper = held();
+        HostSlot peer = new HostSlot("host-2", 5, 1, PlaneView.OK, PlaneView.OK, 0, true, List.of());
+        area.write(LeaseAreaLayout.slotOffset(4), peer.encode(), LeaseArea.Durability.FLUSHED);
+        long first = now;
+        List<Long> told = new ArrayList<>();
+        LeaseObserver observer = new LeaseObserver(keeper, area, () -> now, letter -> {}, () -> told.add(now - first));
+        observer.watch(List.of(new LeaseObserver.Subject("host-2", 4)));
+        while (now - first < 6 * S) {
+            keeper.step();
+            now += observer.step().toNanos();
+        }
+        assertThat(told).hasSizeBetween(37, 39).allMatch(at -> at >= 3 * S / 4 && at <= 9 * S / 2);
+    }
+
     @Test
     void theGenerationGrowsAlsoWhenTheStorageHasForgottenIt() throws IOException {
         held();

@@ -146,6 +146,11 @@ public final class SanWork {
         }
 
         @Override
+        public long trustNanos() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
         public long inFlightNanos() {
             return 0;
         }

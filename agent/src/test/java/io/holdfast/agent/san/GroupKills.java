@@ -89,6 +89,7 @@ public final class GroupKills implements AutoCloseable {
         volatile boolean watchdog = true;
         volatile boolean known = true;
         volatile long lockedOutGeneration;
+        volatile long trustNanos = Long.MAX_VALUE;
         volatile CompletableFuture<Process> began = new CompletableFuture<>();
         private volatile @Nullable Process process;
         private volatile boolean alive = true;
@@ -109,6 +110,11 @@ public final class GroupKills implements AutoCloseable {
                     var unused = last.onExit().join();
                 }
             }
+        }
+
+        /** Grants have carried its generation through the silence. */
+        void renewAgain() {
+            alive = true;
         }
 
         void boot() {
@@ -132,6 +138,11 @@ public final class GroupKills implements AutoCloseable {
         @Override
         public long expiryNanos() {
             return TimeUnit.MILLISECONDS.toNanos(EXPIRY_MILLIS);
+        }
+
+        @Override
+        public long trustNanos() {
+            return trustNanos;
         }
 
         @Override
@@ -184,7 +195,7 @@ public final class GroupKills implements AutoCloseable {
         }
     }
 
-    private interface Change {
+    interface Change {
         void make() throws IOException;
     }
 
@@ -193,7 +204,7 @@ public final class GroupKills implements AutoCloseable {
         return begin(() -> lvm.create(volume, EXTENT));
     }
 
-    private static CompletableFuture<Boolean> begin(Change change) {
+    static CompletableFuture<Boolean> begin(Change change) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {

@@ -1,6 +1,7 @@
 package io.holdfast.agent.san;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.agent.lease.FileLeaseArea;
 import io.holdfast.agent.lease.LeaseArea;
@@ -9,6 +10,7 @@ import io.holdfast.protocol.lease.LeaseAreaLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +77,36 @@ class VolumeGroupTest {
         assertThat(change.get()).as("after the host's removal").isTrue();
         assertThat(second.sizes()).containsOnlyKeys("v.one");
         assertThat(second.uuids()).singleElement().asString().matches("[A-Za-z0-9]{32}");
+    }
+
+    @Test
+    void anExpiredClaimCountsAgainWhenItsHostRenewsInTheSameGeneration() throws Exception {
+        GroupKills.Host first = group.host(0);
+        assertThat(first.lvm.layOut()).isEmpty();
+        GroupLock lock = new GroupLock(group.host(1));
+        claim(first);
+        first.die();
+        lock.look();
+        Thread.sleep(A_WHILE);
+        lock.look();
+
+        first.renewAgain();
+        CompletableFuture<Boolean> change = GroupKills.begin(() -> lock.change(List.of("true")));
+        Thread.sleep(A_WHILE);
+        assertThat(change).isNotDone();
+
+        first.die();
+        assertThat(change.get()).isTrue();
+    }
+
+    @Test
+    void aClaimThatTookTooLongRunsNothing(@TempDir Path folder) throws IOException {
+        assertThat(group.host(0).lvm.layOut()).isEmpty();
+        group.host(0).trustNanos = 0;
+        Path mark = folder.resolve("ran");
+        assertThatThrownBy(() -> new GroupLock(group.host(0)).change(List.of("touch", mark.toString())))
+                .hasMessageContaining("paused meanwhile");
+        assertThat(mark).doesNotExist();
     }
 
     @Test

@@ -1,0 +1,104 @@
+package io.holdfast.agent.system;
+
+import io.holdfast.protocol.agent.ProcessId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Kills processes, and proves that a large one writes no more while the kernel still frees its memory
+ * (docs/decisions/parking.md). The proof is that of a parked run, taken just before the kill: a dying process shows
+ * nobody what it has open.
+ */
+public final class DyingProcesses {
+    private static final long GIBIBYTE = 1L << 30;
+    /** A smaller process is gone within 0.1 s. */
+    private static final long LARGE_BYTES = GIBIBYTE;
+    /** Twice what small pages were measured to take. */
+    private static final long FREEING_MILLIS_PER_GIBIBYTE = 200;
+
+    private static final long PAGE_BYTES = 4096;
+    private static final long STILL_NANOS = 50_000_000;
+    private static final long LOOK_NANOS = 1_000_000;
+
+    /** For each process that was killed with its connections reset: the devices that may still hold its writes. */
+    private final Map<ProcessId, List<Path>> silenced = new ConcurrentHashMap<>();
+
+    /** How much longer than a small process the largest one of this host may take to end. */
+    public static long freeingMillis() {
+        try {
+            return HostFacts.memory().totalBytes() / GIBIBYTE * FREEING_MILLIS_PER_GIBIBYTE;
+        } catch (IOException unknown) {
+            return 0;
+        }
+    }
+
+    /**
+     * As {@link QemuProcesses#kill}. May be called again and again.
+     *
+     * @param writesNoFile its writes go to block devices and TCP connections only; else nothing can be proven
+     */
+    public void kill(ProcessId id, boolean writesNoFile) {
+        Optional<List<Path>> devices = writesNoFile && !silenced.containsKey(id) ? silence(id) : Optional.empty();
+        QemuProcesses.kill(id.getPid(), id.getStartTicks());
+        devices.ifPresent(open -> silenced.put(id, open));
+    }
+
+    private static Optional<List<Path>> silence(ProcessId id) {
+        FrozenProcess process = new FrozenProcess(id.getPid(), id.getStartTicks());
+        try {
+            if (QemuProcesses.dying(id.getPid()) || residentBytes(id.getPid()) < LARGE_BYTES) {
+                return Optional.empty();
+            }
+            Freezer.freeze(id.getPid(), id.getStartTicks());
+            long deadline = System.nanoTime() + STILL_NANOS;
+            while (!process.still()) {
+                if (System.nanoTime() - deadline > 0) {
+                    return Optional.empty();
+                }
+                LockSupport.parkNanos(LOOK_NANOS);
+            }
+            process.resetConnections();
+            List<Path> devices = process.devices();
+            // Somebody else's kill may have taken its descriptors away while they were listed.
+            return QemuProcesses.dying(id.getPid()) ? Optional.empty() : Optional.of(devices);
+        } catch (IOException noProof) {
+            return Optional.empty();
+        }
+    }
+
+    private static long residentBytes(int pid) throws IOException {
+        return PAGE_BYTES
+                * Long.parseLong(
+                        Files.readString(Path.of("/proc/" + pid + "/statm")).split(" ", -1)[1]);
+    }
+
+    /**
+     * The killed processes that are not gone yet, and have no write under way. Connections closed earlier don't count.
+     */
+    public List<ProcessId> harmless() {
+        silenced.keySet().removeIf(id -> QemuProcesses.startTicks(id.getPid()).orElse(-1L) != id.getStartTicks());
+        return silenced.entrySet().stream()
+                .filter(this::drained)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private boolean drained(Map.Entry<ProcessId, List<Path>> process) {
+        try {
+            boolean drained = FrozenProcess.drained(process.getValue());
+            if (drained) {
+                // Later writes to these devices are those of the next run.
+                silenced.replace(process.getKey(), List.of());
+            }
+            return drained;
+        } catch (IOException noProof) {
+            return false;
+        }
+    }
+}
