@@ -35,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -207,6 +208,26 @@ class ParkingTest {
         assertThat(after.getSincePauseMillis()).isPositive();
         host.awaitGuestWrites(SOON);
         assertThat(host.qemu()).isEqualTo(qemu);
+    }
+
+    @Test
+    @Order(0)
+    void aGrantWithAGraceOutlastsF() throws Exception {
+        manager.grace(Map.of("san-1", 2 * LOSS_MILLIS));
+        host.command("cut");
+        lease("granted with a grace", LeaseStatus::getStorageSilent);
+        manager.granting(false);
+        long age = lease("its age", lease -> true).getAgeMillis();
+        manager.grace(Map.of());
+
+        assertThat(lease("older than F without a grant", lease -> lease.getAgeMillis() > age + LOSS_MILLIS + 1000)
+                        .getHeld())
+                .isTrue();
+
+        awaitState(VmState.VM_PARKED);
+        regainBothLegs();
+        done(wake(generation));
+        awaitState(VmState.VM_RUNNING);
     }
 
     @Test

@@ -9,7 +9,10 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.placement.LeaseGeneration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Something to be carried out after the changes of the same step are committed. Each is answered by an event that names
@@ -80,12 +83,31 @@ public sealed interface Command {
      * @param givenNanos by this leader's clock
      * @param reportSentNanos by the host's clock; the leg counts from then
      * @param leases empty: it only tells the leader's clock
+     * @param graceMillis for these leases the leg holds so much longer than F
      */
     record Grant(
-            long epoch, HostId host, long givenNanos, String bootId, long reportSentNanos, List<LeaseGeneration> leases)
+            long epoch,
+            HostId host,
+            long givenNanos,
+            String bootId,
+            long reportSentNanos,
+            List<LeaseGeneration> leases,
+            Map<DatastoreId, Integer> graceMillis)
             implements ToAgent {
         public Grant {
             leases = List.copyOf(leases);
+            graceMillis = Collections.unmodifiableSortedMap(new TreeMap<>(graceMillis));
+        }
+
+        /** Without a grace. */
+        public Grant(
+                long epoch,
+                HostId host,
+                long givenNanos,
+                String bootId,
+                long reportSentNanos,
+                List<LeaseGeneration> leases) {
+            this(epoch, host, givenNanos, bootId, reportSentNanos, leases, Map.of());
         }
 
         @Override

@@ -246,7 +246,8 @@ final class FakeHost {
         if (held
                 && grant.bootId().equals(bootId())
                 && grant.leases().contains(new LeaseGeneration(STORE, generation))) {
-            grantedNanos = grant.reportSentNanos();
+            grantedNanos =
+                    grant.reportSentNanos() + World.MILLI * grant.graceMillis().getOrDefault(STORE, 0);
         }
     }
 
@@ -308,7 +309,7 @@ final class FakeHost {
         if (agent && held) {
             held = false;
             for (VmId vm : List.copyOf(running.keySet())) {
-                if (twoLegs && !olderKeeper && !stuck && !incoming.contains(vm)) {
+                if (twoLegs && !olderKeeper && !unboundedWrites && !stuck && !incoming.contains(vm)) {
                     parked.add(vm);
                 } else {
                     end(vm, EndCause.SELF_FENCED);

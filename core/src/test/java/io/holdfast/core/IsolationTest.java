@@ -188,8 +188,8 @@ class IsolationTest {
         StoredState was = script.state.stored();
         Placement placement = was.placements().get(VM);
         script.state = script.state.reload(was.apply(List.of(
-                new Change.PutHostFacts(
-                        new HostFacts(H1, boot, 8, 64L << 30, "KVM", "1", true, 6000, "", List.of(), null, 0, false)),
+                new Change.PutHostFacts(new HostFacts(
+                        H1, boot, 8, 64L << 30, "KVM", "1", true, 6000, "", List.of(), null, 0, false, false)),
                 new Change.PutPlacement(Placement.of(VM, 7, H1, boot, placement.generations(), List.of())))));
     }
 

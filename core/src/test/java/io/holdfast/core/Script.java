@@ -69,7 +69,7 @@ final class Script {
                     List.of(),
                     AdminState.ENABLED));
             facts.add(new HostFacts(
-                    id, "boot-" + id, 8, 64L << 30, "KVM", "1", watchdog, 6000, "", List.of(), null, 0, false));
+                    id, "boot-" + id, 8, 64L << 30, "KVM", "1", watchdog, 6000, "", List.of(), null, 0, false, false));
         }
         Vm vm = new Vm(
                 VM,

@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.VmId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,5 +114,35 @@ class SecondLegTest {
         mixed.withTwoLegs();
         assertThat(mixed.sent(Command.Grant.class).getLast().leases()).isNotEmpty();
         assertThat(mixed.database.stored.facts().values()).allMatch(facts -> facts.granted());
+    }
+
+    private static World onNfs() {
+        World nfs = World.withDefaults(3, 0, new Datastore.Location.SharedPath("/mnt/nas"));
+        nfs.hosts.values().forEach(each -> each.unboundedWrites = true);
+        return nfs.withVms(3);
+    }
+
+    @Test
+    void guestsThatCannotBeParkedOutlastHalfAMinuteWithoutStorageAndManager() {
+        World nfs = onNfs();
+        nfs.hosts.values().forEach(each -> each.storageCut = true);
+        nfs.stopManager();
+        nfs.run(30_000);
+        nfs.restartManager();
+        nfs.run(60_000);
+        nfs.hosts.values().forEach(each -> each.storageCut = false);
+        nfs.run(5000);
+        assertThat(nfs.firstRunsGoOn()).isTrue();
+    }
+
+    @Test
+    void aNewLeaderCountsTheGraceThatTheFormerOneMayHaveGiven() {
+        World nfs = onNfs();
+        VmId there = nfs.on(1).getFirst();
+        nfs.at(1).bmcDead = true;
+        nfs.at(1).powerOff();
+        nfs.restartManager();
+        assertThat(nfs.until(60_000, () -> nfs.state.placements().get(there).run() == 2))
+                .isBetween(38_000L, 41_000L);
     }
 }

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class World {
     static final long MILLI = 1_000_000L;
+    private static final Datastore.Location ISCSI = new Datastore.Location.Iscsi("10.77.2.2:3260", "iqn.store", 0);
 
     private record Due(long nanos, long order, int incarnation, Runnable action) {}
 
@@ -90,12 +91,15 @@ final class World {
     }
 
     World(Cluster cluster, int hostCount) {
+        this(cluster, hostCount, ISCSI);
+    }
+
+    private World(Cluster cluster, int hostCount, Datastore.Location location) {
         database = new Database(cluster);
         state = State.restore(database.stored);
         feed(new Event.BecameLeader(now(), 1));
         request(new Request.ChangeNetworks(List.of("net")));
-        request(new Request.AddDatastore(new Datastore(
-                FakeHost.STORE, "store", new Datastore.Location.Iscsi("10.77.2.2:3260", "iqn.store", 0))));
+        request(new Request.AddDatastore(new Datastore(FakeHost.STORE, "store", location)));
         for (int number = 1; number <= hostCount; number++) {
             addHost(number);
         }
@@ -149,7 +153,11 @@ final class World {
 
     /** A new cluster with hosts of today, whose leader has led for a while. */
     static World withDefaults(int hosts, int vms) {
-        World world = new World(Cluster.of(new ClusterId("c1"), "cluster"), hosts);
+        return withDefaults(hosts, vms, ISCSI);
+    }
+
+    static World withDefaults(int hosts, int vms, Datastore.Location location) {
+        World world = new World(Cluster.of(new ClusterId("c1"), "cluster"), hosts, location);
         world.hosts.values().forEach(host -> host.watchdogMillis = host.lease.watchdogMillis());
         return world.withTwoLegs().withVms(vms);
     }

@@ -50,16 +50,17 @@ public final class Grants {
             String id = granted.getDatastoreId();
             LeaseStatus.Builder lease = keeper.lease(id);
             TakenGrant last = taken.getOrDefault(id, TakenGrant.getDefaultInstance());
+            long from = sent + 1_000_000L * grant.getGraceMillisOrDefault(id, 0);
             if (lease.getHeld()
                     && lease.getTwoLegs()
                     && lease.getGeneration() == granted.getGeneration()
-                    && sent > last.getSentNanos()
+                    && (from > last.getSentNanos() || granted.getGeneration() != last.getGeneration())
                     && wanted.test(id)) {
                 taken.put(
                         id,
                         TakenGrant.newBuilder()
                                 .setGeneration(granted.getGeneration())
-                                .setSentNanos(sent)
+                                .setSentNanos(from)
                                 .build());
             }
         }

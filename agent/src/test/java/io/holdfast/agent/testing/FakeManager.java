@@ -48,6 +48,7 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
     private volatile long epoch = 1;
     private volatile boolean leader = true;
     private volatile boolean granting;
+    private volatile Map<String, Integer> graceMillis = Map.of();
     private @Nullable Server server;
     private int port;
 
@@ -93,10 +94,16 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
         granting = value;
     }
 
+    /** The grace of its grants, by datastore. */
+    public void grace(Map<String, Integer> millis) {
+        graceMillis = millis;
+    }
+
     private synchronized void grant(Report answered, StreamObserver<ManagerMessage> toAgent) {
         Grant.Builder grant = Grant.newBuilder()
                 .setGiven(LeaderInstant.newBuilder().setEpoch(epoch).setNanos(System.nanoTime()))
                 .setBootId(hellos.getLast().getBootId())
+                .putAllGraceMillis(graceMillis)
                 .setReportSentNanos(answered.getSentNanos());
         answered.getLeasesList().stream()
                 .filter(LeaseStatus::getHeld)

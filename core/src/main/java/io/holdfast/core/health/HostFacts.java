@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param formerLease null: the host lives by the lease profile of its cluster
  * @param slotKey number of the oldest key whose seal counts on the host's lease slots; 0: slots without a seal count
  * @param granted a leader may have given it grants in this boot; stored before the first one
+ * @param graced the same for grants with a grace, on shared paths
  */
 public record HostFacts(
         HostId host,
@@ -31,7 +32,8 @@ public record HostFacts(
         List<LockOut> lockOuts,
         @Nullable FormerLease formerLease,
         long slotKey,
-        boolean granted) {
+        boolean granted,
+        boolean graced) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
     }
@@ -51,7 +53,8 @@ public record HostFacts(
                 other,
                 formerLease,
                 slotKey,
-                granted);
+                granted,
+                graced);
     }
 
     /** Of another machine. */
@@ -69,7 +72,8 @@ public record HostFacts(
                 lockOuts,
                 formerLease,
                 slotKey,
-                granted);
+                granted,
+                graced);
     }
 
     /** With other lease times that may still be in force there; null: none. */
@@ -87,7 +91,8 @@ public record HostFacts(
                 lockOuts,
                 other,
                 slotKey,
-                granted);
+                granted,
+                graced);
     }
 
     /** With another key for its slots. */
@@ -105,11 +110,12 @@ public record HostFacts(
                 lockOuts,
                 formerLease,
                 other,
-                granted);
+                granted,
+                graced);
     }
 
-    /** Of a host that gets grants. */
-    public HostFacts withGrants() {
+    /** Of a host that gets grants, perhaps with a grace. */
+    public HostFacts withGrants(boolean grace) {
         return new HostFacts(
                 host,
                 bootId,
@@ -123,6 +129,7 @@ public record HostFacts(
                 lockOuts,
                 formerLease,
                 slotKey,
-                true);
+                true,
+                graced || grace);
     }
 }

@@ -284,8 +284,8 @@ public enum Refusal implements Text {
             "Host {0} lives: host {1} saw that it renewed its lease on datastore {2} {3} ms ago. Nothing was confirmed, for its virtual machines may write. Cut its power, then say it again.",
             "主机 {0} 仍然存活：主机 {1} 看到它 {3} 毫秒前仍在数据存储 {2} 上续约。其虚拟机可能仍在写入，因此未作确认。请切断其电源后再确认。"),
     REJECT_HOST_GRANTED(
-            "Host {0} may have heard from a manager a moment ago, so its virtual machines may still write. Wait a few seconds, then try again.",
-            "主机 {0} 可能刚刚还与管理节点有过联系，其虚拟机可能仍在写入。请等待几秒后重试。"),
+            "Host {0} may have heard from a manager a moment ago, so its virtual machines may still write. Try again in a minute.",
+            "主机 {0} 可能刚刚还与管理节点有过联系，其虚拟机可能仍在写入。请在一分钟后重试。"),
     REJECT_HOST_ANSWERS(
             "Host {0} lives: host {1} gets answers from it over the management network. Nothing was confirmed, for its virtual machines may write. Cut its power, then say it again.",
             "主机 {0} 仍然存活：它通过管理网络应答了主机 {1}。其虚拟机可能仍在写入，因此未作确认。请切断其电源后再确认。"),

@@ -45,6 +45,8 @@ import io.holdfast.protocol.agent.WorkOnDisks;
 import io.holdfast.protocol.agent.WriteMailbox;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Translates the core's commands into messages for agents. */
 public final class AgentCommands {
@@ -136,6 +138,9 @@ public final class AgentCommands {
                                 .setNanos(grant.givenNanos()))
                         .setBootId(grant.bootId())
                         .setReportSentNanos(grant.reportSentNanos())
+                        .putAllGraceMillis(grant.graceMillis().entrySet().stream()
+                                .collect(
+                                        Collectors.toMap(grace -> grace.getKey().value(), Map.Entry::getValue)))
                         .addAllLeases(generations(grant.leases())))
                 .build();
     }

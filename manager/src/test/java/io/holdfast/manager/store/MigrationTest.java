@@ -42,8 +42,8 @@ class MigrationTest {
             new Disk("disk0", new DatastoreId("d1"), "1", 1L << 30, false),
             new Disk("disk1", new DatastoreId("d1"), "iso", 1L << 20, true));
 
-    private static final HostFacts FACTS =
-            new HostFacts(new HostId("h1"), "boot", 8, 1L << 34, "KVM", "1", true, 6000, "", List.of(), null, 0, false);
+    private static final HostFacts FACTS = new HostFacts(
+            new HostId("h1"), "boot", 8, 1L << 34, "KVM", "1", true, 6000, "", List.of(), null, 0, false, false);
 
     private static final Host HOST =
             new Host(FACTS.host(), "host1", "10.0.0.1", 0, 0, null, 0, List.of(), List.of(), AdminState.ENABLED);

@@ -8,6 +8,7 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.LeaseProfile;
@@ -17,6 +18,8 @@ import io.holdfast.core.recovery.Recovery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The second leg of the leases (safety argument, section 4). The leader answers each report with a grant, and the host
@@ -29,6 +32,12 @@ public final class Grants {
     /** A run that has lost its storage and has not died by then hangs in the kernel. Only the watchdog ends it. */
     private static final long STUCK_MILLIS = 10_000;
 
+    /**
+     * Guests on a network file system can't be parked, so a lost lease ends them. A grant holds so much longer there.
+     * Later versions must count with at least this time for {@link HostFacts#graced}.
+     */
+    public static final int GRACE_MILLIS = 30_000;
+
     private Grants() {}
 
     /** Answers a report. */
@@ -37,25 +46,32 @@ public final class Grants {
         if (facts == null || !report.knowsGrants()) {
             return;
         }
-        if (!facts.granted()
-                && report.leases().stream().anyMatch(lease -> lease.legs().two())
-                && noOlderAgent(turn)) {
-            facts = facts.withGrants();
-            turn.put(facts);
+        if (facts.granted()
+                || (report.leases().stream().anyMatch(lease -> lease.legs().two()) && noOlderAgent(turn))) {
+            boolean grace =
+                    report.leases().stream().anyMatch(lease -> lease.legs().unboundedWrites());
+            if (!facts.granted() || (grace && !facts.graced())) {
+                facts = facts.withGrants(grace);
+                turn.put(facts);
+            }
         }
+        Map<DatastoreId, Integer> graces = new TreeMap<>();
         List<LeaseGeneration> leases = new ArrayList<>();
         for (LeaseStatus lease : report.leases()) {
             boolean granted = facts.granted() && lease.held() && lease.legs().two() && !withheld(turn, facts, lease);
             if (granted) {
                 leases.add(new LeaseGeneration(lease.datastore(), lease.generation()));
+                if (lease.legs().unboundedWrites() && graceMillis(turn, host, lease.datastore()) > 0) {
+                    graces.put(lease.datastore(), GRACE_MILLIS);
+                }
             }
             // A renewal counts too: the first write of a generation may have stood still for E before it was repeated.
             if (granted || lease.renews()) {
                 turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos());
             }
         }
-        turn.commands.add(
-                new Command.Grant(turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases));
+        turn.commands.add(new Command.Grant(
+                turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases, graces));
     }
 
     /** An older agent can't tell when it has read a slot, so it could never prove the expiry of a granted lease. */
@@ -105,9 +121,28 @@ public final class Grants {
         return given(turn, host) && turn.nanos() - turn.leases.grantedNanos(host) < MILLI * millis;
     }
 
+    /** By how much a grant for this lease may outlast F. */
+    public static long graceMillis(StepDraft turn, HostId host, DatastoreId id) {
+        Datastore datastore = turn.datastores().get(id);
+        return datastore != null && datastore.location() instanceof Datastore.Location.SharedPath
+                ? graceMillis(turn, host)
+                : 0;
+    }
+
+    /** The same for any lease of the host. It includes the errors of two clocks. */
+    public static long graceMillis(StepDraft turn, HostId host) {
+        HostFacts facts = turn.facts().get(host);
+        return facts != null && facts.graced() ? GRACE_MILLIS + drift(turn, host) : 0;
+    }
+
+    private static long drift(StepDraft turn, HostId host) {
+        long ppm = LeaseInForce.of(turn, host).clockRateErrorPpm();
+        return Math.ceilDiv(2 * ppm * GRACE_MILLIS, 1_000_000 - ppm);
+    }
+
     /** A grant may still carry a lease of the host, whatever its slots show. */
     public static boolean mayCarry(StepDraft turn, HostId host) {
-        return within(turn, host, LeaseInForce.of(turn, host).lossMillis());
+        return within(turn, host, LeaseInForce.of(turn, host).lossMillis() + graceMillis(turn, host));
     }
 
     /**
@@ -124,7 +159,10 @@ public final class Grants {
             return !given(turn, host);
         }
         long granted = turn.leases.grantedNanos(host, seen.observation().datastore());
-        return seen.readNanos() - granted >= MILLI * expiryMillis;
+        return seen.readNanos() - granted
+                >= MILLI
+                        * (expiryMillis
+                                + graceMillis(turn, host, seen.observation().datastore()));
     }
 
     /** The pause of the storage that the guests of these hosts outlast while a manager leads, in milliseconds. */

@@ -13,6 +13,7 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.health.Watchdog;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.LeaseProfile;
@@ -158,6 +159,14 @@ final class HostChecks {
         legs();
     }
 
+    /** Guests that could be parked would die with the host's reset. */
+    private boolean hasOtherKinds() {
+        return host.datastores().stream()
+                .map(turn.datastores()::get)
+                .anyMatch(datastore ->
+                        datastore != null && !(datastore.location() instanceof Datastore.Location.SharedPath));
+    }
+
     private void legs() {
         LeaseProfile times = turn.settings().lease();
         for (DatastoreId datastore : host.datastores()) {
@@ -167,13 +176,13 @@ final class HostChecks {
                 add(Topic.LEASE, Mark.WARNING, Finding.LEASE_ONE_LEG, seconds(times.survivedPauseMillis()));
                 return;
             }
-            if (legs.unboundedWrites() && times.lossMillis() < LeaseProfile.ARRAY.lossMillis()) {
+            if (legs.unboundedWrites()) {
                 add(
                         Topic.LEASE,
-                        Mark.WARNING,
+                        hasOtherKinds() ? Mark.WARNING : Mark.OK,
                         Finding.LEASE_NO_PARKING,
                         turn.name(datastore),
-                        seconds(times.lossMillis()));
+                        seconds(times.lossMillis() + Grants.GRACE_MILLIS));
                 return;
             }
         }

@@ -89,7 +89,10 @@ public final class HostIdentity {
         long granted = turn.leases.grantedNanos(host);
         boolean booted = likeTheHost(turn, host, known, hello) && !claimedBefore(turn, host, granted);
         return known.granted()
-                && turn.nanos() - granted < (booted ? renewedWithinNanos(turn, host) : expiryNanos(turn, host));
+                && turn.nanos() - granted
+                        < (booted
+                                ? renewedWithinNanos(turn, host)
+                                : expiryNanos(turn, host) + 1_000_000L * Grants.graceMillis(turn, host));
     }
 
     /** An agent reads the host's slot and does not report it: it would, if the slot stood still. */

@@ -119,7 +119,8 @@ public final class HostReports {
                 before == null ? List.of() : before.lockOuts(),
                 before == null ? null : before.formerLease(),
                 before == null ? 0 : before.slotKey(),
-                known != null && known.granted()));
+                known != null && known.granted(),
+                known != null && known.graced()));
         if (report != null) {
             // Not at the Hello: the first report may show that the database is an old one, and that the VMs live
             // elsewhere.
