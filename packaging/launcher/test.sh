@@ -261,6 +261,8 @@ lab_tests() {
   # Some of these tests look at the console's pages.
   build_console
   train_programs
+  # The tests themselves have no network.
+  [ -z "$WITH_LONG" ] || sh "$HOLDFAST_HOME/lab/src/main/resources/io/holdfast/lab/guest/server-kernel.sh" "$TOOLS/lab/server-kernel"
   # The runs of Surefire in lab/pom.xml, one at a time: on two cores a second lab makes managers late.
   run_surefire "$TEST_LOGS/lab-hosts.log" -pl lab surefire:test@default-test || failed=$((failed + 1))
   for name in "${!ASIDE[@]}"; do wait "${ASIDE[$name]}" || true; done

@@ -3,7 +3,6 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,18 +18,7 @@ class IntelWatchdogTest {
     /** The cloud kernel of the other guests has no driver for Intel's watchdog. */
     private static Path serverKernel(Programs programs) {
         Path guest = Instance.prepareGuest(programs).resolveSibling("server-kernel");
-        if (!Files.isDirectory(guest)) {
-            Shell.patiently(List.of("sh", "-ec", """
-                    rm -rf "$1.new"; mkdir -p "$1.new/made"; cd "$1.new"
-                    apt-get -q download $(apt-cache depends linux-image-amd64 | awk '/Depends: linux-image/ { print $2; exit }')
-                    dpkg-deb -e linux-image-*.deb few/DEBIAN
-                    dpkg-deb --fsys-tarfile linux-image-*.deb | tar -C few -x --wildcards '*/vmlinuz-*' '*/modules.*' \
-                      '*/virtio*.ko*' '*/fuse.ko*' '*/overlay.ko*' '*/drivers/watchdog/*.ko*' '*/lpc_ich.ko*' '*/intel_pmc_bxt.ko*'
-                    mv few/boot/vmlinuz-* made/vmlinux
-                    dpkg-deb -Znone -b few "$1.deb"
-                    mv made "$1"; rm -r "$1.new"
-                    """, "sh", guest.toString()));
-        }
+        assertThat(guest).as("made by guest/server-kernel.sh, which ./holdfast test --all runs").isDirectory();
         return guest;
     }
 
