@@ -8,6 +8,7 @@ import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.SlotClaim;
 import io.holdfast.agent.rule.StorageSpeed;
 import io.holdfast.agent.state.LeaseMemory;
+import io.holdfast.agent.system.StorageFullException;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.RenewalStatus;
 import io.holdfast.protocol.agent.Welcome;
@@ -91,6 +92,7 @@ public final class LeaseRenewal implements OwnLease {
     private volatile long mailboxAcknowledged;
 
     private volatile String error = "no renewal yet";
+    private volatile boolean full;
     private volatile int lastWriteMillis;
     private volatile StorageSpeed speed;
 
@@ -188,6 +190,7 @@ public final class LeaseRenewal implements OwnLease {
                         .setTwoLegs(true)
                         .setSincePauseMillis(sincePause < 0 ? 0 : Math.max(1, sincePause / 1_000_000))
                         .setError(error)
+                        .setFull(full)
                         .setLastWriteMillis(lastWriteMillis)
                         .setSlow(slow())
                         .setSlotKey(slotKeyInUse)
@@ -234,6 +237,7 @@ public final class LeaseRenewal implements OwnLease {
             };
         } catch (IOException e) {
             speed = speed.failed();
+            full = e instanceof StorageFullException;
             report(e.getMessage() == null ? e.toString() : e.getMessage());
             return Duration.ofNanos(Math.min(times.renewNanos() / 4, 250_000_000));
         }
@@ -399,6 +403,7 @@ public final class LeaseRenewal implements OwnLease {
         long start = bootNanos.getAsLong();
         area.write(LeaseAreaLayout.slotOffset(identity.slot()), sector, LeaseArea.Durability.ACKNOWLEDGED);
         long end = bootNanos.getAsLong();
+        full = false;
         lastWriteMillis = (int) ((end - start) / 1_000_000);
         speed = speed.took(end - start);
         acknowledgedSequence = number;

@@ -1,5 +1,6 @@
 package io.holdfast.agent.lease;
 
+import io.holdfast.agent.system.StorageFullException;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import java.io.IOException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +19,7 @@ public final class MemoryLeaseArea implements LeaseArea {
     private static final int SECTOR = LeaseAreaLayout.OWNERSHIP_BYTES;
     private final Disk disk;
     private volatile boolean cut;
+    private volatile boolean full;
     private volatile boolean losingAcknowledgements;
 
     public MemoryLeaseArea(Disk disk) {
@@ -27,6 +29,11 @@ public final class MemoryLeaseArea implements LeaseArea {
     /** While cut, every access fails and nothing lands. */
     public void cut(boolean value) {
         cut = value;
+    }
+
+    /** While full, reads work and writes are refused. */
+    public void fill(boolean value) {
+        full = value;
     }
 
     /** While set, writes land but fail for the writer. */
@@ -50,6 +57,9 @@ public final class MemoryLeaseArea implements LeaseArea {
     @Override
     public void write(long offset, byte[] data, Durability durability) throws IOException {
         failWhenCut();
+        if (full) {
+            throw new StorageFullException("the storage is full");
+        }
         for (int done = 0; done < data.length; done += SECTOR) {
             byte[] sector = new byte[SECTOR];
             System.arraycopy(data, done, sector, 0, SECTOR);

@@ -109,6 +109,22 @@ class LeaseRenewalTest {
     }
 
     @Test
+    void theStatusSaysFullOnlyWhileTheLatestRenewalWasRefusedForThat() throws IOException {
+        LeaseRenewal keeper = held();
+        area.fill(true);
+        keeper.step();
+        assertThat(keeper.status().getStatus().getFull()).isTrue();
+        area.cut(true);
+        keeper.step();
+        assertThat(keeper.status().getStatus().getFull()).as("an outage").isFalse();
+        area.cut(false);
+        keeper.step();
+        area.fill(false);
+        keeper.step();
+        assertThat(keeper.status().getStatus().getFull()).isFalse();
+    }
+
+    @Test
     void aLostLeaseBeginsAnewOnlyWhenEveryVmThereIsReaped() throws IOException {
         LeaseRenewal keeper = held();
         vmsAlive = true;
