@@ -18,7 +18,9 @@ class IntelWatchdogTest {
     /** The cloud kernel of the other guests has no driver for Intel's watchdog. */
     private static Path serverKernel(Programs programs) {
         Path guest = Instance.prepareGuest(programs).resolveSibling("server-kernel");
-        assertThat(guest).as("made by guest/server-kernel.sh, which ./holdfast test --all runs").isDirectory();
+        assertThat(guest)
+                .as("made by guest/server-kernel.sh, which ./holdfast test --all runs")
+                .isDirectory();
         return guest;
     }
 
