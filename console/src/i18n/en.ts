@@ -4,6 +4,7 @@ import { datastoresEn } from "./datastoreTexts";
 import { networksEn, policyEn } from "./networkTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
+import { shutdownEn } from "./shutdownTexts";
 import { vmEn } from "./vmTexts";
 
 export const en = {
@@ -242,6 +243,7 @@ export const en = {
     firmware: "Firmware",
   },
   ...vmEn,
+  shutdown: shutdownEn,
   vmCard: {
     start: "Start",
     stop: "Shut down",

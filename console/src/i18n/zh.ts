@@ -5,6 +5,7 @@ import type { Texts } from "./en";
 import { networksZh, policyZh } from "./networkTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
+import { shutdownZh } from "./shutdownTexts";
 import { vmZh } from "./vmTexts";
 
 export const zh: Texts = {
@@ -242,6 +243,7 @@ export const zh: Texts = {
     firmware: "固件",
   },
   ...vmZh,
+  shutdown: shutdownZh,
   vmCard: {
     start: "启动",
     stop: "关机",

@@ -13,6 +13,7 @@ import { useDirectories } from "../storage/volumes";
 import { Drives } from "./Drives";
 import { HardwareFields } from "./HardwareFields";
 import { PowerSchedule } from "./PowerSchedule";
+import { ShutdownSettings, StopButtons, UnderWay } from "./Shutdown";
 
 type Vm = Schemas["Vm"];
 
@@ -53,12 +54,14 @@ export function VmCard({ id, onClose }: { id: string; onClose: () => void }) {
           <Allowed to="operator" on={{ cluster: vm.data.cluster.name, tags: vm.data.tags }}>
             <Power vm={vm.data} does={does} />
           </Allowed>
+          <UnderWay vm={vm.data} />
           <Guest vm={vm.data} />
           <Size vm={vm.data} does={does} isBusy={act.isPending} />
           <Devices vm={vm.data} does={does} isBusy={act.isPending} />
           <Typography.Text type="secondary">{words.t("vmCard.hint")}</Typography.Text>
           <Allowed to="operator" on={{ cluster: vm.data.cluster.name }}>
             <Drives vm={vm.data} does={does} />
+            <ShutdownSettings vm={vm.data} does={does} />
             <PowerSchedule
               schedule={vm.data.schedule}
               onSave={(schedule) =>
@@ -80,10 +83,6 @@ export async function start(vm: string) {
   return unwrap("start", await client.POST("/vms/{vm}/actions/start", { params: { path: { vm } } }));
 }
 
-export async function stop(vm: string) {
-  unwrap("stop", await client.POST("/vms/{vm}/actions/stop", { params: { path: { vm } }, body: { force: false } }));
-}
-
 function Power({ vm, does }: { vm: Vm; does: Does }) {
   const words = useWords();
   const path = { path: { vm: vm.id } };
@@ -95,9 +94,7 @@ function Power({ vm, does }: { vm: Vm; does: Does }) {
       <Button disabled={!isDown} onClick={() => does(async () => warn((await start(vm.id)).reserveWarning))}>
         {words.t("vmCard.start")}
       </Button>
-      <Button disabled={isDown} onClick={() => does(() => stop(vm.id))}>
-        {words.t("vmCard.stop")}
-      </Button>
+      <StopButtons name={vm.name} disabled={isDown} onStop={(how) => does(() => how(vm.id))} />
       <Popconfirm
         title={words.t("vmCard.resetAsk", { name: vm.name })}
         onConfirm={() =>

@@ -16,8 +16,9 @@ import { compareNames } from "../model/cluster";
 import type { Vm } from "../model/types";
 import { CloneButton } from "./CloneVm";
 import { NewVm } from "./NewVm";
+import { StopButtons } from "./Shutdown";
 import { SnapshotsButton } from "./Snapshots";
-import { start, stop, VmCard } from "./VmCard";
+import { start, VmCard } from "./VmCard";
 
 type Shown = "all" | "running" | "away" | "stopped";
 
@@ -92,9 +93,7 @@ export function VmsPage() {
             <Button loading={many.isPending} onClick={() => many.mutate(start)}>
               {words.t("vmCard.start")}
             </Button>
-            <Button loading={many.isPending} onClick={() => many.mutate(stop)}>
-              {words.t("vmCard.stop")}
-            </Button>
+            <StopButtons name={words.t("shutdown.chosen")} disabled={many.isPending} onStop={many.mutate} />
           </Space>
         ) : null}
         <Allowed to="operator" on="some-cluster">

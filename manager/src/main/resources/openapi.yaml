@@ -1506,9 +1506,15 @@ paths:
         required: false
         content:
           application/json:
-            schema: {type: object, properties: {force: {type: boolean, default: false}}}
+            schema:
+              type: object
+              properties:
+                force: {type: boolean, default: false}
+                kill: {type: boolean, description: 'Default true. False: the guest is never killed; after the grace an alarm is raised'}
+                graceMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'Default: `shutdownGraceMillis` of the VM'}
             examples:
               force: {value: {force: true}}
+              neverKill: {value: {kill: false}}
       responses:
         '202': {description: Accepted and recorded, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -3899,6 +3905,16 @@ components:
         failback: {type: boolean, description: Goes back to a preferred host when that returns}
         hungAfterMillis: {type: integer, minimum: 10000, maximum: 3600000, description: 'A guest that has answered, and then leaves its channel unanswered for this long, counts as hung'}
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
+        shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
+        mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
+        shutdown:
+          type: object
+          description: Present while its guest is asked to shut down
+          required: [since, graceMillis, kill]
+          properties:
+            since: {type: string, format: date-time}
+            graceMillis: {type: integer}
+            kill: {type: boolean, description: Its power is cut after the grace}
         heartbeat: {type: string, enum: [none, answers, silent, hung], description: '`none`: its guest has not answered since its start'}
         weakProof: {type: boolean, description: On a host without watchdog whose lease counts all the same (acceptWithoutWatchdog)}
     Protection:
@@ -4215,6 +4231,13 @@ components:
           description: Why it has not begun
           oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Text'}]
         failures: {type: integer}
+        memory:
+          type: object
+          description: Present while memory is copied. What the guest changes meanwhile is copied in a further pass.
+          required: [totalBytes, remainingBytes]
+          properties:
+            totalBytes: {type: integer, format: int64}
+            remainingBytes: {type: integer, format: int64, description: Left of the present pass}
     HostWork:
       type: object
       required: [kind, policy, returning, vmsLeft, empty, vmsAway, vmsFrozen, moves]
@@ -4279,6 +4302,8 @@ components:
         failback: {type: boolean, description: Goes back to a preferred host when that returns}
         hungAfterMillis: {type: integer, minimum: 10000, maximum: 3600000, description: 'A guest that has answered, and then leaves its channel unanswered for this long, counts as hung'}
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
+        shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
+        mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
     VmChange:
       type: object
       description: What is left out stays. While it runs, another size is kept for its next start.
@@ -4302,6 +4327,8 @@ components:
         failback: {type: boolean, description: Goes back to a preferred host when that returns}
         hungAfterMillis: {type: integer, minimum: 10000, maximum: 3600000, description: 'A guest that has answered, and then leaves its channel unanswered for this long, counts as hung'}
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
+        shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
+        mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
     RequestedState:
       type: string
       description: '`disabled`: does not run and is not touched. `ignored`: neither started nor stopped nor restarted; its placement is still the authority over its disks'

@@ -470,7 +470,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                         ? new CommandDesk.Work(vmWorkers, vms::start)
                         : new CommandDesk.Work(
                                 diskWorkers, start -> vms.start(start, backups.serve(start.getStartVm())));
-            case STOP_VM -> new CommandDesk.Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
+            case STOP_VM, SHUT_DOWN_VM ->
+                new CommandDesk.Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
             case WAKE_VM -> new CommandDesk.Work(graceWorkers, waking::wake);
             case FENCE_SELF -> new CommandDesk.Work(endWorkers, vms::fenceSelf);
             case ACKNOWLEDGE_ENDED -> new CommandDesk.Work(endWorkers, vms::acknowledge);
@@ -588,6 +589,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         stateDisk.addTo(report);
         ReportContent.addLeases(report, leases, space, slots);
         ReportContent.addVms(report, localRuns, leases, journal, heartbeats, ioErrors, thinDisks);
+        source.addProgress(report);
         ReportContent.addLoad(report, facts);
         return report.build();
     }

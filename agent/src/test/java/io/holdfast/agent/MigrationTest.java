@@ -20,6 +20,7 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Iscsi;
 import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseProfile;
+import io.holdfast.protocol.agent.MemoryCopy;
 import io.holdfast.protocol.agent.MigrateVm;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Nic;
@@ -28,6 +29,7 @@ import io.holdfast.protocol.agent.PrepareIncoming;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.ResumeVm;
+import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
 import io.holdfast.protocol.agent.VirtualMachine;
@@ -41,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -306,6 +309,20 @@ class MigrationTest {
         one.awaitState(run, VmState.VM_ENDED);
     }
 
+    private MemoryCopy awaitCopy(Predicate<MemoryCopy> wanted) {
+        Predicate<VirtualMachine> tells = vm -> vm.hasMemoryCopy() && wanted.test(vm.getMemoryCopy());
+        return one
+                .manager()
+                .awaitReport(
+                        "progress", SOON, report -> report.getVmsList().stream().anyMatch(tells))
+                .getVmsList()
+                .stream()
+                .filter(tells)
+                .findFirst()
+                .orElseThrow()
+                .getMemoryCopy();
+    }
+
     /** A migration that goes on until something ends it: the guest writes memory faster than it may be copied. */
     private String beginEndless() throws Exception {
         startAndPrepare();
@@ -421,6 +438,9 @@ class MigrationTest {
     @Order(4)
     void cancellingBreaksItOffAndTheGuestRunsOn() throws Exception {
         String operation = beginEndless();
+        MemoryCopy first = awaitCopy(copy -> copy.getRemainingBytes() > 0);
+        assertThat(first.getTotalBytes()).isGreaterThanOrEqualTo(first.getRemainingBytes());
+        awaitCopy(copy -> copy.getRemainingBytes() < first.getRemainingBytes());
         assertThat(one.ask(Command.newBuilder()
                                 .setCancelMigration(CancelMigration.newBuilder()
                                         .setVmId(VM)
@@ -433,6 +453,23 @@ class MigrationTest {
         assertThat(two.awaitState(run + 1, VmState.VM_ENDED).getEndCause()).isEqualTo(EndCause.END_CAUSE_START_FAILED);
         awaitWrites();
         run++;
+    }
+
+    @Test
+    @Order(4)
+    void aShutdownThatNeverKillsTakesBackAGraceAndALaterKillSaysSo() throws Exception {
+        startOn(one);
+        StopVm.Builder stop = StopVm.newBuilder().setVmId(VM).setRun(run).setGraceMillis(600_000);
+        String grace = send(one, Command.newBuilder().setStopVm(stop));
+        one.awaitState(run, VmState.VM_STOPPING);
+        ShutDownVm.Builder ask = ShutDownVm.newBuilder().setVmId(VM).setRun(run);
+        assertThat(one.ask(Command.newBuilder().setShutDownVm(ask)).getOutcome())
+                .isEqualTo(Outcome.DONE);
+        assertThat(one.manager().awaitResult(grace, SOON).getReasonCode()).isEqualTo("replaced");
+        one.awaitState(run, VmState.VM_RUNNING);
+        CommandResult killed = one.ask(Command.newBuilder().setStopVm(stop.setGraceMillis(300)));
+        assertThat(killed.getMessage()).isEqualTo("killed after its grace");
+        assertThat(one.awaitState(run, VmState.VM_ENDED).getDetail()).isEqualTo(killed.getMessage());
     }
 
     @Test

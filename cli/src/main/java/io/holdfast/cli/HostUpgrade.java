@@ -155,6 +155,10 @@ final class HostUpgrade {
                 }
                 last = Json.string(host, "state") + ", " + Json.string(host, "agent", "version");
                 step.detail(session.words().of(key, Json.string(host, "vmCount")));
+                // A large guest may take hours, and the manager gives up a move that makes no progress.
+                if (!host.path("work").path("moves").findValues("memory").isEmpty()) {
+                    until = System.nanoTime() + limit.toNanos();
+                }
             } catch (ApiException away) {
                 last = away.problem().title();
             }

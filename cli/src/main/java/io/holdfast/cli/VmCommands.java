@@ -268,13 +268,25 @@ final class VmCommands implements Runnable {
     @Command(name = "stop", description = "Asks the guests to shut down, and kills them after the grace time")
     int stop(
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
-            @Option(names = "--force", description = "Kill them at once") boolean force) {
+            @Option(names = "--force", description = "Kill them at once") boolean force,
+            @Option(names = "--no-kill", description = "Never kill them; after the grace time an alarm is raised")
+                    boolean noKill,
+            @Option(names = "--grace-millis", paramLabel = "N", description = "Default: each VM's own grace time")
+                    @Nullable
+                    Integer graceMillis) {
+        if (force && (noKill || graceMillis != null)) {
+            throw root.wrong("--force kills at once: leave it out for --no-kill or --grace-millis");
+        }
+        ObjectNode body = Json.object().put("force", force);
+        if (noKill) {
+            body.put("kill", false);
+        }
+        if (graceMillis != null) {
+            body.put("graceMillis", graceMillis);
+        }
         Session session = root.session();
         for (String name : names) {
-            String answer = session.api()
-                    .post(
-                            ApiClient.path("vms", name) + "/actions/stop",
-                            Json.object().put("force", force));
+            String answer = session.api().post(ApiClient.path("vms", name) + "/actions/stop", body);
             session.done(answer, "vm.stopped", name);
         }
         return ExitCode.OK;
@@ -451,6 +463,14 @@ final class VmCommands implements Runnable {
         String stage = session.words().code(Json.string(move, "stage"));
         String target = Json.string(move, "target", "name");
         String why = session.words().text(move.path("waiting"));
+        if (move.has("memory")) {
+            why = session.words()
+                    .of(
+                            "vm.memoryLeft",
+                            Bytes.text(
+                                    move.path("memory").path("remainingBytes").asLong()),
+                            Bytes.text(move.path("memory").path("totalBytes").asLong()));
+        }
         return stage + (target.isEmpty() ? "" : " → " + target) + (why.isEmpty() ? "" : ": " + why);
     }
 
@@ -506,6 +526,8 @@ final class VmCommands implements Runnable {
                 .add("nextWhen", nextWhen(session, vm))
                 .add("failback", VmSettings.shown(session, vm, "failback"))
                 .add("liveMigration", VmSettings.shown(session, vm, "liveMigration"))
+                .add("shutdownGraceMillis", Json.string(vm, "shutdownGraceMillis"))
+                .add("mayPowerOff", VmSettings.shown(session, vm, "mayPowerOff"))
                 .add("heartbeat", heartbeat(session, vm))
                 .add("recovery", recovery(session, vm))
                 .add("move", move(session, vm.path("move")))

@@ -77,6 +77,21 @@ final class VmSettings {
     @Nullable
     String hungAction;
 
+    @Option(
+            names = "--shutdown-grace-millis",
+            paramLabel = "N",
+            description = "How long its guest may take to shut down (default 60000)")
+    @Nullable
+    Integer shutdownGraceMillis;
+
+    @Option(
+            names = "--may-power-off",
+            paramLabel = "true|false",
+            arity = "1",
+            description = "Work on its host may stop it when live moves fail, and cut its power after the grace")
+    @Nullable
+    Boolean mayPowerOff;
+
     void put(ObjectNode body) {
         text(body, "desired", desired);
         text(body, "priority", priority);
@@ -89,6 +104,8 @@ final class VmSettings {
         flag(body, "liveMigration", liveMigration);
         number(body, "hungAfterMillis", hungAfterMillis);
         text(body, "hungAction", hungAction);
+        number(body, "shutdownGraceMillis", shutdownGraceMillis);
+        flag(body, "mayPowerOff", mayPowerOff);
     }
 
     private static void text(ObjectNode body, String name, @Nullable String value) {

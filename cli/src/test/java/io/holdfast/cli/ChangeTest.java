@@ -166,6 +166,16 @@ class ChangeTest {
     }
 
     @Test
+    void stopsWithoutAKillAndRefusesToForceThat() {
+        server.text("POST /vms/web1/actions/stop", 202, "{}");
+
+        assertThat(Run.of(server, "vm stop web1 --no-kill --force").exitCode()).isEqualTo(2);
+        Run.of(server, "vm stop web1 --no-kill --grace-millis 5000");
+
+        assertThat(server.onlyRequest().body()).isEqualTo("{\"force\":false,\"kill\":false,\"graceMillis\":5000}");
+    }
+
+    @Test
     void encodesNamesInPaths() {
         server.text("POST /vms/a%20b%2Fc/actions/stop", 202, "{}");
 

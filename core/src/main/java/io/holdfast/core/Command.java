@@ -126,7 +126,10 @@ public sealed interface Command {
 
     /** Stop one run of a VM: at once if forced, else by asking the guest and killing it after the grace. */
     record StopVm(OperationId operation, long epoch, HostId host, VmId vm, long run, boolean force, int graceMillis)
-            implements ToAgent {}
+            implements ToAgent {
+        /** This grace never ends. Such a stop reaches the agent as another command, which an older one refuses. */
+        public static final int NEVER_KILLS = Integer.MAX_VALUE;
+    }
 
     /**
      * Live migration, first: the target's agent accepts the new run, as it would a start, and writes the ownership

@@ -3,6 +3,7 @@ package io.holdfast.core;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
+import io.holdfast.core.movement.Headway;
 import java.util.Collection;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
@@ -125,8 +126,13 @@ public record LeaderMemory(
     /** When another machine said Hello under a host's name for the first and for the last time. */
     public record Claim(long firstNanos, long lastNanos) {}
 
-    /** When a command was sent first and last. */
-    public record Sent(OperationId operation, long firstNanos, long lastNanos) {}
+    /** When a command of a live move was sent first and last, and how the move gets on since. */
+    public record Sent(OperationId operation, long firstNanos, long lastNanos, Headway headway) {
+        /** The same command, sent again now. */
+        public Sent again(long nanos) {
+            return new Sent(operation, firstNanos, nanos, headway);
+        }
+    }
 
     /** A failed live move is not tried again before this. */
     public record Backoff(long untilNanos, HostId failedTarget) {}

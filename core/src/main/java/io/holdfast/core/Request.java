@@ -187,8 +187,17 @@ public sealed interface Request {
      */
     record FollowSchedule(VmId vm, boolean admitted) implements Request {}
 
-    /** Requested state STOPPED. */
-    record StopVm(VmId vm, boolean force, int graceMillis) implements Request {}
+    /**
+     * Requested state STOPPED.
+     *
+     * @param kills after the grace the guest's power is cut; else an alarm is raised
+     */
+    record StopVm(VmId vm, boolean force, int graceMillis, boolean kills) implements Request {
+        /** A stop that kills. */
+        public StopVm(VmId vm, boolean force, int graceMillis) {
+            this(vm, force, graceMillis, true);
+        }
+    }
 
     /** DISABLED, IGNORED and so on. */
     record SetRequestedState(VmId vm, RequestedState state) implements Request {}

@@ -9,6 +9,7 @@ import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
 import io.holdfast.core.health.LunPath;
+import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
@@ -95,6 +96,13 @@ final class FakeHost {
     Space spaceOnSecond = Space.UNKNOWN;
     List<LunPath> paths = List.of();
     final Map<VmId, GuestHeartbeat> heartbeats = new HashMap<>();
+    long memoryBytes = 32L << 30;
+    /** What it tells of the runs that it hands over. */
+    @Nullable
+    MemoryCopy copy;
+    /** VMs whose grace runs. */
+    final TreeSet<VmId> stopping = new TreeSet<>();
+
     boolean watchdogArmed = true;
     LeaseProfile lease = LeaseProfile.STANDARD;
     PowerState bmcLies = PowerState.ON;
@@ -208,7 +216,7 @@ final class FakeHost {
     }
 
     Hello hello() {
-        return new Hello(bootId(), agentStart, "test", highestEpoch, 8, 32L << 30, "TCG", machine, address)
+        return new Hello(bootId(), agentStart, "test", highestEpoch, 8, memoryBytes, "TCG", machine, address)
                 .withHighestCommit(highestCommit);
     }
 
@@ -333,6 +341,7 @@ final class FakeHost {
     private void forget(VmId vm) {
         heartbeats.remove(vm);
         parked.remove(vm);
+        stopping.remove(vm);
         working.remove(vm);
         incoming.remove(vm);
         complete.remove(vm);
@@ -385,8 +394,14 @@ final class FakeHost {
     Report report(long nanos) {
         reportSequence++;
         List<VmStatus> vms = new ArrayList<>();
-        running.forEach((vm, run) -> vms.add(
-                new VmStatus(vm, run, state(vm), EndCause.NONE, "", heartbeats.getOrDefault(vm, GuestHeartbeat.NONE))));
+        running.forEach((vm, run) -> vms.add(new VmStatus(
+                vm,
+                run,
+                state(vm),
+                EndCause.NONE,
+                "",
+                heartbeats.getOrDefault(vm, GuestHeartbeat.NONE),
+                migrating.containsKey(vm) ? copy : null)));
         vms.addAll(ended.values());
         List<LeaseObservation> observations = new ArrayList<>();
         seen.forEach((host, slot) -> observations.add(observation(STORE, host, slot)));
@@ -454,6 +469,9 @@ final class FakeHost {
     }
 
     private VmState state(VmId vm) {
+        if (stopping.contains(vm)) {
+            return VmState.STOPPING;
+        }
         return parked.contains(vm) ? VmState.PARKED : working.contains(vm) ? VmState.STARTING : stateOfGuest(vm);
     }
 

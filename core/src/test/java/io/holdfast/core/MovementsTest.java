@@ -475,8 +475,9 @@ class MovementsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void drainWhoseLiveMovesFailGoesOnWithStopAndStart(int hosts) {
+    void drainWhoseLiveMovesFailGoesOnWithStopAndStartWhereThatIsAllowed(int hosts) {
         World drained = new World(hosts).withVms(3);
+        allowPowerOff(drained);
         drained.lastPhaseLost = true;
         assertThat(drained.on(1)).isNotEmpty();
         assertThat(drained.request(new Request.SetAdminState(World.host(1), AdminState.MAINTENANCE)))
@@ -510,7 +511,7 @@ class MovementsTest {
     }
 
     @Test
-    void pausedGuestHoldsUpNoDrainForEver() {
+    void pausedGuestHoldsUpADrainUntilItMayBePoweredOff() {
         world.withVms(1);
         int host = hostOf(1);
         world.at(host).paused.add(World.vm(1));
@@ -518,7 +519,17 @@ class MovementsTest {
         admin(host, AdminState.MAINTENANCE);
         world.run(30_000);
         assertThat(waits(1)).isEqualTo(Waiting.Reason.MOVE_NOT_RUNNING);
+        world.run(60_000);
+        assertThat(waits(1)).isEqualTo(Waiting.Reason.MOVE_NEEDS_STOP);
+        allowPowerOff(world);
         world.until(60_000, () -> quiet() && hostOf(1) != 0 && hostOf(1) != host);
+    }
+
+    private static void allowPowerOff(World of) {
+        for (Vm vm : of.state.vms().values()) {
+            assertThat(of.request(new Request.ChangeVm(vm.withHa(vm.ha().withShutdown(60_000, true)))))
+                    .isNull();
+        }
     }
 
     @Test

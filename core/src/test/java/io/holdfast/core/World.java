@@ -3,6 +3,7 @@ package io.holdfast.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.Core;
+import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.PeerAnswer;
@@ -60,6 +61,9 @@ final class World {
     boolean storageDead;
 
     long copyMillis = 500;
+    /** Guests do not react to the power button. */
+    boolean deaf;
+
     boolean lastPhaseLost;
     boolean resultsLost;
     long diskWorkMillis = 700;
@@ -488,12 +492,28 @@ final class World {
 
     private void stop(FakeHost host, Command.StopVm stop) {
         boolean here = host.running.getOrDefault(stop.vm(), 0L) == stop.run();
+        if (here && deaf && !stop.force()) {
+            ignore(host, stop);
+            return;
+        }
         if (here) {
             host.end(stop.vm(), host.incoming.contains(stop.vm()) ? EndCause.START_FAILED : EndCause.COMMANDED);
         } else if (!host.running.containsKey(stop.vm())) {
             host.highestEnded.merge(stop.vm(), stop.run(), Math::max);
         }
         feed(new Event.CommandResult(now(), host.id, stop.operation(), Event.Outcome.DONE, "", true));
+    }
+
+    private void ignore(FakeHost host, Command.StopVm stop) {
+        if (stop.graceMillis() == Command.StopVm.NEVER_KILLS) {
+            feed(new Event.CommandResult(now(), host.id, stop.operation(), Event.Outcome.DONE, "", false));
+            return;
+        }
+        host.stopping.add(stop.vm());
+        after(stop.graceMillis(), () -> {
+            host.end(stop.vm(), EndCause.COMMANDED);
+            feed(new Event.CommandResult(now(), host.id, stop.operation(), Event.Outcome.DONE, Shutdowns.KILLED, true));
+        });
     }
 
     private void probe(FakeHost prober, Command.ProbePeer probe) {

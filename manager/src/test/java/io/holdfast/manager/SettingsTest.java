@@ -79,6 +79,38 @@ class SettingsTest {
     }
 
     @Test
+    void shutdownThatNeverKillsOutlivesTheManagerAndNoAgentIsToldToStop() {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents()) {
+            try (TestManager manager = TestManager.start(directory, agents, panel)) {
+                SmallCluster.build(manager, agents, panel, 1, 1);
+                refused(
+                        manager,
+                        "/vms/vm1",
+                        "{\"shutdownGraceMillis\": 0}",
+                        "reject-out-of-range",
+                        "ha.shutdownGraceMillis");
+                changed(manager, "/vms/vm1", "{\"shutdownGraceMillis\": 1000}");
+                assertThat(manager.post("/vms/vm1/actions/stop", "{\"force\": true, \"kill\": false}")
+                                .code())
+                        .isEqualTo("reject-force-without-kill");
+                JsonNode vm = manager.post("/vms/vm1/actions/stop", "{\"kill\": false}")
+                        .body();
+                assertThat(vm.at("/shutdown/graceMillis").asInt()).isEqualTo(1000);
+            }
+            try (TestManager manager = TestManager.start(directory, agents, panel)) {
+                // A played host ends its guest on any StopVm.
+                await().until(() -> manager.get("/alarms").body().toString().contains("alarm-shutdown-ignored"));
+                assertThat(manager.get("/vms/vm1").body().path("state").asText())
+                        .isEqualTo("running");
+                manager.post("/vms/vm1/actions/stop", "");
+                await().until(() ->
+                        manager.get("/vms/vm1").body().path("state").asText().equals("stopped"));
+            }
+        }
+    }
+
+    @Test
     void settingsOfAClusterAreChangedOneByOne() {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(directory, agents, new TestManager.Panel())) {

@@ -5,11 +5,13 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.holdfast.agent.system.Foreign;
+import io.holdfast.protocol.agent.MemoryCopy;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
+import java.util.Optional;
 
 /** The signatures of libvirt (9.0, libvirt.so.0, LGPL-2.1, linked at run time) that the agent needs. */
 final class LibVirt {
@@ -23,6 +25,8 @@ final class LibVirt {
     static final int MODIFY_FORCE = 4;
     /** Size of virDomainJobInfo, whose first int is the job's type, 0: none. */
     static final int JOB_INFO_BYTES = 96;
+    /** Offset of memTotal in it; memProcessed and memRemaining follow. */
+    static final int JOB_MEMORY = 48;
     /**
      * Peer to peer, paused at the target, broken off on an I/O error. Whether the hosts share the disks is not
      * libvirt's to guess by the kind of file system: they have proven it, and no disk is cached.
@@ -30,12 +34,6 @@ final class LibVirt {
     static final int MIGRATE_FLAGS = 2 | 32 | 1 << 9 | 1 << 12;
     /** The guest runs while its memory is copied, slowed until that converges. */
     static final int MIGRATE_LIVE_FLAGS = 1 | 1 << 13;
-
-    /**
-     * QEMU stops the guest when it can copy the rest in this time. The hand-over adds a third of a second, so QEMU's
-     * own 300 ms would break the half second that a guest may pause.
-     */
-    static final long MIGRATE_LAST_COPY_MILLIS = 100;
 
     static final String MIGRATE_DEFINITION = "destination_xml";
     static final String MIGRATE_MEMORY = "migrate_uri";
@@ -123,6 +121,15 @@ final class LibVirt {
 
     private static MethodHandle procedure(String name, MemoryLayout... arguments) {
         return Foreign.handle(LIBRARY, name, FunctionDescriptor.ofVoid(arguments));
+    }
+
+    /** What a virDomainJobInfo says of the guest's memory; empty: nothing. */
+    static Optional<MemoryCopy> memoryCopy(MemorySegment job) {
+        return Optional.of(MemoryCopy.newBuilder()
+                        .setTotalBytes(job.get(JAVA_LONG, JOB_MEMORY))
+                        .setRemainingBytes(job.get(JAVA_LONG, JOB_MEMORY + 2 * Long.BYTES))
+                        .build())
+                .filter(copy -> copy.getTotalBytes() > 0);
     }
 
     /** Error of the last call on this thread. */

@@ -5,6 +5,7 @@ import io.holdfast.agent.rule.Heartbeat.Answer;
 import io.holdfast.agent.system.Foreign;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.MemoryCopy;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -343,9 +344,8 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
                 "tcp://" + memory,
                 LibVirt.MIGRATE_LISTEN,
                 memory.substring(0, memory.lastIndexOf(':')));
+        allowPause(uuid, FIRST_PAUSE_MILLIS);
         useDomain("migrate", uuid, (borrowed, domain, arena) -> {
-            int limited = (int) LibVirt.LIMIT_LAST_COPY.invokeExact(domain, LibVirt.MIGRATE_LAST_COPY_MILLIS, 0);
-            check(limited, "limit the guest's pause", borrowed);
             MemorySegment parameters = arena.allocate(ValueLayout.ADDRESS);
             MemorySegment count = arena.allocate(ValueLayout.JAVA_INT);
             MemorySegment room = arena.allocate(ValueLayout.JAVA_INT);
@@ -377,6 +377,19 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
     }
 
     @Override
+    public void allowPause(String uuid, long millis) throws Failure {
+        useDomain("migrate", uuid, (borrowed, domain, arena) -> {
+            check((int) LibVirt.LIMIT_LAST_COPY.invokeExact(domain, millis, 0), "limit the guest's pause", borrowed);
+            return true;
+        });
+    }
+
+    @Override
+    public Optional<MemoryCopy> memoryCopy(String uuid) throws Failure {
+        return useDomain("ask", uuid, (borrowed, domain, arena) -> LibVirt.memoryCopy(job(borrowed, domain, arena)));
+    }
+
+    @Override
     public void abortJob(String uuid) throws Failure {
         if (jobActive(uuid)) {
             useDomain("abort", uuid, (borrowed, domain, arena) -> {
@@ -388,11 +401,16 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
 
     @Override
     public boolean jobActive(String uuid) throws Failure {
-        return useDomain("ask", uuid, (borrowed, domain, arena) -> {
-            MemorySegment info = arena.allocate(LibVirt.JOB_INFO_BYTES, Long.BYTES);
-            check((int) LibVirt.JOB.invokeExact(domain, info), "say what is being done with the VM", borrowed);
-            return info.get(ValueLayout.JAVA_INT, 0) != 0;
-        });
+        return useDomain(
+                "ask",
+                uuid,
+                (borrowed, domain, arena) -> job(borrowed, domain, arena).get(ValueLayout.JAVA_INT, 0) != 0);
+    }
+
+    private static MemorySegment job(MemorySegment borrowed, MemorySegment domain, Arena arena) throws Throwable {
+        MemorySegment info = arena.allocate(LibVirt.JOB_INFO_BYTES, Long.BYTES);
+        check((int) LibVirt.JOB.invokeExact(domain, info), "say what is being done with the VM", borrowed);
+        return info;
     }
 
     @Override

@@ -88,6 +88,9 @@ public final class CommandDesk {
                 command.getStartVm().getVmId() + "/" + command.getStartVm().getRun();
             case STOP_VM ->
                 command.getStopVm().getVmId() + "/" + command.getStopVm().getRun();
+            case SHUT_DOWN_VM ->
+                command.getShutDownVm().getVmId() + "/"
+                        + command.getShutDownVm().getRun();
             default -> "";
         };
         return command.getOperationId() + "/" + command.getKindCase() + "/" + run;

@@ -1,13 +1,21 @@
 package io.holdfast.agent.vm;
 
 import io.holdfast.agent.rule.Heartbeat;
+import io.holdfast.protocol.agent.MemoryCopy;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Libvirt as the agent needs it. Calls may take seconds and may hang with libvirtd; they're made from worker threads
  * only.
  */
 public interface Hypervisor {
+    /**
+     * A migration first stops the guest when it can copy the rest in this time. The hand-over adds a third of a second,
+     * so QEMU's own 300 ms would break the half second that a guest may pause.
+     */
+    long FIRST_PAUSE_MILLIS = 100;
+
     /** State of a domain's guest. */
     enum GuestState {
         RUNNING,
@@ -78,6 +86,14 @@ public interface Hypervisor {
      * @param live whether the guest runs while its memory is copied
      */
     void migrate(String uuid, String destination, String memory, String definition, boolean live) throws Failure;
+
+    /** How far a migration from here has come; empty: none copies memory. */
+    default Optional<MemoryCopy> memoryCopy(String uuid) throws Failure {
+        return Optional.empty();
+    }
+
+    /** Lets the migration under way stop the guest as soon as it can copy the rest in this time. */
+    default void allowPause(String uuid, long millis) throws Failure {}
 
     /** Breaks off what is being done with the domain's memory; nothing when nothing is. */
     void abortJob(String uuid) throws Failure;

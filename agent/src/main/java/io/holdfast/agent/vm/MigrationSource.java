@@ -10,6 +10,8 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.MigrateVm;
+import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.VmState;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ public final class MigrationSource {
 
     private static final class Ongoing {
         volatile boolean cancelled;
+        volatile @Nullable CopyWatch watch;
         volatile PeerTunnels.@Nullable Tunnel tunnel;
     }
 
@@ -106,6 +109,17 @@ public final class MigrationSource {
             ongoing.remove(localRun.vmId(), mine);
             notOutgoing(localRun);
             parts.changed().run();
+        }
+    }
+
+    /** Adds to the report's VMs how far their memory has been copied. Never waits. */
+    public void addProgress(Report.Builder report) {
+        for (int index = 0; index < report.getVmsCount(); index++) {
+            Ongoing its = ongoing.get(report.getVms(index).getVmId());
+            CopyWatch watch = its == null ? null : its.watch;
+            if (watch != null && report.getVms(index).getState() == VmState.VM_MIGRATING) {
+                watch.seen().ifPresent(report.getVmsBuilder(index)::setMemoryCopy);
+            }
         }
     }
 
@@ -185,7 +199,10 @@ public final class MigrationSource {
             if (mine.cancelled) {
                 throw new IOException("it was cancelled");
             }
-            parts.hypervisor().migrate(localRun.uuid(), tunnel.uri(), tunnel.memory(), definition, running);
+            try (CopyWatch watch = new CopyWatch(parts.hypervisor(), localRun.uuid()).start()) {
+                mine.watch = watch;
+                parts.hypervisor().migrate(localRun.uuid(), tunnel.uri(), tunnel.memory(), definition, running);
+            }
         } catch (Hypervisor.Failure | IOException | IllegalArgumentException e) {
             LOG.warn("VM {} run {} isn't handed over: {}", localRun.vmId(), localRun.run(), e.getMessage());
             notOutgoing(localRun);

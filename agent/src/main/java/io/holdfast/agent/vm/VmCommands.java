@@ -16,6 +16,7 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
 import java.io.IOException;
@@ -62,6 +63,7 @@ public final class VmCommands {
     private final Parts parts;
     private final Admission admission;
     private final DiskWork diskWork;
+    private final GuestShutdowns shutdowns;
     private final TpmSaver tpms;
     private final CpuModels cpus;
     private volatile boolean closed;
@@ -70,6 +72,7 @@ public final class VmCommands {
         this.parts = parts;
         admission = new Admission(parts);
         diskWork = new DiskWork(parts);
+        shutdowns = new GuestShutdowns(parts);
         cpus = new CpuModels(parts);
         tpms = new TpmSaver(parts);
         parts.ends().beforeReport(tpms::finish);
@@ -256,25 +259,39 @@ public final class VmCommands {
      * from now on.
      */
     public CommandResult stop(Command command) {
+        if (command.hasShutDownVm()) {
+            return shutDown(command);
+        }
         StopVm stop = command.getStopVm();
+        if (stop.getForce() || parts.leases().frozen(stop.getVmId(), stop.getRun())) {
+            kill(stop.getVmId(), stop.getRun(), "destroyed on command");
+            return confirmEnd(command, stop.getVmId(), stop.getRun(), "");
+        }
         try {
-            if (stop.getForce() || parts.leases().frozen(stop.getVmId(), stop.getRun())) {
-                kill(stop.getVmId(), stop.getRun(), "destroyed on command");
-            } else {
-                shutDown(stop);
+            return switch (shutdowns.withGrace(stop)) {
+                case ENDED -> confirmEnd(command, stop.getVmId(), stop.getRun(), "");
+                case KILLED -> confirmEnd(command, stop.getVmId(), stop.getRun(), GuestShutdowns.KILLED);
+                case REPLACED -> Results.refused(command.getOperationId(), "replaced", "a later order counts");
+            };
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Results.failed(command.getOperationId(), "the agent is being stopped");
+        }
+    }
+
+    private CommandResult confirmEnd(Command command, String vmId, long run, String how) {
+        try {
+            if (!awaitEnd(vmId, run, killedMillis())) {
+                return Results.failed(
+                        command.getOperationId(),
+                        "asked to stop VM " + vmId + " run " + run
+                                + ": its process can't be killed; the watchdog resets the host if the lease is lost");
             }
-            boolean ended = awaitEnd(stop.getVmId(), stop.getRun(), killedMillis());
-            if (ended) {
-                parts.journal().neverStart(stop.getVmId(), stop.getRun(), parts.bootId());
-            }
-            return ended
-                    ? Results.done(command.getOperationId()).toBuilder()
-                            .setNothingRunning(true)
-                            .build()
-                    : Results.failed(
-                            command.getOperationId(),
-                            "asked to stop VM " + stop.getVmId() + " run " + stop.getRun()
-                                    + ": its process can't be killed; the watchdog resets the host if the lease is lost");
+            parts.journal().neverStart(vmId, run, parts.bootId());
+            return Results.done(command.getOperationId()).toBuilder()
+                    .setNothingRunning(true)
+                    .setMessage(how)
+                    .build();
         } catch (IOException e) {
             return Results.failed(command.getOperationId(), "can't write the run journal: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -283,32 +300,17 @@ public final class VmCommands {
         }
     }
 
-    private void shutDown(StopVm stop) throws InterruptedException {
-        Optional<LocalRun> localRun = parts.localRuns()
-                .change(
-                        stop.getVmId(),
-                        stop.getRun(),
-                        r -> r.in(r.phase() == Phase.REAPED ? r.phase() : Phase.STOPPING)
-                                .ending(EndCause.END_CAUSE_COMMANDED, "shut down on command"));
-        if (localRun.isEmpty()) {
-            return;
-        }
-        parts.changed().run();
+    /** Never kills. For a run that isn't here it answers as a stop does. */
+    private CommandResult shutDown(Command command) {
+        ShutDownVm asked = command.getShutDownVm();
         try {
-            parts.hypervisor().shutdown(localRun.get().uuid());
-            if (awaitEnd(stop.getVmId(), stop.getRun(), stop.getGraceMillis())) {
-                return;
+            if (shutdowns.ask(asked.getVmId(), asked.getRun())) {
+                return Results.done(command.getOperationId());
             }
         } catch (Hypervisor.Failure e) {
-            LOG.warn(
-                    "VM {} can't be asked to shut down, it's killed after its grace: {}",
-                    stop.getVmId(),
-                    e.getMessage());
-            if (awaitEnd(stop.getVmId(), stop.getRun(), stop.getGraceMillis())) {
-                return;
-            }
+            return Results.failed(command.getOperationId(), String.valueOf(e.getMessage()));
         }
-        kill(stop.getVmId(), stop.getRun(), "killed after its grace");
+        return confirmEnd(command, asked.getVmId(), asked.getRun(), "");
     }
 
     /** Kills one run if it's here. */

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param hungAfterMillis a guest that has answered, and then leaves its open channel unanswered for this long, counts
  *     as hung, 10000..3600000
  * @param hungAction what happens then
+ * @param shutdownGraceMillis how long its guest may take to shut down, 1000..3600000
+ * @param mayPowerOff for work on its host, Holdfast may shut it down when live moves fail, and may cut its power after
+ *     the grace; else the work waits
  */
 public record HaSettings(
         int maxRestarts,
@@ -30,7 +33,9 @@ public record HaSettings(
         boolean liveMigration,
         int heartbeatWaitMillis,
         int hungAfterMillis,
-        HungAction hungAction) {
+        HungAction hungAction,
+        int shutdownGraceMillis,
+        boolean mayPowerOff) {
     /**
      * The usual protection: after a failed start one more try on the same host and one on another host, failback, the
      * cluster's policy, and an alarm for a guest that has hung for a minute.
@@ -56,7 +61,9 @@ public record HaSettings(
                 liveMigration,
                 600_000,
                 60_000,
-                HungAction.ALARM);
+                HungAction.ALARM,
+                60_000,
+                false);
     }
 
     /** These settings for a VM that can, or cannot, be moved while it runs. */
@@ -71,7 +78,9 @@ public record HaSettings(
                 other,
                 heartbeatWaitMillis,
                 hungAfterMillis,
-                hungAction);
+                hungAction,
+                shutdownGraceMillis,
+                mayPowerOff);
     }
 
     /** These settings with another condition for those after it. */
@@ -86,7 +95,9 @@ public record HaSettings(
                 liveMigration,
                 heartbeatWaitMillis,
                 hungAfterMillis,
-                hungAction);
+                hungAction,
+                shutdownGraceMillis,
+                mayPowerOff);
     }
 
     /** These settings with something else done about a hung guest. */
@@ -101,7 +112,26 @@ public record HaSettings(
                 liveMigration,
                 heartbeatWaitMillis,
                 hungAfterMillis,
-                other);
+                other,
+                shutdownGraceMillis,
+                mayPowerOff);
+    }
+
+    /** These settings with another grace, and with or without the leave to cut its power. */
+    public HaSettings withShutdown(int graceMillis, boolean powerOff) {
+        return new HaSettings(
+                maxRestarts,
+                maxRelocations,
+                failback,
+                policy,
+                nextWhen,
+                delayMillis,
+                liveMigration,
+                heartbeatWaitMillis,
+                hungAfterMillis,
+                hungAction,
+                graceMillis,
+                powerOff);
     }
 
     /** What happens when a guest hangs. */
@@ -124,7 +154,9 @@ public record HaSettings(
                 liveMigration,
                 heartbeatWaitMillis,
                 hungAfterMillis,
-                hungAction);
+                hungAction,
+                shutdownGraceMillis,
+                mayPowerOff);
     }
 
     /** When a VM counts as ready for those after it. */

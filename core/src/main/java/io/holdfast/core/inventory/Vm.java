@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param tags words by which people group VMs, sorted
  * @param notes what people want to know of it
  * @param schedule when it is started and shut down by itself; null: never
+ * @param shutdown how its live run was told to end; null: it was not
  */
 public record Vm(
         VmId id,
@@ -31,7 +32,8 @@ public record Vm(
         @Nullable NextStart next,
         List<String> tags,
         String notes,
-        @Nullable PowerSchedule schedule) {
+        @Nullable PowerSchedule schedule,
+        @Nullable Shutdown shutdown) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
 
@@ -76,6 +78,7 @@ public record Vm(
                 null,
                 List.of(),
                 "",
+                null,
                 null);
     }
 
@@ -190,7 +193,8 @@ public record Vm(
                 next,
                 otherTags,
                 otherNotes,
-                schedule);
+                schedule,
+                shutdown);
     }
 
     /** This VM with another schedule, or none. */
@@ -211,6 +215,29 @@ public record Vm(
                 next,
                 tags,
                 notes,
+                other,
+                shutdown);
+    }
+
+    /** This VM with another order to end, or none. */
+    public Vm withShutdown(@Nullable Shutdown other) {
+        return new Vm(
+                id,
+                name,
+                cpuCores,
+                memoryBytes,
+                disks,
+                nics,
+                boot,
+                requested,
+                priority,
+                ownershipIndex,
+                ha,
+                hardware,
+                next,
+                tags,
+                notes,
+                schedule,
                 other);
     }
 
@@ -231,7 +258,8 @@ public record Vm(
                 later,
                 tags,
                 notes,
-                schedule);
+                schedule,
+                shutdown);
     }
 
     private Vm copy(
@@ -258,7 +286,8 @@ public record Vm(
                 next,
                 tags,
                 notes,
-                schedule);
+                schedule,
+                shutdown);
     }
 
     /**

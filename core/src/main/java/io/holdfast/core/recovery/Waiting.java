@@ -45,6 +45,8 @@ public record Waiting(Reason reason, List<String> arguments) {
         MOVE_NOT_LIVE(Message.MOVE_NOT_LIVE),
         MOVE_NOT_RUNNING(Message.MOVE_NOT_RUNNING),
         MOVE_DISK_MOVES(Message.MOVE_DISK_MOVES),
+        /** Work on its host waits, because live moves fail and it may not be stopped. Arguments: why, the VM. */
+        MOVE_NEEDS_STOP(Message.WAIT_MOVE_NEEDS_STOP),
         MOVES_AT_A_TIME(Message.WAIT_MOVES_AT_A_TIME),
         OTHERS_MOVE_FIRST(Message.WAIT_OTHERS_MOVE_FIRST),
         RECOVERY_FIRST(Message.WAIT_RECOVERY_FIRST);

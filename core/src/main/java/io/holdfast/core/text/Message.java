@@ -127,6 +127,9 @@ public enum Message implements Wording {
             "The work on snapshot {1} of {0} broke off: {2}. Repeat it, or delete the snapshot.",
             "{0} 的快照 {1} 操作中断：{2}。请重试，或删除该快照。"),
     VM_STOPPING("{0} is being stopped on host {1}.", "正在主机 {1} 上停止 {0}。"),
+    VM_KILLED_AFTER_GRACE(
+            WARNING, "{0} did not shut down within its grace time. Its power was cut.", "{0} 未在宽限时间内关机，已被强制断电。"),
+    VM_SHUTDOWN_WITHDRAWN("{0} has not shut down, and no longer has to. It runs on.", "{0} 没有关机，现在也无需关机，继续运行。"),
     VM_NO_HEARTBEAT(
             WARNING,
             "The guest of {0} has not answered within {1} s of its start; those after it are started all the same.",
@@ -170,6 +173,7 @@ public enum Message implements Wording {
             "Host {0} is about to go down. For its {2} virtual machines: {1}. The host may be switched off when none is left on it.",
             "主机 {0} 即将关闭。其上 {2} 台虚拟机的处理方式：{1}。主机上没有虚拟机后即可关机。"),
     MOVE_PARKED("its host has parked it", "其主机已将其冻结"),
+    MOVE_NO_PROGRESS("the copy of its memory made no progress for ten minutes", "内存复制已十分钟没有进展"),
     MOVE_NO_ANSWER("the agent did not answer in time", "代理未及时应答"),
     MOVE_NOT_RUNNING("it does not run, or its host does not report it as running", "虚拟机未运行，或其主机没有上报它正在运行"),
     MOVE_BUSY("it is being started, stopped, recovered or moved already", "虚拟机正在启动、停止、恢复或迁移"),
@@ -225,6 +229,9 @@ public enum Message implements Wording {
     WAIT_DISK_COPIED("its disk is being copied to {0}; it starts when that has ended", "其磁盘正在复制到 {0}；复制结束后自动启动"),
     WAIT_IO_ERROR("its guest is paused on an I/O error of a disk", "客户机因磁盘 I/O 错误而暂停"),
     WAIT_MOVE_FAILED("the last attempt to move it failed, the next follows: {0}", "上次迁移失败，稍后重试：{0}"),
+    WAIT_MOVE_NEEDS_STOP(
+            "it cannot be moved live ({0}). Shut it down yourself, or allow that: holdfast vm set {1} --may-power-off true",
+            "无法热迁移（{0}）。请自行关机，或允许自动关机：“holdfast vm set {1} --may-power-off true”"),
     WAIT_MOVES_AT_A_TIME("others are moved from or to these hosts first", "先完成这些主机上的其他迁移"),
     WAIT_OTHERS_MOVE_FIRST("others have to leave its new host first", "须等待其他虚拟机先离开目标主机"),
     WAIT_RECOVERY_FIRST("virtual machines that are down are recovered first", "先恢复未运行的虚拟机"),
@@ -352,6 +359,11 @@ public enum Message implements Wording {
             "HA is paused (ignore): nothing is started, stopped, moved or forced by itself; operators start, stop and move virtual machines by hand. What failed is recovered when HA resumes.",
             "高可用已暂停（ignore）：不会自动启动、停止、迁移或强制关机；由操作员手动启动、停止和迁移虚拟机。期间的故障在恢复高可用后处理。"),
     ALARM_BRAKE(WARNING, "The brake holds forced power-off.", "熔断已触发，强制关机暂停。"),
+    ALARM_SHUTDOWN_IGNORED(
+            WARNING,
+            "{0} on host {1} has not shut down within {2} s, and runs on. Shut it down from inside, or cut its power: holdfast vm stop --force {0}",
+            "主机 {1} 上的 {0} 未在 {2} 秒内关机，仍在运行。请在客户机内关机，或强制断电：“holdfast vm stop --force {0}”"),
+    ALARM_SHUTDOWN_FAILED(WARNING, "Host {1} cannot ask {0} to shut down: {2}", "主机 {1} 无法请求 {0} 关机：{2}"),
     ALARM_MOVE(WARNING, "{0} is to leave host {1} but stays: {2}", "{0} 应迁离主机 {1}，但仍在原处：{2}"),
     ALARM_SCHEDULE(
             WARNING,

@@ -260,6 +260,8 @@ public enum Refusal implements Text {
     REJECT_HOST_FOR_RULES(
             "Without host {0} the strict rules {1} cannot all hold. Change or remove one of them, or make one of them soft.",
             "移除主机 {0} 后，严格规则 {1} 无法同时成立。请更改或删除其中之一，或将其改为宽松规则。"),
+    REJECT_FORCE_WITHOUT_KILL(
+            "A forced stop kills at once. Ask for force, or for no kill.", "强制停止会立即断电，不能同时要求不断电。请二选一。"),
     REJECT_VM_IGNORED(
             "The requested state of virtual machine {0} is {1}. Change that first.", "虚拟机 {0} 的期望状态为“{1}”。请先更改期望状态。"),
     REJECT_HOST_ALIVE(

@@ -35,6 +35,7 @@ import io.holdfast.protocol.agent.ProbePeer;
 import io.holdfast.protocol.agent.ResumeVm;
 import io.holdfast.protocol.agent.SanLun;
 import io.holdfast.protocol.agent.SharedPath;
+import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.SnapshotAction;
 import io.holdfast.protocol.agent.SnapshotWork;
 import io.holdfast.protocol.agent.StartVm;
@@ -109,6 +110,10 @@ public final class AgentCommands {
                         .setVmId(cancel.vm().value())
                         .setRun(cancel.run())
                         .setTargetRun(cancel.targetRun()));
+            case Command.StopVm stop
+            when !stop.force() && stop.graceMillis() == Command.StopVm.NEVER_KILLS ->
+                result.setShutDownVm(
+                        ShutDownVm.newBuilder().setVmId(stop.vm().value()).setRun(stop.run()));
             case Command.StopVm stop ->
                 result.setStopVm(StopVm.newBuilder()
                         .setVmId(stop.vm().value())

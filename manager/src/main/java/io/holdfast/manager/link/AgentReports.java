@@ -9,6 +9,7 @@ import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
 import io.holdfast.core.health.LunPath;
+import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.SlotVm;
@@ -153,7 +154,12 @@ public final class AgentReports {
                 state(vm),
                 cause(vm),
                 vm.getDetail(),
-                new GuestHeartbeat(vm.getGuestAnswered(), Math.max(0, vm.getGuestSilentMillis())));
+                new GuestHeartbeat(vm.getGuestAnswered(), Math.max(0, vm.getGuestSilentMillis())),
+                vm.hasMemoryCopy()
+                        ? new MemoryCopy(
+                                vm.getMemoryCopy().getTotalBytes(),
+                                vm.getMemoryCopy().getRemainingBytes())
+                        : null);
     }
 
     private static VmState state(VirtualMachine vm) {

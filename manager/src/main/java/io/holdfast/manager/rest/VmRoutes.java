@@ -36,9 +36,8 @@ public final class VmRoutes {
      * A guest that doesn't answer the power button is killed after this; vSphere and oVirt wait 2 to 5 minutes, but by
      * an operator's hand.
      */
-    private static final int STOP_GRACE_MILLIS = 60_000;
-
     private final Clusters clusters;
+
     private final Directory directory;
     private final Writes writes;
     private final VmView view;
@@ -277,13 +276,15 @@ public final class VmRoutes {
         VmId id = found.thing().id();
         Fields fields = Fields.of(context.body());
         boolean force = fields.flag("force", false);
+        boolean kill = fields.flag("kill", true);
+        int grace = fields.integer("graceMillis", found.thing().ha().shutdownGraceMillis());
         fields.end();
         writes.submit(
                 context,
                 found.loop(),
                 WriteRequest.of(
                         "StopVm",
-                        state -> List.of(new Request.StopVm(id, force, STOP_GRACE_MILLIS)),
+                        state -> List.of(new Request.StopVm(id, force, grace, kill)),
                         state -> answer(state, id, 202)));
     }
 

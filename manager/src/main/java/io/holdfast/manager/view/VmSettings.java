@@ -35,7 +35,8 @@ public final class VmSettings {
                 null,
                 fields.has("tags") ? fields.texts("tags") : vm.tags(),
                 fields.text("notes", vm.notes()),
-                schedule(fields.object("schedule"), vm.schedule()));
+                schedule(fields.object("schedule"), vm.schedule()),
+                vm.shutdown());
     }
 
     /** A schedule without a time is none. */
@@ -78,7 +79,9 @@ public final class VmSettings {
                 fields.integer("hungAfterMillis", present.hungAfterMillis()),
                 fields.has("hungAction")
                         ? fields.constant("hungAction", HaSettings.HungAction.values())
-                        : present.hungAction());
+                        : present.hungAction(),
+                fields.integer("shutdownGraceMillis", present.shutdownGraceMillis()),
+                fields.flag("mayPowerOff", present.mayPowerOff()));
     }
 
     /** Adds the fields of the schedule and of HA. */
@@ -102,6 +105,8 @@ public final class VmSettings {
                 .put("failback", ha.failback())
                 .put("liveMigration", ha.liveMigration())
                 .put("hungAfterMillis", ha.hungAfterMillis())
-                .put("hungAction", Texts.code(ha.hungAction()));
+                .put("hungAction", Texts.code(ha.hungAction()))
+                .put("shutdownGraceMillis", ha.shutdownGraceMillis())
+                .put("mayPowerOff", ha.mayPowerOff());
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.State;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.health.VmState;
@@ -14,6 +15,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
@@ -89,6 +91,13 @@ public final class VmView {
         Move move = state.moves().get(vm.id());
         result.set("move", move == null ? JSON.nullNode() : move(state, move));
         VmSettings.put(result, vm);
+        Shutdown shutdown = vm.shutdown();
+        if (shutdown != null && shutdown.sinceWallMillis() != 0) {
+            result.putObject("shutdown")
+                    .put("since", Texts.instant(shutdown.sinceWallMillis()))
+                    .put("graceMillis", shutdown.graceMillis())
+                    .put("kill", shutdown.kills());
+        }
         result.put("heartbeat", heartbeat(state, vm, placement));
         result.put("weakProof", weakProof(state, placement));
         return result;
@@ -210,7 +219,22 @@ public final class VmView {
         result.set(
                 "waiting",
                 waiting == null ? JSON.nullNode() : Texts.text(waiting.reason().message(), waiting.arguments()));
+        Placement placement = state.placements().get(move.vm());
+        Vm vm = state.vms().get(move.vm());
+        MemoryCopy copy = vm == null ? null : copy(state, vm, placement);
+        if (copy != null) {
+            result.putObject("memory")
+                    .put("totalBytes", copy.totalBytes())
+                    .put("remainingBytes", copy.remainingBytes());
+        }
         return result.put("failures", move.failures());
+    }
+
+    private static @Nullable MemoryCopy copy(State state, Vm vm, @Nullable Placement placement) {
+        VmStatus status = placement == null || !placement.migrating()
+                ? null
+                : status(PlaneView.health(state, placement.servingHost()).report(), vm, placement.servingRun());
+        return status == null ? null : status.copy();
     }
 
     /** The VM's state in one word. */

@@ -95,6 +95,7 @@ class MigrationTest {
                 "update hosts set content = json_remove(content, '$.rack')",
                 "update vms set content = replace(content, ',\"format\":\"RAW\"', '')",
                 "update vms set content = json_remove(content, '$.ha.heartbeatWaitMillis', '$.ha.hungAfterMillis', '$.ha.hungAction')",
+                "update vms set content = json_remove(content, '$.ha.shutdownGraceMillis', '$.ha.mayPowerOff', '$.shutdown')",
                 "create table rules_of_before (id varchar(64) not null, cluster_id varchar(64) not null, content longtext not null, primary key (id))",
                 "insert into rules_of_before (id, cluster_id, content) select id, cluster_id, content from rules",
                 "drop table rules",

@@ -119,7 +119,8 @@ final class ScenarioInventory {
     }
 
     static Vm vm(VmId key, Scenario.Size size, int restarts, int relocations, boolean failback, int index) {
-        HaSettings ha = new HaSettings(restarts, relocations, failback, null, HaSettings.NextWhen.STARTED, 0, true);
+        HaSettings ha = new HaSettings(restarts, relocations, failback, null, HaSettings.NextWhen.STARTED, 0, true)
+                .withShutdown(60_000, true); // Most scenarios have no live moves, and yet empty a host.
         return new Vm(
                 key,
                 key.value(),

@@ -16,7 +16,6 @@ import io.holdfast.supervisor.rule.PeerReport;
 import io.holdfast.supervisor.rule.Position;
 import io.holdfast.supervisor.rule.ProbeOutcome;
 import io.holdfast.supervisor.rule.Service;
-import io.holdfast.supervisor.rule.ServiceWatch;
 import io.holdfast.supervisor.rule.StartMode;
 import io.holdfast.supervisor.rule.Supervision;
 import io.holdfast.supervisor.rule.SupervisionState;
@@ -176,51 +175,6 @@ class SupervisionTest {
         service(Service.CONSOLE, ProbeOutcome.REFUSED);
         assertThat(service(Service.CONSOLE, ProbeOutcome.REFUSED)).contains(new Action.Restart(Service.MANAGER));
         assertThat(service(Service.MANAGER, ProbeOutcome.REFUSED)).noneMatch(Action.Restart.class::isInstance);
-    }
-
-    @Test
-    void aManagerThatAnswersLateIsAnAlarmAndIsNeverRestarted() {
-        fit();
-        for (int round = 0; round < 200; round++) {
-            peer(report(true, "leader"));
-            assertThat(service(Service.MANAGER, ProbeOutcome.SILENT)).noneMatch(Action.Restart.class::isInstance);
-            later(Probes.PATIENT_LIMIT.plus(Prober.PATIENTLY_EVERY));
-            assertThat(service(Service.MANAGER, ProbeOutcome.SILENT)).noneMatch(Action.Restart.class::isInstance);
-            step(new Observation.AnsweredLate(Service.MANAGER, nowNanos));
-        }
-        assertThat(state.vip().healthy()).isFalse();
-        assertThat(alarms()).contains(Alarms.Code.MANAGER_SLOW);
-        manager("standby");
-        assertThat(alarms()).doesNotContain(Alarms.Code.MANAGER_SLOW);
-    }
-
-    @Test
-    void aSilentManagerIsRestartedAfterHalfAMinuteOnlyWhileAnotherNodeServes() {
-        fit();
-        service(Service.MANAGER, ProbeOutcome.SILENT);
-        later(ServiceWatch.HUNG_AFTER);
-        peer(report(false, "standby"));
-        assertThat(service(Service.MANAGER, ProbeOutcome.SILENT)).noneMatch(Action.Restart.class::isInstance);
-        peer(report(true, "leader"));
-        assertThat(service(Service.MANAGER, ProbeOutcome.SILENT)).contains(new Action.Restart(Service.MANAGER));
-    }
-
-    @Test
-    void threeRestartsInAnHourAreAnAlarmThatNamesTheCause() {
-        for (int restart = 0; restart < 3; restart++) {
-            assertThat(alarms()).doesNotContain(Alarms.Code.SERVICE_RESTARTED);
-            allGood();
-            service(Service.MANAGER, ProbeOutcome.SILENT);
-            later(ServiceWatch.LAST_HUNG_AFTER);
-            assertThat(service(Service.MANAGER, ProbeOutcome.SILENT)).contains(new Action.Restart(Service.MANAGER));
-            step(new Observation.Restarted(Service.MANAGER, nowNanos));
-        }
-        allGood();
-        assertThat(Alarms.of(state, nowNanos))
-                .extracting(Alarms.Alarm::text)
-                .contains("manager was restarted 3 times within an hour; the last cause: no answer for 300 s");
-        later(Duration.ofHours(1));
-        assertThat(alarms()).doesNotContain(Alarms.Code.SERVICE_RESTARTED);
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Shutdown;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
@@ -34,6 +36,11 @@ public final class Mailbox {
                 continue;
             }
             Placement placement = turn.liveHere(vm, host);
+            Vm record = turn.vms().get(vm);
+            Shutdown order = record == null ? null : record.shutdown();
+            if (recovery.failover() == null && order != null && !order.kills()) {
+                continue; // The mailbox can only kill.
+            }
             LeaderMemory.Stop stop = turn.stops.get(RunKey.of(placement));
             if (stop != null && turn.nanos() - stop.sentNanos() < AGAIN_NANOS) {
                 return;

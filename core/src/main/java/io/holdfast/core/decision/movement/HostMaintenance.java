@@ -7,6 +7,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.recovery.Recoveries;
+import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * them is {@link MigrationPlanning}'.
  */
 public final class HostMaintenance {
-    /** A guest that is stopped for work on its host is asked for this long, then killed. */
-    private static final int GRACE_MILLIS = 60_000;
-
     private HostMaintenance() {}
 
     /** The operator's wish for a host has changed. Enabling it ends any work on it. */
@@ -119,7 +117,7 @@ public final class HostMaintenance {
             if (policy == ShutdownPolicy.FREEZE) {
                 halt(turn, id);
             } else if (policy == ShutdownPolicy.FAILOVER) {
-                Recoveries.cold(turn, id, null, GRACE_MILLIS);
+                Recoveries.cold(turn, id, null, false);
             }
         }
         return null;
@@ -132,14 +130,8 @@ public final class HostMaintenance {
 
     private static void halt(StepDraft turn, VmId id) {
         Placement placement = turn.placements().get(id);
-        if (placement == null || !placement.live()) {
-            return;
-        }
-        if (placement.migrating()) {
-            turn.stop(placement.targetOnly(), true, 0);
-            turn.stop(placement.sourceOnly(), false, GRACE_MILLIS);
-        } else {
-            turn.stop(placement, false, GRACE_MILLIS);
+        if (placement != null && placement.live()) {
+            Shutdowns.needed(turn, placement);
         }
     }
 

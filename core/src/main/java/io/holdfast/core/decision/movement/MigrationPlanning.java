@@ -45,8 +45,8 @@ public final class MigrationPlanning {
 
     private static final long AGAIN_NANOS = 5_000_000_000L;
     private static final long FOLLOW_NANOS = 900_000_000_000L;
-    public static final int GRACE_MILLIS = 60_000;
-    /** So often a VM is tried to be moved live before it is stopped for work on its host. */
+    private static final long READS_LEASES_MILLIS = 60_000;
+    /** So often a VM is tried to be moved live before work on its host stops it, or asks for the leave to. */
     private static final int LIVE_ATTEMPTS = 2;
     /** A guest that is paused cannot be moved live; work on its host waits this long for it to go on. */
     private static final long PAUSED_LIMIT_MILLIS = 60_000;
@@ -213,7 +213,12 @@ public final class MigrationPlanning {
             return null;
         }
         LeaderMemory.Backoff backoff = turn.moveBackoffs.get(move.vm());
-        if (backoff != null && turn.nanos() < backoff.untilNanos()) {
+        boolean backsOff = backoff != null && turn.nanos() < backoff.untilNanos();
+        if (cannotLeaveLive(turn, move) && (backsOff || staysPaused(turn, move)) && !cold(turn, move)) {
+            String why = backsOff ? move.lastError() : Message.MOVE_NOT_RUNNING.asArgument();
+            return new Waiting(Waiting.Reason.MOVE_NEEDS_STOP, List.of(why, turn.name(move.vm())));
+        }
+        if (backsOff) {
             return new Waiting(Waiting.Reason.MOVE_FAILED, List.of(move.lastError()));
         }
         if (!pressing && move.why() != Move.Why.POLICY && recovering(turn)) {
@@ -235,20 +240,25 @@ public final class MigrationPlanning {
         return obstacle == null ? null : new Waiting(Waiting.Reason.MOVE_NOT_RUNNING, List.of());
     }
 
-    /**
-     * Work on a host waits for its VMs. One that cannot be moved live is therefore stopped and started elsewhere:
-     * because that is set, because live moves of it have failed, or because its guest is paused and stays so.
-     */
+    /** Work on a host waits for its VMs. One that cannot be moved live is stopped, if its owner has allowed that. */
     private static boolean stopsToLeave(StepDraft turn, Move move) {
+        Vm vm = turn.vms().get(move.vm());
+        return vm != null && vm.ha().mayPowerOff() && cannotLeaveLive(turn, move);
+    }
+
+    /** It holds up work on its host: live moves of it have failed, or its guest is paused and stays so. */
+    private static boolean cannotLeaveLive(StepDraft turn, Move move) {
         Placement placement = turn.placements().get(move.vm());
-        if (!drains(move.why())
-                || placement == null
-                || !turn.health(placement.host()).reporting()) {
-            return false;
-        }
-        boolean stands = LiveMigrations.standsStill(turn, placement)
+        return drains(move.why())
+                && placement != null
+                && turn.health(placement.host()).reporting()
+                && (move.failures() >= LIVE_ATTEMPTS || staysPaused(turn, move));
+    }
+
+    private static boolean staysPaused(StepDraft turn, Move move) {
+        return LiveMigrations.standsStill(
+                        turn, Objects.requireNonNull(turn.placements().get(move.vm())))
                 && turn.wall() - move.sinceWallMillis() >= PAUSED_LIMIT_MILLIS;
-        return move.failures() >= LIVE_ATTEMPTS || stands;
     }
 
     /** This VM is stopped and started elsewhere. */
@@ -394,7 +404,7 @@ public final class MigrationPlanning {
         Vm vm = Objects.requireNonNull(turn.vms().get(id));
         if (cold(turn, move)) {
             turn.leftForWork(from, id);
-            Recoveries.cold(turn, id, to, GRACE_MILLIS);
+            Recoveries.cold(turn, id, to, false);
             return;
         }
         Rule forbids = VmGroups.forbids(turn, id, to);
@@ -426,7 +436,7 @@ public final class MigrationPlanning {
                 || why.reason() == Waiting.Reason.MOVE_DISK_MOVES
                 || why.reason() == Waiting.Reason.RECOVERY_FIRST
                 || (why.reason() == Waiting.Reason.HOST_READS_LEASES
-                        && turn.wall() - move.sinceWallMillis() < GRACE_MILLIS);
+                        && turn.wall() - move.sinceWallMillis() < READS_LEASES_MILLIS);
         boolean wish = move.why() == Move.Why.RETURN || move.why() == Move.Why.FAILBACK;
         if (wish) {
             // The wish may have taken the place of a need that is over.

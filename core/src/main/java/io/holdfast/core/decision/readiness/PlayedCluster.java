@@ -141,7 +141,10 @@ final class PlayedCluster {
     long duration(Command command) {
         return switch (command) {
             case Command.StartVm ignored -> START_MILLIS;
-            case Command.StopVm stop -> stop.force() ? 0 : stop.graceMillis();
+            case Command.StopVm stop ->
+                stop.graceMillis() == Command.StopVm.NEVER_KILLS
+                        ? requireNonNull(vms.get(stop.vm())).ha().shutdownGraceMillis()
+                        : stop.force() ? 0 : stop.graceMillis();
             case Command.MigrateVm move -> requireNonNull(vms.get(move.vm())).memoryBytes() / MOVED_BYTES_PER_MILLI;
             case Command.ProbePeer probe -> reachable(probe.target()) ? 0 : probe.timeoutMillis();
             case Command.ToBmc ignored -> power(command.host()) == PowerState.UNREACHABLE ? SILENCE_MILLIS : BMC_MILLIS;

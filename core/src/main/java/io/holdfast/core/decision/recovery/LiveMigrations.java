@@ -10,6 +10,7 @@ import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
@@ -20,6 +21,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.leadership.OperationId;
+import io.holdfast.core.movement.Headway;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
@@ -39,10 +41,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveMigrations {
     /**
-     * A migration that has not come to an end by then is cancelled: the guest changes its memory faster than the
-     * network carries it.
+     * A migration without progress for this long is cancelled: the network carries nothing, or less than the guest
+     * changes of its memory.
      */
-    private static final long MIGRATION_LIMIT_NANOS = 600_000_000_000L;
+    private static final long NO_PROGRESS_NANOS = 600_000_000_000L;
+
+    /** An older agent tells no progress. Its move has the time that this rate needs: a third of 1 Gbit/s. */
+    private static final long UNTOLD_BYTES_PER_SECOND = 32L << 20;
 
     private static final long PREPARE_LIMIT_NANOS = 30_000_000_000L;
     private static final long RESUME_AGAIN_NANOS = 2_000_000_000L;
@@ -149,8 +154,11 @@ public final class LiveMigrations {
         }
         OperationId operation = move.operation();
         LeaderMemory.Sent before = turn.movesSent.get(id);
-        long first = before != null && before.operation().equals(operation) ? before.firstNanos() : turn.nanos();
-        turn.movesSent = turn.movesSent.plus(id, new LeaderMemory.Sent(operation, first, turn.nanos()));
+        turn.movesSent = turn.movesSent.plus(
+                id,
+                before != null && before.operation().equals(operation)
+                        ? before.again(turn.nanos())
+                        : new LeaderMemory.Sent(operation, turn.nanos(), turn.nanos(), Headway.from(turn.nanos())));
         Placement.Source source = placement.source();
         if (move.stage() == Move.Stage.PREPARING && source != null) {
             to(
@@ -221,7 +229,9 @@ public final class LiveMigrations {
                 if (fromSource && done && event.nothingRunning()) {
                     handedOver(turn, placement.sourceOnly());
                 } else if (fromSource && !done) {
-                    abort(turn, move.failed(event.message()));
+                    LeaderMemory.Sent sent = turn.movesSent.get(move.vm());
+                    boolean stalled = sent != null && stalled(turn, move, sent.headway());
+                    abort(turn, move.failed(stalled ? Message.MOVE_NO_PROGRESS.asArgument() : event.message()));
                 }
             }
             case RESUMING -> {
@@ -273,7 +283,7 @@ public final class LiveMigrations {
         turn.stop(placement.targetOnly(), true, 0);
     }
 
-    private static void cancel(StepDraft turn, Placement placement) {
+    static void cancel(StepDraft turn, Placement placement) {
         Placement.Source source = placement.source();
         if (source != null) {
             to(
@@ -316,7 +326,11 @@ public final class LiveMigrations {
                 && vm.requested() != RequestedState.STOPPED
                 && vm.requested() != RequestedState.DISABLED;
         Placement placement = Objects.requireNonNull(turn.placements().get(id));
-        if (kept && cause == EndCause.MIGRATED && move != null && move.stage() == Move.Stage.MIGRATING) {
+        boolean askedLater = Shutdowns.awaitsMove(turn, id) && (recovery == null || recovery.failover() == null);
+        if ((kept || askedLater)
+                && cause == EndCause.MIGRATED
+                && move != null
+                && move.stage() == Move.Stage.MIGRATING) {
             turn.put(move.to(Move.Stage.RESUMING, placement.host(), turn.nextOperation(), turn.wall()));
             turn.leftForWork(ended.host(), id);
             send(turn, id);
@@ -440,14 +454,30 @@ public final class LiveMigrations {
 
     private static void migratingTick(StepDraft turn, Move move, Placement placement, LeaderMemory.Sent sent) {
         long since = turn.nanos() - sent.lastNanos();
-        if (turn.nanos() - sent.firstNanos() > MIGRATION_LIMIT_NANOS) {
+        if (stalled(turn, move, sent.headway())) {
             if (since > CANCEL_AGAIN_NANOS) {
-                turn.movesSent = turn.movesSent.plus(
-                        move.vm(), new LeaderMemory.Sent(sent.operation(), sent.firstNanos(), turn.nanos()));
+                turn.movesSent = turn.movesSent.plus(move.vm(), sent.again(turn.nanos()));
                 cancel(turn, placement);
             }
         } else if (since > 1_000_000L * turn.settings().startTimeoutMillis()) {
             send(turn, move.vm());
+        }
+    }
+
+    private static boolean stalled(StepDraft turn, Move move, Headway headway) {
+        Vm vm = turn.vms().get(move.vm());
+        long untoldSeconds = vm != null && !headway.told() ? vm.memoryBytes() / UNTOLD_BYTES_PER_SECOND : 0;
+        return turn.nanos() - headway.lastNanos() > Math.max(NO_PROGRESS_NANOS, untoldSeconds * 1_000_000_000L);
+    }
+
+    /** The source of a live move tells how far it has copied. */
+    public static void copying(StepDraft turn, VmStatus status) {
+        LeaderMemory.Sent sent = turn.movesSent.get(status.vm());
+        MemoryCopy copy = status.copy();
+        if (sent != null && copy != null) {
+            Headway headway = sent.headway().seen(copy.remainingBytes(), turn.nanos());
+            turn.movesSent = turn.movesSent.plus(
+                    status.vm(), new LeaderMemory.Sent(sent.operation(), sent.firstNanos(), sent.lastNanos(), headway));
         }
     }
 

@@ -21,6 +21,7 @@ import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -319,18 +320,20 @@ public final class Recoveries {
     }
 
     /** Stops a VM to start it again elsewhere: on the host given, if it can take it then. */
-    public static void cold(StepDraft turn, VmId id, @Nullable HostId to, int graceMillis) {
+    public static void cold(StepDraft turn, VmId id, @Nullable HostId to, boolean byOperator) {
         Placement placement = turn.placements().get(id);
         if (placement == null || !placement.live() || turn.recoveries.containsKey(id)) {
             return;
         }
         turn.put(Recovery.begin(id, null, Stage.ISOLATING, to, turn.wall()).leave());
-        if (placement.migrating()) {
-            turn.stop(placement.targetOnly(), true, 0);
-            turn.stop(placement.sourceOnly(), false, graceMillis);
-        } else {
+        if (!placement.migrating()) {
             turn.removeMove(id);
-            turn.stop(placement, false, graceMillis);
+        }
+        if (byOperator) {
+            Vm vm = Objects.requireNonNull(turn.vms().get(id));
+            Shutdowns.asked(turn, placement, vm.ha().shutdownGraceMillis(), true);
+        } else {
+            Shutdowns.needed(turn, placement);
         }
         turn.tell(
                 Message.MOVE_COLD,

@@ -30,15 +30,18 @@ public final class RunEnds {
     /**
      * Records that this run has no writer any more, and decides what follows.
      *
-     * @param cause what the agent said, or null when the proof is not the agent's word
+     * @param told what the agent said, or null when the proof is not the agent's word
      */
-    public static void end(StepDraft turn, Placement placement, List<Proof> proofs, @Nullable EndCause cause) {
+    public static void end(StepDraft turn, Placement placement, List<Proof> proofs, @Nullable EndCause told) {
         if (proofs.isEmpty()) {
             throw new IllegalStateException("run " + placement + " must not be ended without a proof");
         }
         VmId vm = placement.vm();
         turn.stops = turn.stops.minus(RunKey.of(placement));
-        WritesInFlight.ended(turn, vm, cause);
+        WritesInFlight.ended(turn, vm, told);
+        // A guest that obeys the power button looks like one that has shut down of its own accord.
+        boolean obeyed = Shutdowns.ended(turn, placement, told) && told == EndCause.GUEST_SHUTDOWN;
+        EndCause cause = obeyed ? EndCause.COMMANDED : told;
         Placement present = turn.placements().get(vm);
         if (present != null && present.migrating()) {
             LiveMigrations.settled(turn, placement, proofs, cause);

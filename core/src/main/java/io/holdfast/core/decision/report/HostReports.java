@@ -16,6 +16,7 @@ import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
+import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.decision.recovery.StorageLoss;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
@@ -342,6 +343,8 @@ public final class HostReports {
     private static void stopped(StepDraft turn, @Nullable Placement placement, Event.CommandResult event) {
         if (placement != null && event.outcome() == Event.Outcome.DONE && event.nothingRunning()) {
             RunReports.ended(turn, placement, EndCause.COMMANDED, event.message());
+        } else if (placement != null) {
+            Shutdowns.answered(turn, placement, event);
         }
     }
 }

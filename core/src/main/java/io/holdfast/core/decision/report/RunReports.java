@@ -12,6 +12,7 @@ import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.ParkedRuns;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
+import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
@@ -20,8 +21,6 @@ import io.holdfast.core.health.Verdict;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.RequestedState;
-import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.movement.Move;
@@ -99,23 +98,11 @@ public final class RunReports {
             }
             case PARKED -> ParkedRuns.reported(turn, placement);
             case INCOMING -> LiveMigrations.incoming(turn, placement);
-            case UNKNOWN, STARTING, STOPPING, MIGRATING, ENDED -> {}
+            case MIGRATING -> LiveMigrations.copying(turn, status);
+            case UNKNOWN, STARTING, STOPPING, ENDED -> {}
         }
         IoErrors.reported(turn, placement, status);
-        Vm vm = turn.vms().get(placement.vm());
-        LeaderMemory.Stop stop = turn.stops.get(RunKey.of(placement));
-        boolean unwanted =
-                vm == null || (notRequested(vm) && !turn.haFrozen()) || stop != null || turn.stopsForWork(placement);
-        if (unwanted
-                && (stop == null
-                        || turn.nanos() - stop.sentNanos() > STOP_AGAIN_NANOS + stop.graceMillis() * 1_000_000L)) {
-            boolean force = stop != null && (stop.force() || stop.graceMillis() > 0);
-            turn.stop(placement, force, stop == null ? 60_000 : 0);
-        }
-    }
-
-    private static boolean notRequested(Vm vm) {
-        return vm.requested() == RequestedState.STOPPED || vm.requested() == RequestedState.DISABLED;
+        Shutdowns.reported(turn, placement, status);
     }
 
     /**
@@ -192,6 +179,9 @@ public final class RunReports {
         }
         Proof proof =
                 new Proof.ProcessEnded(host, turn.wall(), vm, placement.run(), cause, Proof.ProcessEnded.How.REPORT);
+        if (detail.equals(Shutdowns.KILLED)) {
+            Shutdowns.tellKilled(turn, placement);
+        }
         if (cause == EndCause.DISKS_FAILED) {
             DiskWork.explain(turn, vm, detail);
         }

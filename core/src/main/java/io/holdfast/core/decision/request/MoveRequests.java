@@ -62,7 +62,7 @@ final class MoveRequests {
             if (request.live()) {
                 turn.put(Move.wanted(each.id(), Move.Why.OPERATOR, host.id(), turn.wall()));
             } else {
-                Recoveries.cold(turn, each.id(), host.id(), MigrationPlanning.GRACE_MILLIS);
+                Recoveries.cold(turn, each.id(), host.id(), true);
             }
         }
         return null;

@@ -75,7 +75,10 @@ final class PowerSchedules {
         }
         Rejected rejected = due.starts()
                 ? VmRequests.start(turn, vm.id())
-                : VmRequests.stop(turn, new Request.StopVm(vm.id(), false, GRACE_MILLIS));
+                : VmRequests.stop(
+                        turn,
+                        new Request.StopVm(
+                                vm.id(), false, Math.max(GRACE_MILLIS, vm.ha().shutdownGraceMillis())));
         return rejected == null;
     }
 }

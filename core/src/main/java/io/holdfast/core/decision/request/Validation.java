@@ -14,6 +14,7 @@ import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.NetworkAddress;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.ReservePolicy;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VolumeIdentity;
 import io.holdfast.core.policy.Action;
@@ -256,6 +257,7 @@ public final class Validation {
                 range("ha.maxRelocations", vm.ha().maxRelocations(), 0, 1000),
                 range("ha.delayMillis", vm.ha().delayMillis(), 0, 3_600_000),
                 range("ha.heartbeatWaitMillis", vm.ha().heartbeatWaitMillis(), 0, 3_600_000),
+                range("ha.shutdownGraceMillis", vm.ha().shutdownGraceMillis(), 1000, Shutdown.LONGEST_GRACE_MILLIS),
                 range("ha.hungAfterMillis", vm.ha().hungAfterMillis(), 10_000, 3_600_000),
                 policy(vm.ha().policy()),
                 words(vm),

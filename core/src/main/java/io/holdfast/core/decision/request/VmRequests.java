@@ -10,9 +10,11 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
+import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Rule;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -49,7 +51,7 @@ final class VmRequests {
         }
         Rejected rejected = Validation.vm(turn, vm, null);
         if (rejected == null) {
-            turn.put(vm.withOwnershipIndex(index));
+            turn.put(vm.withOwnershipIndex(index).withShutdown(null));
             if (vm.requested() == RequestedState.STARTED) {
                 wantRunning(turn, vm, true);
             }
@@ -82,6 +84,7 @@ final class VmRequests {
         if (rejected == null) {
             Vm changed = PowerSchedules.written(turn, live == null ? vm : vm.waitingFor(before))
                     .withOwnershipIndex(before.ownershipIndex())
+                    .withShutdown(before.shutdown())
                     .withRequested(before.requested());
             turn.put(changed);
             SharedVolumes.changed(turn);
@@ -145,17 +148,21 @@ final class VmRequests {
         if (vm == null) {
             return Rejected.unknown(stop.vm());
         }
-        Rejected range = Validation.range("graceMillis", stop.graceMillis(), 0, 3_600_000);
+        Rejected range = Validation.range("graceMillis", stop.graceMillis(), 0, Shutdown.LONGEST_GRACE_MILLIS);
         if (range != null) {
             return range;
         }
-        if (stop.force() && turn.haFrozen()) {
+        boolean atOnce = stop.force() || (stop.kills() && stop.graceMillis() == 0);
+        if (stop.force() && !stop.kills()) {
+            return reject(Rejected.Code.INVALID, "kill", Refusal.REJECT_FORCE_WITHOUT_KILL);
+        }
+        if (atOnce && turn.haFrozen()) {
             return Rejected.frozen(vm.name());
         }
         if (vm.requested() == RequestedState.STARTED) {
             turn.put(vm.withRequested(RequestedState.STOPPED));
         }
-        halt(turn, vm, stop.force(), stop.graceMillis());
+        halt(turn, vm, atOnce ? 0 : stop.graceMillis(), stop.kills());
         return null;
     }
 
@@ -163,19 +170,16 @@ final class VmRequests {
      * Stops what runs, or, while HA is frozen, when it resumes; its recovery, if any, is over. The placement stays live
      * until its end is proven.
      */
-    private static void halt(StepDraft turn, Vm vm, boolean force, int graceMillis) {
+    private static void halt(StepDraft turn, Vm vm, int graceMillis, boolean kills) {
         RunEnds.drop(turn, vm.id(), Message.WHY_STOPPED_BY_OPERATOR);
         Placement live = live(turn, vm.id());
         if (live != null && turn.haFrozen()) {
             turn.tell(Message.VM_STOP_WAITS, About.of(live.host(), vm.id()), vm.name());
         } else if (live != null) {
             turn.tell(Message.VM_STOPPING, About.of(live.host(), vm.id()), vm.name(), turn.name(live.host()));
-            if (live.migrating()) {
-                turn.stop(live.targetOnly(), true, 0);
-                turn.stop(live.sourceOnly(), force, graceMillis);
-            } else {
-                turn.stop(live, force, graceMillis);
-            }
+        }
+        if (live != null) {
+            Shutdowns.asked(turn, live, graceMillis, kills);
         }
     }
 
@@ -222,7 +226,7 @@ final class VmRequests {
             case STARTED -> wantRunning(turn, vm, asked);
             case STOPPED, DISABLED -> {
                 if (changed) {
-                    halt(turn, vm, false, 60_000);
+                    halt(turn, vm, vm.ha().shutdownGraceMillis(), true);
                 }
             }
             case IGNORED -> RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_IGNORED.asArgument());
