@@ -342,6 +342,7 @@ paths:
                 properties:
                   name: {type: string}
                   path: {type: string, description: To be opened below the console's address}
+                  host: {type: string, description: 'Where other machines reach the console: the virtual IP of a pair, or else the manager''s address'}
                   ends: {type: string, format: date-time}
         default: {$ref: '#/components/responses/Problem'}
   /directory:
@@ -4259,7 +4260,7 @@ components:
         volume: {type: string, description: 'LUN, file, or name of a volume; left out: a new volume is made'}
         image: {type: string, description: 'Only for a new VM. Name of an image: the new volume begins as a copy of it. The VM is there at once, and starts when the copy is whole.'}
         sizeBytes: {type: integer, description: Needed unless it is a volume that the platform made}
-        readOnly: {type: boolean, default: false}
+        readOnly: {type: boolean, default: false, description: True needs a volume that exists}
     NewVm:
       type: object
       required: [name]

@@ -2,6 +2,7 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,18 +80,23 @@ final class AccountCommands implements Runnable {
 
     private int link(Session session, String name) {
         String answer = session.api().post(ApiClient.path("accounts", name) + "/link", null);
-        return session.show(
-                answer,
-                link -> session.terminal()
-                        .line(session.words()
-                                .of(
-                                        "account.link",
-                                        Json.string(link, "name"),
-                                        base() + link.path("path").asText())));
+        return session.show(answer, link -> {
+            URI asked = root.address();
+            String path = link.path("path").asText();
+            String here = asked.getScheme() + "://" + asked.getAuthority() + path;
+            String host = link.path("host").asText("");
+            boolean onlyHere = isLoopback(asked.getHost()) && !host.isEmpty() && !isLoopback(host);
+            String port = asked.getPort() < 0 ? "" : ":" + asked.getPort();
+            String address = onlyHere ? asked.getScheme() + "://" + host + port + path : here;
+            session.terminal().line(session.words().of("account.link", Json.string(link, "name"), address));
+            if (onlyHere) {
+                session.terminal().line(session.words().of("account.linkHere", here));
+            }
+        });
     }
 
-    private String base() {
-        return root.address().getScheme() + "://" + root.address().getAuthority();
+    private static boolean isLoopback(String host) {
+        return host.matches("localhost|127(\\.\\d+){3}|\\[::1]");
     }
 
     @Command(name = "set", description = "Changes the roles of an account, or switches it off or on")

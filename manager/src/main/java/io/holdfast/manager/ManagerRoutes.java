@@ -58,6 +58,7 @@ import io.holdfast.manager.rest.BackupSettingsRoutes;
 import io.holdfast.manager.rest.BalanceRoutes;
 import io.holdfast.manager.rest.CertificateRoutes;
 import io.holdfast.manager.rest.ClusterRoutes;
+import io.holdfast.manager.rest.ConsoleHost;
 import io.holdfast.manager.rest.DatastoreRoutes;
 import io.holdfast.manager.rest.DeviceRoutes;
 import io.holdfast.manager.rest.Directory;
@@ -209,7 +210,8 @@ final class ManagerRoutes {
                         parts.people().accounts(),
                         parts.people().signIn(),
                         parts.identity().wallMillis(),
-                        alarm -> tell(parts, alarm, true))
+                        alarm -> tell(parts, alarm, true),
+                        () -> ConsoleHost.of(parts.supervisor().get(), advertised.get()))
                 .routes());
         routes.addAll(
                 new DirectoryRoutes(words, parts.people().directory(), alarm -> tell(parts, alarm, true)).routes());

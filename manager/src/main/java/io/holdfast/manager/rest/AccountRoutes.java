@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Accounts of people, and tokens of programs. */
 public final class AccountRoutes {
@@ -36,13 +37,21 @@ public final class AccountRoutes {
     private final SignIn signIn;
     private final LongSupplier wallMillis;
     private final Consumer<Alarm> raised;
+    private final Supplier<String> consoleHost;
 
     /**
      * @param wallMillis wall clock
      * @param raised is told of a new alarm
+     * @param consoleHost where other machines reach the console
      */
     public AccountRoutes(
-            GrantWords words, Accounts accounts, SignIn signIn, LongSupplier wallMillis, Consumer<Alarm> raised) {
+            GrantWords words,
+            Accounts accounts,
+            SignIn signIn,
+            LongSupplier wallMillis,
+            Consumer<Alarm> raised,
+            Supplier<String> consoleHost) {
+        this.consoleHost = consoleHost;
         this.words = words;
         this.raised = raised;
         this.accounts = accounts;
@@ -214,6 +223,7 @@ public final class AccountRoutes {
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         result.put("name", account.name());
         result.put("path", "/sign-in#" + signIn.link(account.name()));
+        result.put("host", consoleHost.get());
         result.put("ends", Texts.instant(wallMillis.getAsLong() + SignIn.LINK.toMillis()));
         context.status(201).header("Cache-Control", "no-store");
         ClusterRoutes.json(context, result);
