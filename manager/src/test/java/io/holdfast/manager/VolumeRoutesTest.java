@@ -316,7 +316,9 @@ class VolumeRoutesTest {
         assertThat(larger.body().path("next").path("cpuCores").asInt()).isEqualTo(2);
         assertThat(larger.body().path("tags").path(0).asText()).isEqualTo("web");
 
-        Answer plugged = manager.post("/vms/web1/disks", "{\"datastore\": \"shared\", \"sizeBytes\": 1048576}");
+        String disk = "{\"datastore\": \"shared\", \"sizeBytes\": 1048576, \"readOnly\": %s}";
+        assertThat(manager.post("/vms/web1/disks", disk.formatted(true)).code()).isEqualTo("field-required");
+        Answer plugged = manager.post("/vms/web1/disks", disk.formatted(false));
         assertThat(plugged.status()).as("%s", plugged.body()).isEqualTo(201);
         assertThat(plugged.body().path("disks").path(1).path("id").asText()).isEqualTo("disk1");
         assertThat(manager.send("DELETE", "/volumes/web1-disk1", null).code()).isEqualTo("reject-volume-used");

@@ -210,6 +210,10 @@ final class NewVm {
             made.put(volume, Map.of());
             result = writable(diskId, volume);
         }
+        if (disk.flag("readOnly", false) && !result.readOnly()) {
+            // Nobody could ever fill a new volume that is only read.
+            throw ProblemException.about(disk.path("volume"), ProblemText.FIELD_REQUIRED, disk.path("volume"));
+        }
         disk.end();
         return result;
     }
