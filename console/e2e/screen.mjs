@@ -91,7 +91,8 @@ async function uploadAndCreate() {
     page.waitForEvent("filechooser"),
     page.getByRole("button", { name: /Upload/ }).click(),
   ]);
-  await taken("Upload", "PUT", /\/content/, () => chooser.setFiles(disc));
+  await chooser.setFiles(disc);
+  await taken("Upload", "PUT", /\/content/, () => page.getByRole("button", { name: "Upload", exact: true }).click());
   say("OK uploaded");
   await page.goto(`${base}/vms?locale=en`);
   await page.getByTestId("new-vm").click();

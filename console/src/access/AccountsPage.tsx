@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Button, Input, Popconfirm, Select, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
-import { client, type Schemas, unwrap } from "../api/client";
+import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
@@ -109,7 +109,7 @@ function Accounts() {
   const queries = useQueryClient();
   const roleNames = useRoleNames();
   const identity = useIdentity();
-  const [link, setLink] = useState("");
+  const link = useMutation({ mutationFn: linkFor });
   const known = useQuery({
     queryKey: ["accounts"],
     queryFn: async () => unwrap("accounts", await client.GET("/accounts")).items,
@@ -126,12 +126,13 @@ function Accounts() {
     onSettled: again,
   });
   const remove = useMutation({
-    mutationFn: async (account: string) => client.DELETE("/accounts/{account}", { params: { path: { account } } }),
+    mutationFn: async (account: string) =>
+      succeed("account", await client.DELETE("/accounts/{account}", { params: { path: { account } } })),
     onSettled: again,
   });
   const reset = useMutation({
     mutationFn: async (account: string) =>
-      client.DELETE("/accounts/{account}/second-factor", { params: { path: { account } } }),
+      succeed("account", await client.DELETE("/accounts/{account}/second-factor", { params: { path: { account } } })),
     onSettled: again,
   });
   const add = async (name: string, held: string[]) => {
@@ -140,6 +141,7 @@ function Accounts() {
     return linkFor(name.trim().toLowerCase());
   };
   if (known.error) return <LoadFailure error={known.error} onRetry={() => void known.refetch()} />;
+  const error = [change, remove, reset, link].sort((one, other) => other.submittedAt - one.submittedAt)[0]?.error;
   const state = (account: Account) => {
     if (!account.enabled) return t("access.state.disabled");
     if (account.locked) return t("access.state.locked");
@@ -180,7 +182,7 @@ function Accounts() {
             </Popconfirm>
           ) : null}
           {account.source === "local" ? (
-            <Button size="small" onClick={async () => setLink(await linkFor(account.name))}>
+            <Button size="small" onClick={() => link.mutate(account.name)}>
               {t("access.makeLink")}
             </Button>
           ) : null}
@@ -215,14 +217,14 @@ function Accounts() {
         scroll={{ x: true }}
         locale={{ emptyText: t("table.empty") }}
       />
-      {change.error ? (
+      {error ? (
         <p className="tone-fault sign-in-error" role="alert">
-          {change.error.message}
+          {error.message}
         </p>
       ) : null}
-      {link ? (
+      {link.data ? (
         <p role="status" className="made">
-          {t("access.once")} <code>{link}</code>
+          {t("access.once")} <code>{link.data}</code>
         </p>
       ) : null}
       <Adder label={t("access.addAccount")} add={add} />
@@ -241,7 +243,8 @@ function Tokens() {
   });
   const again = () => queries.invalidateQueries({ queryKey: ["tokens"] });
   const remove = useMutation({
-    mutationFn: async (token: string) => client.DELETE("/tokens/{token}", { params: { path: { token } } }),
+    mutationFn: async (token: string) =>
+      succeed("token", await client.DELETE("/tokens/{token}", { params: { path: { token } } })),
     onSettled: again,
   });
   const add = async (name: string, held: string[]) => {
@@ -281,6 +284,11 @@ function Tokens() {
         scroll={{ x: true }}
         locale={{ emptyText: t("table.empty") }}
       />
+      {remove.error ? (
+        <p className="tone-fault sign-in-error" role="alert">
+          {remove.error.message}
+        </p>
+      ) : null}
       <Adder label={t("access.addToken")} add={add} />
     </section>
   );

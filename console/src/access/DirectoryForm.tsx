@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Button, Input, Popconfirm, Select } from "antd";
 import { type FormEvent, useState } from "react";
-import { client, type Schemas, unwrap } from "../api/client";
+import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
 import { GroupRoles } from "./GroupRoles";
@@ -15,6 +15,9 @@ export function DirectoryForm() {
   const known = useQuery({
     queryKey: ["directory"],
     queryFn: async () => unwrap("directory", await client.GET("/directory")),
+    // A new answer empties the form, and people copy its values from other windows.
+    refetchOnWindowFocus: false,
+    gcTime: 0,
   });
   if (known.error) return <LoadFailure error={known.error} onRetry={() => void known.refetch()} />;
   return (
@@ -44,9 +47,10 @@ function Form({ known }: { known: Directory }) {
     onSuccess: () => setPassword(""),
   });
   const remove = useMutation({
-    mutationFn: async () => client.DELETE("/directory"),
+    mutationFn: async () => succeed("directory", await client.DELETE("/directory")),
     onSettled: () => queries.invalidateQueries({ queryKey: ["directory"] }),
   });
+  const error = remove.error ?? save.error;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     save.mutate();
@@ -107,9 +111,9 @@ function Form({ known }: { known: Directory }) {
       {known.problem && !save.isSuccess ? (
         <p className="tone-fault">{t("access.directory.problem", { problem: known.problem })}</p>
       ) : null}
-      {save.error ? (
+      {error ? (
         <p className="tone-fault sign-in-error" role="alert">
-          {save.error.message}
+          {error.message}
         </p>
       ) : null}
       {save.isSuccess ? <p role="status">{t("access.directory.saved")}</p> : null}
@@ -122,7 +126,7 @@ function Form({ known }: { known: Directory }) {
         >
           {t("access.directory.save")}
         </Button>
-        {isSet ? (
+        {isSet || save.isSuccess ? (
           <Popconfirm title={t("access.directory.removeAsk")} onConfirm={() => remove.mutate()}>
             <Button danger>{t("access.directory.remove")}</Button>
           </Popconfirm>

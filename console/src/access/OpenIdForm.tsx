@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Button, Input, Popconfirm } from "antd";
 import { type FormEvent, useState } from "react";
-import { client, type Schemas, unwrap } from "../api/client";
+import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
 import { GroupRoles } from "./GroupRoles";
@@ -15,6 +15,9 @@ export function OpenIdForm() {
   const known = useQuery({
     queryKey: ["openid"],
     queryFn: async () => unwrap("openid", await client.GET("/openid")),
+    // A new answer empties the form, and people copy its values from other windows.
+    refetchOnWindowFocus: false,
+    gcTime: 0,
   });
   if (known.error) return <LoadFailure error={known.error} onRetry={() => void known.refetch()} />;
   return (
@@ -37,9 +40,10 @@ function Form({ known }: { known: OpenId }) {
     onSuccess: () => setSecret(""),
   });
   const remove = useMutation({
-    mutationFn: async () => client.DELETE("/openid"),
+    mutationFn: async () => succeed("openid", await client.DELETE("/openid")),
     onSettled: () => queries.invalidateQueries({ queryKey: ["openid"] }),
   });
+  const error = remove.error ?? save.error;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     save.mutate();
@@ -75,9 +79,9 @@ function Form({ known }: { known: OpenId }) {
         value={wanted.roles}
         onChange={(held) => setWanted({ ...wanted, roles: held })}
       />
-      {save.error ? (
+      {error ? (
         <p className="tone-fault sign-in-error" role="alert">
-          {save.error.message}
+          {error.message}
         </p>
       ) : null}
       {save.isSuccess ? <p role="status">{t("access.openid.saved")}</p> : null}
@@ -90,7 +94,7 @@ function Form({ known }: { known: OpenId }) {
         >
           {t("access.directory.save")}
         </Button>
-        {known.issuer ? (
+        {known.issuer || save.isSuccess ? (
           <Popconfirm title={t("access.openid.removeAsk")} onConfirm={() => remove.mutate()}>
             <Button danger>{t("access.openid.remove")}</Button>
           </Popconfirm>

@@ -33,6 +33,7 @@ export function PasswordPage() {
     <>
       <form className="page password-form" onSubmit={submit}>
         <h1>{title}</h1>
+        {identity?.hasPassword ? null : <p>{t("access.passwordNeeded")}</p>}
         {identity?.hasPassword ? (
           <label htmlFor="password-1">
             {t("access.presentPassword")}

@@ -88,7 +88,10 @@ export async function goToOpenId(): Promise<void> {
 }
 
 export async function signIn(body: Proof): Promise<void> {
-  identityIs(unwrap("sign-in", await client.POST("/session", { body })));
+  const session = unwrap("sign-in", await client.POST("/session", { body }));
+  // A link works once. Without a password, the person could not come back.
+  if ("link" in body && !session.hasPassword) history.replaceState(null, "", `/password${location.search}`);
+  identityIs(session);
 }
 
 export async function choosePassword(body: { present?: string; password: string }): Promise<void> {

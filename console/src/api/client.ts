@@ -1,20 +1,25 @@
 import createClient from "openapi-fetch";
+import { preferences } from "../app/preferences";
 import { connection } from "./connection";
+import type { ExactClient } from "./exact";
 import type { components, paths } from "./schema";
 
 export type Schemas = components["schemas"];
 
 /** An answer later than this counts as none: the person must hear of it, and the next poll may fare better. */
 const answerMillis = 4000;
-/** A mail server may take its time to refuse a test message, and a vCenter to answer. */
+/** A mail server may take its time to refuse a test message, a vCenter to answer, and a host to read a repository. */
+const slow = /\/(actions\/test|vsphere\/\w+\/preview|imports)$|\/backup-repositories\/[^/]+\//;
 const testMillis = 60_000;
 /** What changes something may have to wait for a host. */
 const writeMillis = 20_000;
 
 async function fetchWithLimit(request: Request): Promise<Response> {
   const usual = request.method === "GET" ? answerMillis : writeMillis;
-  const limit = /\/(actions\/test|vsphere\/\w+\/preview|imports)$/.test(request.url) ? testMillis : usual;
+  const limit = slow.test(request.url) ? testMillis : usual;
   const signal = AbortSignal.any([request.signal, AbortSignal.timeout(limit)]);
+  // The person's choice counts, not the browser's language.
+  request.headers.set("Accept-Language", preferences().locale);
   const response = await fetch(new Request(request, { signal }));
   // An error of the manager is contact too; a gateway's is not.
   if (response.status < 502) connection.contact();
@@ -34,7 +39,7 @@ export const apiBase = "/api/v1";
 export const client = createClient<paths>({
   baseUrl: typeof location === "undefined" ? apiBase : `${location.origin}${apiBase}`,
   fetch: fetchWithLimit,
-});
+}) as ExactClient;
 
 /** What a request failed with, as the manager explains it. */
 export class ApiError extends Error {
@@ -52,4 +57,9 @@ export class ApiError extends Error {
 export function unwrap<T>(what: string, answer: { data?: T; error?: unknown; response: Response }): T {
   if (answer.data !== undefined && answer.response.ok) return answer.data;
   throw new ApiError(answer.response.status, (answer.error as Schemas["Problem"] | undefined) ?? null, what);
+}
+
+/** The same for an answer without data. */
+export function succeed(what: string, answer: { error?: unknown; response: Response }): void {
+  unwrap(what, { ...answer, data: true });
 }

@@ -9,7 +9,7 @@ import { EventStream, type StreamMessage } from "./stream";
 // a peer that lost its power closes nothing, and the browser would wait for ever.
 
 const pollMillis = 2000;
-const fewVms = 100;
+const frameMillis = 16;
 
 /** Tells that the manager answers only what everybody may know: the session has ended. */
 export let whenStranger: () => void = () => undefined;
@@ -21,12 +21,14 @@ export function onStranger(act: () => void): void {
 export function startSession(): () => void {
   const waiting: StreamMessage[] = [];
 
-  /** A large cluster is drawn once for many messages, and at least once a second. */
+  /**
+   * Draws once for many messages: a large cluster at least once a second. React takes a burst of 50 single updates for
+   * an endless loop, and throws its error 185.
+   */
   function take(message: StreamMessage): void {
     const vms = store.read().areVmsLeftOut ? Number.POSITIVE_INFINITY : store.read().vms.length;
     if (waiting.push(message) > 1) return;
-    if (vms < fewVms) draw();
-    else setTimeout(draw, Math.min(1000, vms / 4));
+    setTimeout(draw, Math.min(1000, Math.max(frameMillis, vms / 4)));
   }
 
   function draw(): void {

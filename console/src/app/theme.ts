@@ -1,4 +1,5 @@
 import { type ThemeConfig, theme } from "antd";
+import { wantsStillness } from "../common/useFlip";
 import { palettes, type ThemeName } from "./palette";
 
 export const fontFamily =
@@ -9,6 +10,7 @@ export function antdTheme(name: ThemeName): ThemeConfig {
   return {
     algorithm: name === "dark" ? theme.darkAlgorithm : theme.defaultAlgorithm,
     token: {
+      motion: !wantsStillness(),
       colorPrimary: palette.accent,
       colorInfo: palette.busy,
       colorSuccess: palette.ok,

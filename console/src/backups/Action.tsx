@@ -1,12 +1,18 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, Button, Checkbox, Col, Form, Input, InputNumber, Modal, Row, Select } from "antd";
+import { Alert, Button, Checkbox, Col, Form, type FormRule, Input, InputNumber, Modal, Row, Select } from "antd";
 import { useState } from "react";
 import { Allowed } from "../access/Allowed";
-import { unwrap } from "../api/client";
+import { succeed } from "../api/client";
 import { useText, type Word } from "./Listing";
 
 /** A list as its kind means: choose one of these. */
-export type Field = { name: Word; kind?: "number" | "password" | "flag" | string[]; required?: boolean };
+export type Field = {
+  name: Word;
+  kind?: "number" | "password" | "flag" | string[];
+  required?: boolean;
+  rule?: FormRule /** The field whose change has this one checked again. */;
+  follows?: Word;
+};
 
 type Props<T> = {
   word: Word;
@@ -49,7 +55,7 @@ function Dialog<T extends object>({
   const work = useMutation({
     mutationFn: async (values: T) => {
       const given = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? "") !== ""));
-      unwrap(word, { ...(await send(given as T)), data: true });
+      succeed(word, await send(given as T));
     },
     onSuccess: () => {
       void queries.invalidateQueries({ queryKey: ["backups"] });
@@ -71,12 +77,13 @@ function Dialog<T extends object>({
       {hint ? <p>{text(hint)}</p> : null}
       <Form form={form} layout="vertical" initialValues={initial} onFinish={(values) => work.mutate(values)}>
         <Row gutter={16}>
-          {fields.map(({ name, kind, required = false }) => (
+          {fields.map(({ name, kind, required = false, rule, follows }) => (
             <Col key={name} span={12}>
               <Form.Item
                 name={name}
                 label={text(name)}
-                rules={required ? [{ required }] : []}
+                rules={[...(required ? [{ required }] : []), ...(rule ? [rule] : [])]}
+                dependencies={follows ? [follows] : []}
                 valuePropName={kind === "flag" ? "checked" : "value"}
               >
                 {input(kind)}

@@ -1,9 +1,9 @@
 import type { UseQueryResult } from "@tanstack/react-query";
-import { Space, Typography } from "antd";
+import { type FormRule, Space, Typography } from "antd";
 import { useState } from "react";
 import { client, type Schemas } from "../api/client";
 import { Action, type Field } from "./Action";
-import { Listing, useItems, type Word } from "./Listing";
+import { Listing, useItems, useText, type Word } from "./Listing";
 
 const mebibyte = 2 ** 20;
 const usual = {
@@ -74,21 +74,34 @@ function SigningKey() {
 }
 
 function EditRepository({ present }: { present?: Schemas["BackupRepository"] }) {
+  const text = useText();
+  // A mistyped password would lock every backup away.
+  const same: FormRule = (form) => ({
+    validator: async (_, again?: string) => {
+      if (again && again !== form.getFieldValue("password")) throw new Error(text("passwordsDiffer"));
+    },
+  });
   return (
-    <Action<Schemas["BackupRepositoryChange"] & { name: string }>
+    <Action<Schemas["BackupRepositoryChange"] & { name: string; passwordAgain: string }>
       {...(present ? { word: "change", subject: present.name, initial: present } : { word: "addRepository" })}
       hint="passwordHint"
       needs="administrator"
       fields={[
         ...(present ? [] : [nameField]),
         { name: "location", required: true },
-        { name: "password", kind: "password", required: true },
-        { name: "appendOnly", kind: "flag" },
+        {
+          name: "password",
+          kind: "password",
+          required: true,
+          rule: { min: 8, max: 500, message: text("passwordLength") },
+        },
+        { name: "passwordAgain", kind: "password", required: true, rule: same, follows: "password" },
         { name: "login" },
         { name: "loginSecret", kind: "password" },
         { name: "signingSecret", kind: "password" },
+        { name: "appendOnly", kind: "flag" },
       ]}
-      send={({ name, ...body }) =>
+      send={({ name, passwordAgain: _, ...body }) =>
         client.PUT("/backup-repositories/{repository}", {
           params: { path: { repository: present?.name ?? name } },
           body,

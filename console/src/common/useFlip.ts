@@ -20,7 +20,7 @@ interface Journey {
   dy: number;
 }
 
-function wantsStillness(): boolean {
+export function wantsStillness(): boolean {
   return typeof matchMedia === "function" && matchMedia("(prefers-reduced-motion: reduce)").matches;
 }
 

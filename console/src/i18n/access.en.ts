@@ -7,6 +7,7 @@ export const accessTexts = {
     password: "Password",
     help: "No account, or no password? A security officer makes you a link. Root on a management node: holdfast account link NAME",
     choosePassword: "Choose a password",
+    passwordNeeded: "Your link worked only once. Choose a password now, or you can’t sign in again.",
     changePassword: "Change the password",
     presentPassword: "Present password",
     newPassword: "New password",

@@ -7,6 +7,7 @@ export const accessTexts = {
     password: "密码",
     help: "没有账号或密码？请让安全管理员生成登录链接；管理节点上的 root 可运行：holdfast account link 名称",
     choosePassword: "设置密码",
+    passwordNeeded: "登录链接只能使用一次。请立即设置密码，否则将无法再次登录。",
     changePassword: "修改密码",
     presentPassword: "当前密码",
     newPassword: "新密码",

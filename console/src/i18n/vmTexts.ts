@@ -1,5 +1,14 @@
 /** Texts about the settings of a VM; en.ts and zh.ts take them in. */
 export const vmEn = {
+  name: {
+    missing: "Give it a name.",
+    blank: "A name can't contain blanks.",
+    character: "A name can't contain “{{character}}”. Use A to Z, digits, dots, dashes and underscores.",
+    start: "A name begins with a letter or a digit.",
+    long: "This name has {{length}} characters. At most {{longest}} are allowed.",
+    iso: "The name of a disc ends in .iso.",
+    proposal: "{{fault}} This would do: {{proposal}}",
+  },
   imports: {
     title: "Import",
     file: "File",
@@ -8,7 +17,6 @@ export const vmEn = {
     fileHint: "An OVA, or a disk: VMDK, VHDX, VHD, VDI, QCOW2 or raw. Keep this page open during the import.",
     unreadable: "This file does not describe one VM with all its disks. Export the VM again, without compression.",
     damaged: "A disk does not match its checksum. Export the VM again.",
-    nameRule: "Use letters, digits, dots, dashes and underscores.",
     card: "Network instead of {{name}}",
     drivers: "Install virtio drivers",
     driversHint: "A host does that with virt-v2v. It takes minutes, and makes disks and network cards faster.",
@@ -85,6 +93,15 @@ export const vmEn = {
 };
 
 export const vmZh: typeof vmEn = {
+  name: {
+    missing: "请输入名称。",
+    blank: "名称不能包含空格。",
+    character: "名称不能包含“{{character}}”。请使用英文字母、数字、点、连字符和下划线。",
+    start: "名称须以字母或数字开头。",
+    long: "该名称有 {{length}} 个字符，最多允许 {{longest}} 个。",
+    iso: "光盘镜像的名称须以 .iso 结尾。",
+    proposal: "{{fault}}可改为：{{proposal}}",
+  },
   imports: {
     title: "导入",
     file: "文件",
@@ -93,7 +110,6 @@ export const vmZh: typeof vmEn = {
     fileHint: "支持 OVA 以及 VMDK、VHDX、VHD、VDI、QCOW2、raw 磁盘。导入期间请勿离开本页。",
     unreadable: "该文件未包含一台完整的虚拟机及其全部磁盘。请重新导出，且不要压缩。",
     damaged: "磁盘与校验和不符。请重新导出虚拟机。",
-    nameRule: "请使用字母、数字、点、连字符和下划线。",
     card: "{{name}} 对应的网络",
     drivers: "安装 virtio 驱动",
     driversHint: "由一台主机通过 virt-v2v 完成，需要几分钟，可提升磁盘和网卡的速度。",

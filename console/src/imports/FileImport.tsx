@@ -1,10 +1,10 @@
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Flex, Form, Progress, Select, Upload } from "antd";
 import { useRef, useState } from "react";
-import { apiBase, client, type Schemas, unwrap } from "../api/client";
+import { apiBase, client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { firmwares } from "../inventory/firmwares";
-import { send } from "../storage/volumes";
+import { discard, send } from "../storage/volumes";
 import { type Appliance, readAppliance } from "./appliance";
 import { type Target, TargetForm } from "./TargetForm";
 
@@ -22,7 +22,7 @@ export async function take(vm: Appliance & Target, onProgress: (share: number) =
   try {
     for (const [index, { content, sha256 }] of vm.disks.entries()) {
       const body = { cluster, datastore, name: `${name}-disk${index}`, sizeBytes: content.size, upload: true };
-      const { id } = unwrap("volume", await client.POST("/volumes", { body: body as Schemas["NewVolume"] }));
+      const { id } = unwrap("volume", await client.POST("/volumes", { body }));
       made.push(id);
       const sent = await send(
         `${apiBase}/volumes/${id}/content`,
@@ -39,16 +39,12 @@ export async function take(vm: Appliance & Target, onProgress: (share: number) =
       memoryBytes,
       disks: made.map((volume) => ({ datastore, volume })),
       nics: vm.networks.map((network) => ({ network })),
-      hardware: { firmware, windows, ...(vm.hasVirtio ? {} : { diskBus: "sata", nicModel: "e1000e" }) },
+      hardware: { firmware, windows, ...(vm.hasVirtio ? {} : ({ diskBus: "sata", nicModel: "e1000e" } as const)) },
     };
-    if (installDrivers)
-      unwrap(
-        "import",
-        await client.POST("/imports/uploaded", { body: { ...body, virtioWin } as Schemas["UploadedVm"] }),
-      );
-    else unwrap("vm", await client.POST("/vms", { body: body as Schemas["NewVm"] }));
+    if (installDrivers) unwrap("import", await client.POST("/imports/uploaded", { body: { ...body, virtioWin } }));
+    else unwrap("vm", await client.POST("/vms", { body }));
   } catch (problem) {
-    for (const volume of made) await client.DELETE("/volumes/{volume}", { params: { path: { volume } } });
+    for (const volume of made) await discard(volume);
     throw problem;
   }
 }

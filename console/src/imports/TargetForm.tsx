@@ -2,6 +2,7 @@ import { Button, Form, Input, Select } from "antd";
 import type { ReactNode } from "react";
 import { useNetworks } from "../api/hosts";
 import { useLive } from "../api/store";
+import { nameRules, proposeName } from "../common/names";
 import { useWords } from "../common/Words";
 import { useDirectories } from "../storage/volumes";
 import { DriverFields, type Drivers } from "./DriverFields";
@@ -35,7 +36,7 @@ export function TargetForm<More = unknown>({ source, isBusy, onImport, children 
       disabled={isBusy}
       style={{ maxWidth: 480 }}
       initialValues={{
-        name: source.name.replace(/[^\w.-]+/g, "-"),
+        name: proposeName(source.name),
         datastore: stores[0]?.id,
         networks: cards.map((card) => known.find((name) => name === card.name)),
       }}
@@ -47,11 +48,7 @@ export function TargetForm<More = unknown>({ source, isBusy, onImport, children 
         })
       }
     >
-      <Form.Item
-        name="name"
-        label={words.t("table.name")}
-        rules={[{ required: true, pattern: /^[A-Za-z0-9][\w.-]*$/, message: words.t("imports.nameRule") }]}
-      >
+      <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
         <Input />
       </Form.Item>
       <Form.Item

@@ -1,8 +1,8 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Flex, Form, Input, Popconfirm, Select, Space, Table } from "antd";
 import { useState } from "react";
-import { useTranslation } from "react-i18next";
 import { apiBase, client, type Schemas, unwrap } from "../api/client";
+import { preferences } from "../app/preferences";
 import { useWords } from "../common/Words";
 import type { Login } from "./VsphereVms";
 
@@ -14,7 +14,7 @@ async function refusalOf({
 }: NonNullable<Schemas["VsphereSetting"]["request"]>): Promise<string | null> {
   const answer = await fetch(apiBase + path, {
     method,
-    headers: { "Content-Type": "application/json" },
+    headers: { "Content-Type": "application/json", "Accept-Language": preferences().locale },
     body: JSON.stringify(body),
   });
   return answer.ok ? null : String((await answer.json()).detail);
@@ -23,7 +23,6 @@ async function refusalOf({
 /** A vSphere cluster's settings beside what they become here. A refused setting keeps no other one out. */
 export function VsphereRules({ login }: { login: Login }) {
   const words = useWords();
-  const { language } = useTranslation().i18n;
   const [results, setResults] = useState<Record<number, string | null>>({});
   const clusters = useQuery({
     queryKey: ["import-clusters"],
@@ -35,7 +34,6 @@ export function VsphereRules({ login }: { login: Login }) {
       const names = pairs.map((pair) => ({ there: pair.replace(/=[^=]*$/, ""), here: pair.replace(/.*=/, "") }));
       const answer = await client.POST("/vsphere/rules/preview", {
         body: { ...login, ...where, names },
-        headers: { "Accept-Language": language },
       });
       return unwrap("rules", answer).items.map((line, key) => ({ ...line, key }));
     },

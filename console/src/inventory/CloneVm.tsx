@@ -2,7 +2,8 @@ import { CopyOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Form, Input, Modal } from "antd";
 import { useState } from "react";
-import { client, type Schemas, unwrap } from "../api/client";
+import { client, unwrap } from "../api/client";
+import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
 import { useVolumesChanged } from "../storage/volumes";
@@ -17,14 +18,14 @@ interface Wanted extends Guest {
 /** Makes an image of the VM's first disk. New VMs can begin with it. */
 export async function makeTemplate(vm: string, name: string): Promise<void> {
   const [disk] = unwrap("vm", await client.GET("/vms/{vm}", { params: { path: { vm } } })).disks;
-  const body = { datastore: disk?.datastore.id, name, image: true, copyOf: disk?.volume };
-  unwrap("volume", await client.POST("/volumes", { body: body as Schemas["NewVolume"] }));
+  const body = { datastore: disk?.datastore.id ?? "", name, image: true, copyOf: disk?.volume };
+  unwrap("volume", await client.POST("/volumes", { body }));
 }
 
 /** Makes a VM with copies of this one's disks. With `renew`, cloud-init tells the copy who it is. */
 export async function makeClone(vm: string, wanted: Wanted): Promise<void> {
   const body = { name: wanted.name, copyOf: vm, ...(wanted.renew ? { cloudInit: cloudInit(wanted) } : {}) };
-  unwrap("vm", await client.POST("/vms", { body: body as Schemas["NewVm"] }));
+  unwrap("vm", await client.POST("/vms", { body }));
 }
 
 /** Makes a VM as this one, which must be off, with copies of its disks. Or makes a template of it. */
@@ -67,7 +68,7 @@ export function CloneButton({ vm }: { vm: Vm }) {
           scrollToFirstError
           onFinish={(wanted) => clone.mutate(wanted)}
         >
-          <Form.Item name="name" label={words.t("table.name")} rules={[{ required: true }]}>
+          <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
             <Input autoFocus />
           </Form.Item>
           <Form.Item name="template" valuePropName="checked" extra={words.t("newVm.templateHint")}>

@@ -24,7 +24,7 @@ export function cloudInit({ hostName, user, sshKey, userData, address = "", gate
   };
   return {
     ...(hostName ? { hostName } : {}),
-    ...(userData ? { userData } : { user, sshKeys: [sshKey] }),
+    ...(userData ? { userData } : { user, sshKeys: sshKey ? [sshKey] : [] }),
     ...(network.address ? { network } : {}),
   };
 }

@@ -6,10 +6,12 @@ import { useState } from "react";
 import { client, unwrap } from "../api/client";
 import { useNetworks } from "../api/hosts";
 import { useLive } from "../api/store";
+import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
 import { useDirectories, useImages, useVolumesChanged, type Volume, volumeKind } from "../storage/volumes";
 import { firmwares } from "./firmwares";
 import { cloudInit, type Guest, GuestFields } from "./GuestFields";
+import { bytesOf, gib, sizeRules } from "./sizes";
 
 interface Wanted extends Guest {
   name: string;
@@ -24,8 +26,6 @@ interface Wanted extends Guest {
   tpm?: boolean;
   firmware: "bios" | "uefi" | "secure-boot";
 }
-
-const gib = 1024 ** 3;
 
 /** Makes a VM with a new disk, and starts it. What is left as it is suits most systems. */
 export function NewVm() {
@@ -78,11 +78,11 @@ function NewVmForm({ onClose }: { onClose: () => void }) {
           body: {
             name: wanted.name,
             cpuCores: wanted.cpuCores,
-            memoryBytes: wanted.memoryGib * gib,
+            memoryBytes: bytesOf(wanted.memoryGib),
             disks: [
               {
                 datastore: wanted.datastore,
-                sizeBytes: wanted.diskGib * gib,
+                sizeBytes: bytesOf(wanted.diskGib),
                 ...(image && !isDisc ? { image: image.id } : {}),
               },
             ],
@@ -95,8 +95,7 @@ function NewVmForm({ onClose }: { onClose: () => void }) {
               ...(drivers ? { drivers: { datastore: drivers.datastore.id, volume: drivers.file } } : {}),
               ...(isDisc ? { disc: { datastore: image.datastore.id, volume: image.file } } : {}),
             },
-            // biome-ignore lint/suspicious/noExplicitAny: fields with defaults may be left out
-          } as any,
+          },
         }),
       );
       unwrap("start", await client.POST("/vms/{vm}/actions/start", { params: { path: { vm: vm.id } } }));
@@ -135,7 +134,7 @@ function NewVmForm({ onClose }: { onClose: () => void }) {
             firmware: "bios",
           }}
         >
-          <Form.Item name="name" label={words.t("table.name")} rules={[{ required: true }]}>
+          <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
             <Input autoFocus />
           </Form.Item>
           <Form.Item name="image" label={words.t("newVm.begin")}>
@@ -169,14 +168,14 @@ function NewVmForm({ onClose }: { onClose: () => void }) {
             </Form.Item>
           ) : null}
           <div className="form-row">
-            <Form.Item name="cpuCores" label={words.t("table.cpu")}>
+            <Form.Item name="cpuCores" label={words.t("table.cpu")} rules={[{ required: true }]}>
               <InputNumber min={1} precision={0} />
             </Form.Item>
-            <Form.Item name="memoryGib" label={words.t("newVm.memory")}>
-              <InputNumber min={1} precision={0} />
+            <Form.Item name="memoryGib" label={words.t("newVm.memory")} rules={sizeRules}>
+              <InputNumber />
             </Form.Item>
-            <Form.Item name="diskGib" label={words.t("newVm.disk")}>
-              <InputNumber min={1} precision={0} />
+            <Form.Item name="diskGib" label={words.t("newVm.disk")} rules={sizeRules}>
+              <InputNumber />
             </Form.Item>
           </div>
           <div className="form-row">

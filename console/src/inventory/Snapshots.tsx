@@ -16,6 +16,7 @@ import {
 import { useState } from "react";
 import { useMay } from "../access/identity";
 import { ApiError, client, type Schemas, unwrap } from "../api/client";
+import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
@@ -78,13 +79,11 @@ function Snapshots({ vm }: { vm: Vm }) {
         <Form
           layout="inline"
           onFinish={({ name }: { name: string }) =>
-            work.mutate(() =>
-              client.POST("/vms/{vm}/snapshots", { params: { path: { vm: vm.id } }, body: { name: name.trim() } }),
-            )
+            work.mutate(() => client.POST("/vms/{vm}/snapshots", { params: { path: { vm: vm.id } }, body: { name } }))
           }
         >
-          <Form.Item name="name" rules={[{ required: true, message: words.t("snapshot.nameNeeded") }]}>
-            <Input placeholder={words.t("snapshot.name")} aria-label={words.t("snapshot.name")} maxLength={63} />
+          <Form.Item name="name" rules={nameRules} style={{ width: 360 }}>
+            <Input placeholder={words.t("snapshot.name")} aria-label={words.t("snapshot.name")} />
           </Form.Item>
           <Button type="primary" htmlType="submit" icon={<CameraOutlined />} loading={work.isPending}>
             {words.t("snapshot.take")}
@@ -124,7 +123,7 @@ function Plan({ vm, onWork }: { vm: Vm; onWork: (act: Work) => void }) {
   const { everyMinutes, keep } = plan.data ?? { everyMinutes: 24 * 60, keep: 7 };
   return (
     <Form
-      key={plan.dataUpdatedAt}
+      key={`${everyMinutes} ${keep}`}
       layout="inline"
       requiredMark={false}
       disabled={!operates}

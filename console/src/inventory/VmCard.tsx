@@ -14,10 +14,9 @@ import { Drives } from "./Drives";
 import { HardwareFields } from "./HardwareFields";
 import { PowerSchedule } from "./PowerSchedule";
 import { ShutdownSettings, StopButtons, UnderWay } from "./Shutdown";
+import { bytesOf, gib, sizeRules } from "./sizes";
 
 type Vm = Schemas["Vm"];
-
-const gib = 1024 ** 3;
 
 /** One VM: its power, its devices and its size, all of which can be changed while it runs. */
 export function VmCard({ id, onClose }: { id: string; onClose: () => void }) {
@@ -272,14 +271,14 @@ function Devices({ vm, does, isBusy }: { vm: Vm; does: Does; isBusy: boolean }) 
                 "disk",
                 await client.POST("/vms/{vm}/disks", {
                   params: { path: { vm: vm.id } },
-                  body: { datastore, sizeBytes: diskGib * gib, readOnly: false },
+                  body: { datastore, sizeBytes: bytesOf(diskGib) },
                 }),
               ),
             )
           }
         >
-          <Form.Item name="diskGib" label={words.t("newVm.disk")}>
-            <InputNumber min={1} precision={0} />
+          <Form.Item name="diskGib" label={words.t("newVm.disk")} rules={sizeRules}>
+            <InputNumber />
           </Form.Item>
           <Form.Item name="datastore">
             <Select

@@ -15,8 +15,6 @@ import { SwitchDrawing } from "./SwitchDrawing";
 /** Without a definition, the switch is removed. */
 type Change = { name: string; definition?: Schemas["SwitchDefinition"] };
 
-const path = "/clusters/{cluster}/switches/{switch}";
-
 /** The distributed switches of a cluster. */
 export function NetworksPage() {
   return <PageOfCluster title={useWords().t("page.networks")} Content={Switches} />;
@@ -38,7 +36,12 @@ export function Switches({ cluster }: { cluster: string }) {
   const change = useMutation({
     mutationFn: async ({ name, definition: body }: Change) => {
       const params = { path: { cluster, switch: name } };
-      return unwrap("switch", await (body ? client.PUT(path, { params, body }) : client.DELETE(path, { params })));
+      return unwrap(
+        "switch",
+        await (body
+          ? client.PUT("/clusters/{cluster}/switches/{switch}", { params, body })
+          : client.DELETE("/clusters/{cluster}/switches/{switch}", { params })),
+      );
     },
     onSuccess: () => setEdited(undefined),
     onSettled: () => switches.refetch(),

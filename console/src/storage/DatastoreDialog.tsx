@@ -1,6 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Alert, Checkbox, Form, Input, InputNumber, Modal, Radio, Select } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
+import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
 
 type Datastore = Schemas["Datastore"];
@@ -34,28 +35,31 @@ const fieldsOf = {
 
 const required = [{ required: true }];
 
+const login = ({ username = "", password = "" }: Typed) =>
+  username || password ? { chap: { username, password } } : {};
+
+function place(typed: Typed) {
+  switch (typed.kind) {
+    case "ceph": {
+      const monitors = typed.monitors.split(/[\s,，]+/).filter(Boolean);
+      return { ceph: { monitors, pool: typed.pool, username: typed.cephUsername, key: typed.cephKey.trim() } };
+    }
+    case "san":
+      return { san: { wwid: typed.wwid.trim(), thin: typed.thin, reservations: typed.reservations ?? false } };
+    case "iscsi":
+      return { iscsi: { portal: typed.portal, target: typed.target, leaseLun: typed.leaseLun, ...login(typed) } };
+    case "directory":
+      return { sharedPath: { path: typed.path } };
+  }
+}
+
 async function save(store: Datastore | undefined, typed: Typed) {
-  const { name, cluster, path, portal, target, leaseLun, inFlightMillis, username = "", password = "" } = typed;
-  const login = username || password ? { chap: { username, password } } : {};
-  if (store) {
-    const params = { path: { datastore: store.id } };
-    return unwrap(
-      "datastore",
-      await client.PATCH("/datastores/{datastore}", { params, body: { inFlightMillis, ...login } }),
-    );
-  }
-  if (typed.kind === "ceph") {
-    const monitors = typed.monitors.split(/[\s,，]+/).filter(Boolean);
-    const ceph = { monitors, pool: typed.pool, username: typed.cephUsername, key: typed.cephKey.trim() };
-    return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, ceph } }));
-  }
-  if (typed.kind === "san") {
-    const san = { wwid: typed.wwid.trim(), thin: typed.thin, reservations: typed.reservations ?? false };
-    return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, san } }));
-  }
-  const location =
-    typed.kind === "iscsi" ? { iscsi: { portal, target, leaseLun, ...login } } : { sharedPath: { path } };
-  return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, ...location } }));
+  const { name, cluster, inFlightMillis } = typed;
+  if (!store)
+    return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, ...place(typed) } }));
+  const params = { path: { datastore: store.id } };
+  const body = { inFlightMillis, ...login(typed) };
+  return unwrap("datastore", await client.PATCH("/datastores/{datastore}", { params, body }));
 }
 
 /** Adds a datastore, or changes the given one. The hosts try the storage before the manager answers. */
@@ -127,7 +131,7 @@ function Location({ kind }: Pick<Typed, "kind">) {
   });
   return (
     <>
-      <Form.Item name="name" label={words.t("table.name")} rules={required}>
+      <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
         <Input />
       </Form.Item>
       <Form.Item name="cluster" label={words.t("page.cluster")}>

@@ -2,7 +2,8 @@ import { CloudDownloadOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Form, Input, Modal } from "antd";
 import { useState } from "react";
-import { client, type Schemas, unwrap } from "../api/client";
+import { client, unwrap } from "../api/client";
+import { nameRules, proposeName } from "../common/names";
 import { useWords } from "../common/Words";
 import { useDirectories, useVolumesChanged } from "./volumes";
 
@@ -22,7 +23,7 @@ export function FetchImage() {
   const fetching = useMutation({
     mutationFn: async (wanted: Wanted) => {
       const body = { ...wanted, datastore: directories.data?.[0]?.id ?? "", image: true };
-      unwrap("volume", await client.POST("/volumes", { body: body as Schemas["NewVolume"] }));
+      unwrap("volume", await client.POST("/volumes", { body }));
     },
     onSuccess: () => setOpen(false),
     onSettled: changed,
@@ -41,21 +42,31 @@ export function FetchImage() {
         title={words.t("volume.fetch")}
         okText={words.t("volume.fetchBegin")}
         confirmLoading={fetching.isPending}
-        onOk={async () => fetching.mutate(await form.validateFields())}
+        onOk={form.submit}
         onCancel={() => setOpen(false)}
       >
         {fetching.error ? <Alert type="error" showIcon message={fetching.error.message} /> : null}
         <Form
           form={form}
           layout="vertical"
+          onFinish={(wanted) => fetching.mutate(wanted)}
           onValuesChange={(now: Partial<Wanted>) => {
-            if (now.url !== undefined) form.setFieldValue("name", now.url.replace(/[?#].*/, "").replace(/.*\//, ""));
+            if (now.url !== undefined)
+              form.setFieldValue(
+                "name",
+                proposeName(
+                  now.url
+                    .replace(/[?#].*/, "")
+                    .replace(/.*\//, "")
+                    .replace(/%[0-9a-f]{2}/gi, " "),
+                ),
+              );
           }}
         >
           <Form.Item name="url" label={words.t("volume.url")} rules={[{ required: true, pattern: /^https?:\/\//i }]}>
             <Input placeholder="https://…" />
           </Form.Item>
-          <Form.Item name="name" label={words.t("table.name")} rules={[{ required: true }]}>
+          <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
             <Input />
           </Form.Item>
           <Form.Item name="sha256" label="SHA-256">

@@ -1,7 +1,8 @@
 import { UploadOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
-import { Button, Progress } from "antd";
+import { Alert, Button, Form, Input, Modal, Progress } from "antd";
 import { useRef, useState } from "react";
+import { nameRules, proposeName } from "../common/names";
 import { useWords } from "../common/Words";
 import { uploadImage, useDirectories, useVolumesChanged } from "./volumes";
 
@@ -12,8 +13,15 @@ export function UploadImage() {
   const changed = useVolumesChanged();
   const input = useRef<HTMLInputElement>(null);
   const [share, setShare] = useState(0);
+  const [chosen, setChosen] = useState<File>();
   const upload = useMutation({
-    mutationFn: (file: File) => uploadImage(file, directories.data?.[0]?.id ?? "", setShare),
+    mutationFn: ({ file, name }: { file: File; name: string }) => {
+      setChosen(undefined);
+      setShare(0);
+      return uploadImage(file, name, directories.data?.[0]?.id ?? "", setShare);
+    },
+    // The dialog comes back, so a name that is taken can be changed.
+    onError: (_, { file }) => setChosen(file),
     onSettled: changed,
   });
   const canUpload = (directories.data?.length ?? 0) > 0;
@@ -25,10 +33,10 @@ export function UploadImage() {
         accept=".iso,.qcow2,.img,.raw"
         hidden
         data-testid="image-file"
-        onChange={(chosen) => {
-          const file = chosen.target.files?.[0];
-          if (file) upload.mutate(file);
-          chosen.target.value = "";
+        onChange={(event) => {
+          upload.reset();
+          setChosen(event.target.files?.[0]);
+          event.target.value = "";
         }}
       />
       <Button
@@ -43,11 +51,54 @@ export function UploadImage() {
       {upload.isPending ? (
         <Progress aria-label={words.t("volume.upload")} type="circle" size={28} percent={Math.round(share * 100)} />
       ) : null}
-      {upload.error ? (
-        <span className="text-fault" role="alert">
-          {upload.error.message}
-        </span>
+      {chosen ? (
+        <NameDialog
+          file={chosen}
+          proposal={upload.variables?.name ?? proposeName(chosen.name)}
+          error={upload.error}
+          onName={(name) => upload.mutate({ file: chosen, name })}
+          onClose={() => setChosen(undefined)}
+        />
       ) : null}
     </span>
+  );
+}
+
+interface NameProps {
+  file: File;
+  proposal: string;
+  error: Error | null;
+  onName: (name: string) => void;
+  onClose: () => void;
+}
+
+function NameDialog({ file, proposal, error, onName, onClose }: NameProps) {
+  const words = useWords();
+  const [form] = Form.useForm<{ name: string }>();
+  const keepsIso = async (_: unknown, name: string) => {
+    if (/\.iso$/i.test(file.name) && !/\.iso$/i.test(name)) throw new Error(words.t("name.iso"));
+  };
+  return (
+    <Modal
+      open
+      title={words.t("volume.upload")}
+      okText={words.t("volume.uploadBegin")}
+      onOk={form.submit}
+      onCancel={onClose}
+    >
+      <p style={{ marginBottom: 16, overflowWrap: "anywhere" }}>{file.name}</p>
+      <Form
+        form={form}
+        name="upload"
+        layout="vertical"
+        initialValues={{ name: proposal }}
+        onFinish={({ name }) => onName(name)}
+      >
+        <Form.Item name="name" label={words.t("table.name")} rules={[...nameRules, { validator: keepsIso }]}>
+          <Input autoFocus />
+        </Form.Item>
+      </Form>
+      {error ? <Alert type="error" showIcon title={error.message} /> : null}
+    </Modal>
   );
 }

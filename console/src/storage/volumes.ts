@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useMay } from "../access/identity";
 import { ApiError, apiBase, client, type Schemas, unwrap } from "../api/client";
+import { preferences } from "../app/preferences";
 
 export type Volume = Schemas["Volume"];
 
@@ -51,15 +52,25 @@ export function useDirectories() {
 }
 
 /** Announces a disc, sends the file, and tells how much of it has been sent, from 0 to 1. */
-export async function uploadImage(file: File, datastore: string, onProgress: (share: number) => void): Promise<void> {
-  const body = { datastore, name: file.name, sizeBytes: file.size, image: true, upload: true };
-  const begun = unwrap("volume", await client.POST("/volumes", { body: body as Schemas["NewVolume"] }));
+export async function uploadImage(
+  file: File,
+  name: string,
+  datastore: string,
+  onProgress: (share: number) => void,
+): Promise<void> {
+  const body = { datastore, name, sizeBytes: file.size, image: true, upload: true };
+  const begun = unwrap("volume", await client.POST("/volumes", { body }));
   try {
     await send(`${apiBase}/volumes/${begun.id}/content`, file, onProgress);
   } catch (problem) {
-    await client.DELETE("/volumes/{volume}", { params: { path: { volume: begun.id } } });
+    await discard(begun.id);
     throw problem;
   }
+}
+
+/** Removes what a failed upload has left. The person is told of the upload's failure, not of this one's. */
+export async function discard(volume: string): Promise<void> {
+  await client.DELETE("/volumes/{volume}", { params: { path: { volume } } }).catch(() => undefined);
 }
 
 /** fetch() does not tell how much it has sent. */
@@ -73,6 +84,7 @@ export function send(
     const request = new XMLHttpRequest();
     request.open("PUT", path);
     request.setRequestHeader("Content-Type", "application/octet-stream");
+    request.setRequestHeader("Accept-Language", preferences().locale);
     request.responseType = "json";
     request.upload.onprogress = (sent) => onProgress(sent.loaded / Math.max(1, file.size));
     request.onload = () =>
