@@ -19,7 +19,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludes>
-            <exclude>**/Pair*Test.java</exclude><exclude>**/Installation*Test.java</exclude>
+            <exclude>**/Pair*Test.java</exclude><exclude>**/Installation*Test.java</exclude><exclude>**/ButtonsTest.java</exclude>
             <exclude>**/AgentServiceTest.java</exclude><exclude>**/HaEnableTest.java</exclude><exclude>**/InstalledPairTest.java</exclude>
           </excludes>
           <!-- The real java, inside a lab's own namespaces. -->
@@ -35,6 +35,16 @@
               <includes><include>**/Pair*Test.java</include></includes>
               <excludes combine.self="override"/>
               <environmentVariables><HOLDFAST_LAB_LOGS>lab-logs-pair</HOLDFAST_LAB_LOGS></environmentVariables>
+            </configuration>
+          </execution>
+          <!-- A lab with HTTPS and sign-in, whose settings the console's buttons change. -->
+          <execution>
+            <id>buttons</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <includes><include>**/ButtonsTest.java</include></includes>
+              <excludes combine.self="override"/>
+              <environmentVariables><HOLDFAST_LAB_LOGS>lab-logs-buttons</HOLDFAST_LAB_LOGS></environmentVariables>
             </configuration>
           </execution>
           <!-- Machines that people set up: no lab of hosts, so that it can run beside the first. -->

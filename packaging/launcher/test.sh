@@ -266,7 +266,7 @@ lab_tests() {
   # The runs of Surefire in lab/pom.xml, one at a time: on two cores a second lab makes managers late.
   run_surefire "$TEST_LOGS/lab-hosts.log" -pl lab surefire:test@default-test || failed=$((failed + 1))
   for name in "${!ASIDE[@]}"; do wait "${ASIDE[$name]}" || true; done
-  run_surefire "$TEST_LOGS/lab-management.log" -pl lab surefire:test@{installed,pair,installation} || failed=$((failed + 1))
+  run_surefire "$TEST_LOGS/lab-management.log" -pl lab surefire:test@{buttons,installed,pair,installation} || failed=$((failed + 1))
   count_reports lab
 }
 

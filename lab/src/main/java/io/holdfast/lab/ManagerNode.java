@@ -55,6 +55,11 @@ public final class ManagerNode implements Management {
         }
     }
 
+    /** The network namespace of its machine, for {@code nsenter}. */
+    synchronized Path network() {
+        return Path.of("/proc/" + machine.orElseThrow().pid() + "/ns/net");
+    }
+
     /** Its log. */
     @Override
     public Path log() {

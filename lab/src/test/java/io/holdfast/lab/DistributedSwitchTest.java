@@ -17,7 +17,7 @@ final class DistributedSwitchTest {
     private static final long LIMIT_MILLIS = 120_000;
 
     /** Starts the userspace datapath, and cables two more cards to the lab's business network. */
-    private static final String PREPARE = """
+    static final String PREPARE = """
             export PATH=/usr/sbin:/usr/bin:/sbin:/bin
             mkdir -p /run/openvswitch
             ovsdb-tool create /run/conf.db

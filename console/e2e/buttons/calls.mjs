@@ -1,0 +1,69 @@
+// The console's writing calls, read from its source, and the calls that the trials name.
+// As a program it is the cheap half of the check: exit code 1 when the two lists differ.
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import ts from "typescript";
+
+const source = join(import.meta.dirname, "../../src");
+export const trialFolder = join(import.meta.dirname, "trials");
+
+/** Calls that another test presses. */
+export const elsewhere = {
+  "SwitchOverButton POST /management/switch-over": "needs a pair: PairConsoleTest",
+};
+
+/** Files that send requests past the typed client, and what they send. */
+const untyped = {
+  client: [],
+  volumes: ["volumes PUT /volumes/{volume}/content"],
+  VsphereRules: ["VsphereRules PATCH /clusters/{cluster}/policy"],
+};
+
+export const advice = `Every call that writes needs a trial that presses its button. Add to a file in console/e2e/buttons/trials:
+    await person.press("FILE METHOD /path", person.button("key.of.its.text"));
+"FILE METHOD /path" is the name above. console/README.md says how to run one trial.`;
+
+function callsOf(path) {
+  const file = basename(path).replace(/\.tsx?$/, "");
+  const found = [...(untyped[file] ?? [])];
+  const tree = ts.createSourceFile(path, readFileSync(join(source, path), "utf8"), ts.ScriptTarget.Latest);
+  const visit = (node) => {
+    const callee = ts.isCallExpression(node) || ts.isNewExpression(node) ? node.expression.getText(tree) : "";
+    const [, method] = /\.(POST|PUT|PATCH|DELETE)$/.exec(callee) ?? [];
+    if (/^(window\.)?(fetch|XMLHttpRequest)$/.test(callee) && !untyped[file])
+      throw new Error(`${path} uses ${callee}. Use the typed client, or add the file to "untyped" in calls.mjs.`);
+    if (method) {
+      const [route, options] = node.arguments;
+      if (!ts.isStringLiteral(route)) throw new Error(`${path}: write the path of ${callee} into the call itself.`);
+      if (/\bas (any|never|Schemas)\b/.test(options?.getText(tree) ?? ""))
+        throw new Error(`${path}: a cast hides the request to ${route.text} from the type check.`);
+      const call = `${file} ${method} ${route.text}`;
+      const before = found.filter((one) => one.split(" #")[0] === call).length;
+      found.push(before ? `${call} #${before + 1}` : call);
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(tree);
+  return found;
+}
+
+/** Each as "FILE METHOD /path". A second call of that kind in a file ends in " #2". */
+export function writingCalls() {
+  return readdirSync(source, { recursive: true })
+    .filter((path) => /\.tsx?$/.test(path) && !/\.(test|d)\.tsx?$|^testing/.test(path))
+    .flatMap(callsOf);
+}
+
+if (import.meta.main) {
+  const trials = readdirSync(trialFolder).map((name) => readFileSync(join(trialFolder, name), "utf8"));
+  const named = [...trials.join().matchAll(/"(\w+ (?:POST|PUT|PATCH|DELETE) \/[^"]*)"/g)].map(([, call]) => call);
+  const tried = new Set([...named, ...Object.keys(elsewhere)]);
+  const calls = new Set(writingCalls());
+  for (const call of calls.difference(tried)) console.error(`No trial: "${call}"`);
+  for (const call of tried.difference(calls)) console.error(`A trial names a call that the console lacks: "${call}"`);
+  if (calls.symmetricDifference(tried).size > 0) {
+    console.error(advice);
+    process.exit(1);
+  }
+  console.log(`${calls.size} writing calls have a trial`);
+}

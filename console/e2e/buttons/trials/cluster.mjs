@@ -1,0 +1,102 @@
+import assert from "node:assert/strict";
+import { webServer } from "../servers.mjs";
+
+const cluster = "/clusters/default";
+
+export async function policy({ person, manager }) {
+  await person.open("/policy");
+  const row = person.page.locator('input[aria-label="ok-ok-fault"]');
+  await person.press("PolicyPage POST /clusters/{cluster}/policy/preview", () =>
+    person.choose(row, person.text("policy.keep")),
+  );
+  await person.press("PolicyPage PATCH /clusters/{cluster}/policy", person.button("policy.save"));
+  const { rows } = await manager.get(`${cluster}/policy`);
+  assert.equal(rows.find((one) => one.row === "ok-ok-fault").action, "keep");
+}
+
+export async function reserveAndWhatIf({ person, manager }) {
+  await person.open("/readiness");
+  await person.button("reserve.set").click();
+  await person.dialog().locator("label.ant-radio-button-wrapper", { hasText: "0" }).click();
+  await person.submit("ReserveForm PATCH /clusters/{cluster}");
+  assert.equal((await manager.get(cluster)).reserve.hosts, 0);
+
+  await person.open("/what-if");
+  await person.choose(person.field("whatIf.hosts", person.page), "host1");
+  await person.press("WhatIfPage POST /clusters/{cluster}/what-if/preview", person.button("whatIf.play"));
+  await person.sees(person.text("whatIf.unaffected"));
+}
+
+export async function drills({ person, manager }) {
+  await manager.addVm("volunteer");
+  await manager.patch("/vms/volunteer", { tags: ["allow-drill"] });
+  await manager.start("volunteer");
+  await person.open("/drills");
+  await person.choose(person.page.locator("#drill-target"), "volunteer");
+  await person.page.fill("#drill-first", new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 16));
+  await person.press("DrillsPage POST /clusters/{cluster}/drill-schedules", person.button("drill.schedule"));
+  await person.press("DrillsPage DELETE /clusters/{cluster}/drill-schedules/{schedule}", person.button("drill.remove"));
+  // A drill is refused until the cluster is well.
+  await manager.until(`${cluster}/drills/preview`, (answer) => answer.kind, { kind: "vm", target: "volunteer" });
+  await person.press("DrillsPage POST /clusters/{cluster}/drills/preview", person.button("drill.check"));
+  await person.submit("DrillsPage POST /clusters/{cluster}/drills");
+  const after = await manager.until(`${cluster}/drills`, (answer) => answer.drills[0].ended);
+  assert.deepEqual([after.drills[0].result, after.schedules], ["passed", []]);
+}
+
+export async function balancing({ person, manager }) {
+  const { cpuOvercommit, reserve } = await manager.get(cluster);
+  const { cpuCores } = (await manager.get("/hosts/host1")).capacity;
+  await manager.post("/hosts/host2/actions/maintenance", { enabled: true });
+  try {
+    for (const name of ["left", "right"]) {
+      await manager.addVm(name, { cpuCores });
+      await manager.start(name);
+    }
+  } finally {
+    await manager.post("/hosts/host2/actions/maintenance", { enabled: false });
+  }
+  // Now host1 has twice its cores in use. That outweighs the real load, which the lab's hosts share.
+  await manager.patch(cluster, { cpuOvercommit: 1, reserve: { hosts: 0 } });
+  await manager.until(`${cluster}/balance`, ({ moves }) => moves.length > 0);
+  await person.open("/balance");
+  await person.press("BalancePage POST /clusters/{cluster}/actions/balance", person.button("balance.apply").first());
+  await manager.until("/vms", ({ items }) => items.some((vm) => vm.host?.name === "host2" && vm.state === "running"));
+  await person.press("BalancePage PATCH /clusters/{cluster}", () => person.tick("balance.automatic"));
+  assert.equal((await manager.get(`${cluster}/balance`)).mode, "automatic");
+  await manager.patch(cluster, { balancing: "manual", cpuOvercommit, reserve });
+}
+
+export async function switches({ person, manager }) {
+  const put = "NetworksPage PUT /clusters/{cluster}/switches/{switch}";
+  const applied = () =>
+    manager.until(`${cluster}/switches`, ({ items }) => items[0].hosts.every(({ state }) => state === "applied"));
+  await person.open("/networks");
+  await person.button("networks.add").click();
+  await person.fill({ "table.name": "vms" });
+  await person.enter(person.field("networks.uplinks"), "nic1");
+  await person.submit(put);
+  await applied();
+  await person.button("networks.edit").click();
+  await person.button("networks.addPortGroup").click();
+  await person.fill({ "table.name": "office" }, person.dialog().locator(".net-row"));
+  await person.submit(put);
+  assert.equal((await applied()).items[0].definition.portGroups[0].name, "office");
+  const remove = person.confirmed(person.button("networks.remove"));
+  await person.press("NetworksPage DELETE /clusters/{cluster}/switches/{switch}", remove);
+  await manager.until(`${cluster}/switches`, ({ items }) => items.length === 0);
+}
+
+export async function notifications({ person, manager, scene }) {
+  using hook = await webServer(scene.address, () => "");
+  await person.open("/notifications");
+  await person.button("notifications.add").click();
+  await person.tick("notifications.webhook", person.dialog());
+  await person.fill({ "table.name": "chat", "notifications.url": hook.url });
+  await person.submit("ReceiverForm PUT /receivers/{receiver}");
+  await person.press("NotificationsPage POST /receivers/{receiver}/actions/test", person.button("notifications.test"));
+  await person.sees(person.text("notifications.tested"));
+  const remove = person.confirmed(person.button("notifications.remove"));
+  await person.press("NotificationsPage DELETE /receivers/{receiver}", remove);
+  assert.deepEqual((await manager.get("/receivers")).items, []);
+}

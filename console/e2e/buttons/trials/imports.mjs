@@ -1,0 +1,72 @@
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { bootable } from "../manager.mjs";
+import { vCenter } from "../servers.mjs";
+
+const disk = bootable(Buffer.alloc(1 << 20));
+
+function damagedOva(folder) {
+  const files = {
+    "vm.ovf": `<Envelope><File id="f" href="vm.raw"/><Disk diskId="d" fileRef="f"/><VirtualSystem id="damaged">
+      <Item><ResourceType>17</ResourceType><HostResource>/disk/d</HostResource></Item></VirtualSystem></Envelope>`,
+    "vm.mf": `SHA256(vm.raw)= ${"0".repeat(64)}\n`,
+    "vm.raw": disk,
+  };
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+  execFileSync("tar", ["-cf", "vm.ova", ...Object.keys(files)], { cwd: folder });
+  return join(folder, "vm.ova");
+}
+
+export async function importFiles({ person, manager }) {
+  await person.open("/vms/import");
+  const take = (file) => person.page.setInputFiles('input[type="file"]', file);
+  const begin = person.button("imports.title");
+  await take({ name: "old mail.raw", mimeType: "", buffer: disk });
+  await person.press(["FileImport POST /volumes", "FileImport POST /vms"], begin);
+  await person.sees(`${person.text("imports.done")} old-mail`);
+  assert.equal((await manager.get("/vms/old-mail")).disks.length, 1);
+
+  // The hosts' virt-v2v is a stand-in that never ends.
+  await take({ name: "slow.raw", mimeType: "", buffer: disk });
+  await person.tick("imports.drivers");
+  await person.press(["FileImport POST /imports/drivers/preview", "FileImport POST /imports/uploaded"], begin);
+  const cancel = person.button("imports.cancel", person.row("slow"));
+  await person.press("VsphereVms POST /imports/{import}/actions/cancel", cancel);
+  await manager.until("/imports/slow", ({ state }) => state === "cancelled");
+
+  await take(damagedOva(manager.directory("ova")));
+  await person.press("volumes DELETE /volumes/{volume}", begin);
+  await person.sees(person.text("imports.damaged"));
+  await manager.gone("/volumes/damaged-disk0");
+}
+
+export async function importFromVsphere({ person, manager }) {
+  using source = await vCenter();
+  const { page } = person;
+  await person.open("/vms/import");
+  await person.tab("imports.vsphere");
+  const login = {
+    "imports.server": source.address,
+    "imports.user": source.user,
+    "imports.password": source.password,
+    "imports.thumbprint": source.thumbprint,
+  };
+  await person.fill(login, page);
+  await person.press("ImportPage POST /vsphere/vms/preview", person.button("imports.connect"));
+  const choice = page.locator(`input[aria-label="${person.text("imports.source")}"]`);
+  await person.press("VsphereVms POST /vsphere/vms/preview", () => person.choose(choice, "old shop"));
+  await person.choose(person.field("imports.card", page, { name: "DC0_DVPG0" }), "business");
+  await person.press("VsphereVms POST /imports", person.button("imports.title"));
+  await manager.until("/imports/old-shop", ({ state }) => state === "done");
+
+  await person.tab("imports.rules");
+  await person.enter(person.field("imports.names", page), "DC0_C0_RP0_VM0=old-shop");
+  await person.press("VsphereRules POST /vsphere/rules/preview", person.button("imports.compare"));
+  await person.press("VsphereRules PATCH /clusters/{cluster}/policy", person.confirmed(person.button("imports.apply")));
+  await person.button("imports.apply").waitFor();
+  await manager.until("/vms/old-shop", (vm) => JSON.stringify(vm).includes('"priority":"highest"'));
+  assert.deepEqual(await page.locator(".ant-tabs td .text-fault:not(:empty)").allTextContents(), []);
+  await manager.patch("/clusters/default/policy", { actions: { "fault-ok-ok": "keep" } });
+}

@@ -1,0 +1,50 @@
+import assert from "node:assert/strict";
+import { webServer } from "../servers.mjs";
+
+const disc = Buffer.alloc(1 << 20, "disc");
+
+export async function datastores({ person, manager, scene }) {
+  await person.open("/datastores");
+  await person.button("datastores.add").click();
+  await person.tick("datastores.directory", person.dialog());
+  await person.fill({ "table.name": "files", "datastores.path": manager.directory("nas") });
+  await person.ok();
+  // The manager refuses in the console's language, not in the browser's.
+  await person.sees({ en: "is taken", zh: "已被占用" }[scene.locale], person.dialog());
+  await person.picture("datastore");
+  await person.fill({ "table.name": "nas" });
+  await person.submit("DatastoreDialog POST /datastores");
+  await manager.datastoreIsReady("nas");
+  await person.button("datastores.change", person.row("nas")).click();
+  await person.fill({ "datastores.inFlight": 1500 });
+  await person.submit("DatastoreDialog PATCH /datastores/{datastore}");
+  assert.equal((await manager.get("/datastores/nas")).inFlightMillis, 1500);
+}
+
+export async function images({ person, manager, scene }) {
+  await person.open("/volumes");
+  const chooser = person.page.waitForEvent("filechooser");
+  await Promise.all([chooser, person.button("volume.upload").click()]);
+  await (await chooser).setFiles({ name: "Rescue CD (x64) 2026.iso", mimeType: "", buffer: disc });
+  const name = await person.field("table.name").inputValue();
+  assert.equal(name, "Rescue-CD-x64-2026.iso");
+  await person.picture("upload");
+  await person.submit(["volumes POST /volumes", "volumes PUT /volumes/{volume}/content"]);
+  const { file } = await manager.volumeIsReady(name);
+
+  using web = await webServer(scene.address, () => disc);
+  await person.button("volume.fetch").click();
+  await person.fill({ "volume.url": `${web.url}/net%20install.iso` });
+  await person.submit("FetchImage POST /volumes");
+  await manager.volumeIsReady("net-install.iso");
+  const remove = person.labelled(`${person.text("volume.delete")} net-install.iso`);
+  await person.press("VolumesPage DELETE /volumes/{volume}", person.confirmed(remove));
+  await manager.gone("/volumes/net-install.iso");
+
+  await manager.addVm("player", { hardware: { drive: true } });
+  await person.open("/vms");
+  await person.page.getByText("player", { exact: true }).click();
+  const drive = person.field("hardware.cdrom", person.page);
+  await person.press("Drives POST /vms/{vm}/actions/disc", () => person.choose(drive, name));
+  await manager.until("/vms/player", (vm) => vm.hardware.disc?.volume === file);
+}
