@@ -25,8 +25,15 @@ export async function power({ person, manager }) {
   await person.press("VmCard POST /vms/{vm}/actions/start", person.button("vmCard.start", card));
   await manager.vmIs("lamp", "running");
   await person.press("VmCard POST /vms/{vm}/actions/reset", person.confirmed(person.button("vmCard.reset", card)));
-  await person.press("VmCard POST /vms/{vm}/actions/stop", person.button("vmCard.stop", card));
-  await manager.until("/vms/lamp", (vm) => vm.state !== "running");
+  const stop = "Shutdown POST /vms/{vm}/actions/stop";
+  await person.press(stop, person.confirmed(person.button("vmCard.stop", card)));
+  // Without a system, the guest does not react.
+  await person.sees(person.text("shutdown.waits"));
+  await person.press(stop, person.confirmed(person.button("shutdown.powerOff", card)));
+  await manager.vmIs("lamp", "stopped");
+  await person.fill({ "shutdown.grace": 300 }, card);
+  await person.press("Shutdown PATCH /vms/{vm}", person.button("shutdown.save", card));
+  assert.equal((await manager.get("/vms/lamp")).shutdownGraceMillis, 300_000);
 }
 
 export async function screens({ person, manager }) {
