@@ -1,5 +1,6 @@
 package io.holdfast.agent;
 
+import io.holdfast.agent.state.StateFormat;
 import io.holdfast.agent.system.LibC;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,9 @@ public final class AgentMain {
                 TrainingRun.run();
                 System.exit(0);
             }
-            Agent agent = new Agent(AgentConfiguration.read(Path.of(arguments[0])));
+            AgentConfiguration configuration = AgentConfiguration.read(Path.of(arguments[0]));
+            StateFormat.claim(configuration.stateDirectory());
+            Agent agent = new Agent(configuration);
             agent.start();
             Runtime.getRuntime()
                     .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(agent::stop));

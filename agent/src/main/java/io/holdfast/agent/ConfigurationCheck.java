@@ -1,6 +1,7 @@
 package io.holdfast.agent;
 
 import io.holdfast.agent.state.DurableFile;
+import io.holdfast.agent.state.StateFormat;
 import io.holdfast.agent.system.HostProcesses;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,6 +70,11 @@ final class ConfigurationCheck {
             arbiter(configuration.arbiterProgram());
             present(AgentConfiguration.BOOT_ID_FILE, configuration.bootIdFile().toString());
             folder(AgentConfiguration.STATE_DIRECTORY, configuration.stateDirectory());
+            StateFormat.refusal(configuration.stateDirectory())
+                    .ifPresent(why -> keys.wrong(
+                            AgentConfiguration.STATE_DIRECTORY,
+                            configuration.stateDirectory().toString(),
+                            "where " + why));
             folder(AgentConfiguration.RUN_DIRECTORY, configuration.runDirectory());
             if (keys.given(AgentConfiguration.RUN_DIRECTORY)
                     && !IN_MEMORY.contains(Files.getFileStore(existing(configuration.runDirectory()))

@@ -140,7 +140,7 @@ public final class ManagerMain {
     private static Manager single(ManagerSettings settings, Consumer<Manager.End> end, AutoCloseable lock)
             throws IOException, GeneralSecurityException {
         Database database = database(settings);
-        database.migrate();
+        database.migrateKeepingCopy(settings.state());
         return new Manager(settings, world(settings, database, end, null, lock));
     }
 
@@ -158,7 +158,7 @@ public final class ManagerMain {
                 new SqlLeadershipStore(database, ROW_LIMIT),
                 replicated.terms(),
                 new BootClock(),
-                database::migrate,
+                () -> database.migrateKeepingCopy(settings.state()),
                 supervisor);
         return new Manager(settings, world(settings, database, end, pair, () -> {
             supervisor.close();

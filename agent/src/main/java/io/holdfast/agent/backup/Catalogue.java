@@ -45,6 +45,9 @@ final class Catalogue {
     static final String LAYER = "holdfast-layer";
     static final String MANIFEST_FILE = "vm.json";
     static final String LAYER_FILE = "layer.tar";
+    /** Of manifest and layers, in the manifest's tag {@code format}. Those of release 0.1.0 have no such tag. */
+    private static final String FORMAT = "1";
+
     private static final int NAME_DIGITS = 24;
     private static final int LARGEST_MANIFEST = 2 << 20;
     private static final String SIGNATURE = "signature";
@@ -82,6 +85,9 @@ final class Catalogue {
     private final Restic restic;
     private final List<Entry> entries = new ArrayList<>();
     private final Map<String, StoredLayer> layers = new HashMap<>();
+
+    /** Manifests in a format that this version does not know. */
+    private final Set<String> newer = new HashSet<>();
 
     private Catalogue(Restic restic) {
         this.restic = restic;
@@ -172,6 +178,9 @@ final class Catalogue {
         String id = snapshot.get("id").getAsString().substring(0, NAME_DIGITS);
         try {
             if (tags.containsKey(MANIFEST)) {
+                if (!tags.getOrDefault("format", FORMAT).equals(FORMAT)) {
+                    newer.add(id);
+                }
                 entries.add(entry(id, tags));
             } else {
                 Instant begun =
@@ -252,6 +261,7 @@ final class Catalogue {
     private static List<String> manifestTags(StoredBackup backup, Map<String, List<String>> chains) {
         List<String> tags = new ArrayList<>(List.of(
                 MANIFEST,
+                "format=" + FORMAT,
                 "backup=" + backup.getBackupId(),
                 vmTag(backup),
                 "name=" + backup.getVmName(),
@@ -324,6 +334,9 @@ final class Catalogue {
         if (found.stream().map(Entry::references).distinct().count() != 1) {
             throw new IOException(
                     "the repository has " + (found.isEmpty() ? "no" : "more than one") + " backup " + reference);
+        }
+        if (newer.contains(found.getFirst().snapshot())) {
+            throw new IOException("a newer version of Holdfast made backup " + reference + "; upgrade this host");
         }
         return found.getFirst();
     }
@@ -417,7 +430,12 @@ final class Catalogue {
     }
 
     private void select(
-            Set<String> references, Predicate<StoredLayer> orphan, Set<String> manifests, Set<String> unused) {
+            Set<String> references, Predicate<StoredLayer> orphan, Set<String> manifests, Set<String> unused)
+            throws IOException {
+        // Its layers might seem unused.
+        if (!newer.isEmpty()) {
+            throw new IOException("the repository holds backups of a newer version of Holdfast; upgrade this host");
+        }
         Set<String> needed = new HashSet<>();
         Set<String> freed = new HashSet<>();
         for (Entry entry : entries) {

@@ -117,7 +117,7 @@ public final class Backups {
         }
         cleanUp();
         Path mark = server.file(MADE);
-        FileTime before = Files.exists(mark) ? Files.getLastModifiedTime(mark) : FileTime.fromMillis(0);
+        FileTime before = Files.exists(mark) ? Files.getLastModifiedTime(mark) : null;
         Path work = Files.createTempDirectory(server.file(STATE), WORK);
         boolean whole = false;
         try {
@@ -128,7 +128,9 @@ public final class Backups {
             return made;
         } finally {
             // The manager's part alone, which sets the mark, is no backup.
-            if (!whole && Files.exists(mark)) {
+            if (!whole && before == null) {
+                Files.deleteIfExists(mark);
+            } else if (!whole && Files.exists(mark)) {
                 Files.setLastModifiedTime(mark, before);
             }
             delete(work);
@@ -296,7 +298,18 @@ public final class Backups {
         if (!Files.exists(opened.resolve("holdfast.db")) || !Files.exists(opened.resolve("pki"))) {
             throw new BackupFailure("backup.foreign", backup);
         }
+        int schema = schema(opened.resolve("SCHEMA"));
+        int known = schema(server.file("/usr/lib/holdfast/SCHEMA"));
+        if (schema > known) {
+            throw new BackupFailure("backup.newer", backup, schema, known);
+        }
+        Files.deleteIfExists(opened.resolve("SCHEMA"));
         return opened;
+    }
+
+    /** 0 for a backup of release 0.1.0, which names none. */
+    private static int schema(Path file) throws IOException {
+        return Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) : 0;
     }
 
     private void manager() throws BackupFailure {

@@ -1,8 +1,5 @@
 package io.holdfast.manager.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.holdfast.core.Change;
 import io.holdfast.core.Request;
@@ -12,18 +9,16 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.Disk;
-import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.inventory.Volume;
 import io.holdfast.core.placement.Placement;
-import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.store.VmCopyJson;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.VmCopy;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +35,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class VmCopies {
     private static final Logger LOG = LoggerFactory.getLogger(VmCopies.class);
-    private static final RecordJson JSON = new RecordJson();
-    private static final ObjectMapper TREES = new ObjectMapper();
 
     private final AgentLink link;
     private final DatastoreProbe hosts;
     private final SecretBox box;
+    private final VmCopyJson json = new VmCopyJson();
     /** In order, and never on the thread that decides. */
     private final Executor sender = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("vm-copies").factory());
@@ -77,7 +71,7 @@ public final class VmCopies {
         List<Volume> volumes = state.volumes().values().stream()
                 .filter(volume -> files.contains(volume.file()))
                 .toList();
-        String sealed = box.seal(JSON.write(new Request.AdoptRuns.Forgotten(vm, volumes)));
+        String sealed = box.seal(json.write(new Request.AdoptRuns.Forgotten(vm, volumes)));
         link.send(
                 placement.host().value(),
                 ManagerMessage.newBuilder()
@@ -87,7 +81,7 @@ public final class VmCopies {
 
     /** Asks for each VM that a host reports. Blocks. A VM without a readable copy is left out. */
     public List<Request.AdoptRuns.Forgotten> fetch(State state) {
-        List<Request.AdoptRuns.Forgotten> found = new ArrayList<>();
+        List<String> found = new ArrayList<>();
         for (Host host : state.hosts().values()) {
             HostHealth health = state.health().get(host.id());
             Report report = health != null && health.reporting() ? health.report() : null;
@@ -97,31 +91,20 @@ public final class VmCopies {
                 }
             }
         }
-        return found;
+        return json.read(found);
     }
 
-    private Optional<Request.AdoptRuns.Forgotten> fetch(State state, Host host, VmId vm) {
+    private Optional<String> fetch(State state, Host host, VmId vm) {
         if (!(hosts.work(state, host, Command.newBuilder().setReadVmCopy(vm.value()))
                 instanceof DatastoreProbe.Work.Done done)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(read(box.open(done.result().getToken().toStringUtf8())))
-                    .filter(copy -> copy.vm().id().equals(vm));
-        } catch (IOException | RuntimeException unreadable) {
-            LOG.warn("The copy of VM {} on host {} is damaged, or of another version", vm, host.name(), unreadable);
+            return Optional.of(box.open(done.result().getToken().toStringUtf8()))
+                    .filter(copy -> json.vmOf(copy).equals(vm));
+        } catch (RuntimeException unreadable) {
+            LOG.warn("The copy of VM {} on host {} is damaged", vm, host.name(), unreadable);
             return Optional.empty();
         }
-    }
-
-    /** No migration reaches the copies on hosts, so what an older version has left out is added here. */
-    static Request.AdoptRuns.Forgotten read(String text) throws IOException {
-        JsonNode copy = TREES.readTree(text);
-        if (copy.path("vm") instanceof ObjectNode vm && !vm.has("shutdown") && vm.path("ha") instanceof ObjectNode ha) {
-            vm.putNull("shutdown");
-            ha.put("shutdownGraceMillis", HaSettings.DEFAULT.shutdownGraceMillis())
-                    .put("mayPowerOff", HaSettings.DEFAULT.mayPowerOff());
-        }
-        return JSON.read(copy.toString(), Request.AdoptRuns.Forgotten.class);
     }
 }

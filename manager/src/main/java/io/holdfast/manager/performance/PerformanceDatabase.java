@@ -25,6 +25,9 @@ import org.sqlite.SQLiteConfig;
  * <p>The file is opened for each use, so a damaged one can be deleted while the manager runs.
  */
 final class PerformanceDatabase {
+    /** Release 0.1.0 has left 0 in its place, and the same tables. */
+    private static final int FORMAT = 1;
+
     /** The slot comes first in the key: the rows that one minute changes then lie on a few pages. */
     private static final String TABLES = """
             CREATE TABLE IF NOT EXISTS subject (number INTEGER PRIMARY KEY, id TEXT NOT NULL UNIQUE);
@@ -61,7 +64,18 @@ final class PerformanceDatabase {
         Connection connection = new SQLiteConfig().createConnection("jdbc:sqlite:" + file);
         try (Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
+            int found;
+            try (ResultSet version = statement.executeQuery("PRAGMA user_version")) {
+                found = version.next() ? version.getInt(1) : 0;
+            }
+            if (found > FORMAT) {
+                throw new SQLException("a newer version wrote it, in format " + found
+                        + "; install that version again, or delete the file and begin a new history");
+            }
             statement.executeUpdate(TABLES);
+            if (found < FORMAT) {
+                statement.executeUpdate("PRAGMA user_version = " + FORMAT);
+            }
             return connection;
         } catch (SQLException failure) {
             connection.close();

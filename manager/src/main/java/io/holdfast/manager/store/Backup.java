@@ -59,6 +59,8 @@ public final class Backup {
             copyEmbedded(database, copy);
         }
         Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
+        // A restore reads it before it replaces anything.
+        Files.writeString(folder.resolve("SCHEMA"), database.storedSchema() + "\n");
         Files.createDirectory(folder.resolve("pki"), ownFolder);
         for (Path file : list(keys)) {
             // A sealed key is copied open, for the backup must work on another machine.
@@ -91,7 +93,7 @@ public final class Backup {
     }
 
     /** All of one instant, and no manager waits for it. */
-    private static void copyEmbedded(Database from, Path to) throws SQLException {
+    static void copyEmbedded(Database from, Path to) throws SQLException {
         try (Connection connection = from.open(ANSWER_LIMIT);
                 PreparedStatement vacuum = connection.prepareStatement("vacuum into ?")) {
             vacuum.setString(1, to.toAbsolutePath().toString());

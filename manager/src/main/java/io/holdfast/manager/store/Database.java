@@ -5,15 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Properties;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jooq.SQLDialect;
 import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.MariaDbDataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 
@@ -26,11 +30,13 @@ import org.sqlite.SQLiteDataSource;
  */
 public final class Database {
     /** The version of the schema that this program knows: the highest among its migrations. */
-    public static final int SCHEMA_VERSION = 39;
+    public static final int SCHEMA_VERSION = 40;
 
     /** Names that differ only in case or in blanks at the end are different names, as in SQLite. */
     static final String COLLATION = "utf8mb4_nopad_bin";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+    private static final String HISTORY = "flyway_schema_history";
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
     /** Migrations of a large database take long; nothing waits for them but the start. */
     private static final Duration MIGRATION_LIMIT = Duration.ofMinutes(10);
@@ -104,7 +110,7 @@ public final class Database {
 
     /** Brings the schema up to date. One manager at a time: for the pair it runs under the leadership lease. */
     public void migrate() {
-        flyway().migrate();
+        flyway().load().migrate();
         try (Session session = new Session(this, MIGRATION_LIMIT)) {
             session.transaction(write -> {
                 VolumeOwners.fill(write, new RecordJson());
@@ -113,12 +119,56 @@ public final class Database {
         }
     }
 
-    private Flyway flyway() {
+    /**
+     * The same for a database in use: one of an older schema is first copied into the folder.
+     *
+     * @throws StorageException the schema is newer than this program's, or there is no copy; nothing was changed
+     */
+    public void migrateKeepingCopy(Path folder) {
+        int present = storedSchema();
+        if (present > SCHEMA_VERSION) {
+            throw new StorageException("The database has schema " + present + ", and this version reads up to "
+                    + SCHEMA_VERSION + ": install the newer version again, or see \"Go back\" in: holdfast help upgrade");
+        }
+        if (present > 0 && present < SCHEMA_VERSION) {
+            try {
+                LOG.info("The database of schema {} is kept as {}", present, MigrationCopy.make(this, present, folder));
+            } catch (IOException | SQLException failure) {
+                throw new StorageException(
+                        "The database can't be copied into " + folder + " before its migration, and stays as it is: "
+                                + failure.getMessage() + ". Make room there",
+                        failure);
+            }
+        }
+        migrate();
+    }
+
+    /** 0: the database is empty. A migration that failed counts, so that no half-changed copy replaces a whole one. */
+    int storedSchema() {
+        try (Connection connection = open(MIGRATION_LIMIT);
+                ResultSet history = connection.getMetaData().getTables(connection.getCatalog(), null, HISTORY, null);
+                Statement statement = connection.createStatement()) {
+            if (!history.next()) {
+                return 0;
+            }
+            try (ResultSet highest = statement.executeQuery("select max(version + 0) from " + HISTORY)) {
+                return highest.next() ? highest.getInt(1) : 0;
+            }
+        } catch (SQLException failure) {
+            throw new StorageException("The database does not tell its schema", failure);
+        }
+    }
+
+    /** For an empty or older database. */
+    void migrateTo(int schema) {
+        flyway().target(schema + "?").load().migrate();
+    }
+
+    private FluentConfiguration flyway() {
         try {
             return Flyway.configure()
                     .dataSource(source.within(MIGRATION_LIMIT))
-                    .locations("classpath:io/holdfast/manager/migrations")
-                    .load();
+                    .locations("classpath:io/holdfast/manager/migrations");
         } catch (SQLException failure) {
             throw new StorageException("The database can't be reached to bring its schema up to date", failure);
         }

@@ -5,6 +5,10 @@ package io.holdfast.manager.store;
  * section 2).
  */
 public class StorageException extends RuntimeException {
+    public StorageException(String message) {
+        super(message);
+    }
+
     public StorageException(String message, Throwable cause) {
         super(message, cause);
     }
