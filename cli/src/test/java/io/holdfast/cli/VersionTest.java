@@ -3,11 +3,14 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +39,27 @@ class VersionTest {
         assertThat(Files.readAllLines(ROOT.resolve("CHANGELOG.md")).stream().filter(line -> line.startsWith("## ")))
                 .first()
                 .isEqualTo("## " + release());
+    }
+
+    @Test
+    void aFormatOrInterfaceChangesOnlyWithAHigherVersion() throws Exception {
+        String present = sh("\"$ROOT/compatibility/formats.sh\" \"$ROOT\"");
+        List<Path> releases;
+        try (Stream<Path> folders = Files.list(ROOT.resolve("compatibility/releases"))) {
+            releases = folders.toList();
+        }
+
+        assertThat(present.lines()).as("places that define a format").hasSizeGreaterThan(10);
+        assertThat(releases).isNotEmpty();
+        for (Path released : releases) {
+            Version then =
+                    Version.parse(Files.readString(released.resolve("VERSION")).strip());
+            if (!Files.readString(released.resolve("formats.sha256")).strip().equals(present)) {
+                assertThat(Version.parse(release()))
+                        .as("formats differ from those of %s: packaging/version.sh --set NEW", released.getFileName())
+                        .isGreaterThan(then);
+            }
+        }
     }
 
     @Test

@@ -15,8 +15,16 @@ import org.yaml.snakeyaml.Yaml;
 final class ApiDocument {
     private static final List<String> METHODS = List.of("get", "post", "patch", "delete", "put");
 
-    private final Map<String, Object> document =
-            new Yaml().load(ApiDocument.class.getResourceAsStream("/openapi.yaml"));
+    private final Map<String, Object> document;
+
+    ApiDocument() {
+        document = new Yaml().load(ApiDocument.class.getResourceAsStream("/openapi.yaml"));
+    }
+
+    /** Another one, such as that of a release. */
+    ApiDocument(String text) {
+        document = new Yaml().load(text);
+    }
 
     /**
      * One operation.

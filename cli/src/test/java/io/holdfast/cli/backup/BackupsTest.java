@@ -7,6 +7,7 @@ import io.holdfast.cli.setup.FakeServer;
 import io.holdfast.cli.setup.Server;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -107,6 +108,42 @@ class BackupsTest {
     }
 
     @Test
+    void backupOfANewerVersionChangesNothing() throws Exception {
+        Path program = root.resolve("usr/lib/holdfast/bin/holdfast-manager");
+        Files.writeString(program, Files.readString(program) + "echo 41 >\"$2/SCHEMA\"\n");
+        Path backup = scheduled();
+        systemd.clear();
+
+        Files.writeString(root.resolve("usr/lib/holdfast/SCHEMA"), "40\n");
+        assertThatThrownBy(() -> at(MONDAY).restore(backup, "", true))
+                .isInstanceOfSatisfying(
+                        BackupFailure.class,
+                        refused -> assertThat(refused.key()).isEqualTo("backup.newer"));
+        assertThat(systemd).isEmpty();
+
+        Files.writeString(root.resolve("usr/lib/holdfast/SCHEMA"), "41\n");
+        at(MONDAY).restore(backup, "", true);
+        assertThat(state.resolve("SCHEMA")).doesNotExist();
+    }
+
+    /** The manager's own tests open the database in it. */
+    @Test
+    void backupOfEachReleaseIsRestored() throws Exception {
+        List<Path> backups;
+        try (var files = Files.walk(Path.of("../compatibility/releases"))) {
+            backups = files.filter(file -> file.endsWith("manager-backup.tar.gpg")).toList();
+        }
+        assertThat(backups).isNotEmpty();
+        Files.writeString(root.resolve("usr/lib/holdfast/SCHEMA"), "999\n");
+        for (Path backup : backups) {
+            at(MONDAY.plusSeconds(backups.indexOf(backup))).restore(backup, "MADEX-UPXXX-KEYXX-FORXX-TESTS", true);
+
+            assertThat(state.resolve("holdfast.db")).content(StandardCharsets.ISO_8859_1).startsWith("SQLite format 3");
+            assertThat(state.resolve("pki/secrets.key")).isNotEmptyFile();
+        }
+    }
+
+    @Test
     void wrongKeyChangesNothing() throws Exception {
         Path backup = scheduled();
         systemd.clear();
@@ -166,8 +203,7 @@ class BackupsTest {
         at(MONDAY).schedule(new BackupPlan(folder, 2));
         Files.writeString(root.resolve("etc/holdfast/backup.key"), "");
         assertThatThrownBy(() -> at(MONDAY).create()).isInstanceOf(BackupFailure.class);
-        assertThat(Files.getLastModifiedTime(state.resolve("last-backup")).toMillis())
-                .isZero();
+        assertThat(state.resolve("last-backup")).doesNotExist();
         assertThat(Backups.in(folder)).isEmpty();
     }
 }

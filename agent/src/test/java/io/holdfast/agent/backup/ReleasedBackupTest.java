@@ -1,0 +1,79 @@
+package io.holdfast.agent.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.agent.testing.Releases;
+import io.holdfast.protocol.agent.PruneBackups;
+import io.holdfast.protocol.agent.RepositoryAccess;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A full and an incremental backup that each release has really made give the disk back. With the real restic. */
+class ReleasedBackupTest {
+    @TempDir
+    private Path folder = Path.of("");
+
+    static List<Path> repositories() throws IOException {
+        return Releases.archives("vm-backup.tar.gz");
+    }
+
+    private Restic open(Path archive, Job job) throws Exception {
+        RepositoryAccess access = RepositoryAccess.newBuilder()
+                .setLocation(Releases.unpack(archive, folder).resolve("repository").toString())
+                .setPassword("a made-up password")
+                .build();
+        return new Restic(access, job, folder.resolve("cache"));
+    }
+
+    private static Catalogue.Entry latest(Catalogue catalogue) {
+        return catalogue.entries().stream()
+                .max(Comparator.comparingLong(entry -> entry.backup().getTakenWallMillis()))
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @MethodSource("repositories")
+    void theDiskComesBackByteForByte(Path archive) throws Exception {
+        Job job = new Job(folder);
+        Restic restic = open(archive, job);
+        String id = latest(Catalogue.read(restic, Catalogue.MANIFEST)).backup().getBackupId();
+        Catalogue catalogue = Catalogue.around(restic, id);
+        Catalogue.Entry entry = catalogue.findWhole(id, "disk0");
+        byte[] disk = new byte[(int) entry.sizeOf("disk0")];
+
+        catalogue.restore(
+                entry,
+                "disk0",
+                (data, offset) -> MemorySegment.ofArray(disk).asSlice(offset).copyFrom(data),
+                job);
+
+        assertThat(entry.layersOf("disk0")).hasSize(2);
+        assertThat(Sha256.of(new ByteArrayInputStream(disk)))
+                .isEqualTo(Files.readString(folder.resolve("disk.sha256")).strip());
+        assertThat(catalogue.manifest(entry).get("memoryBytes").getAsLong()).isEqualTo(64 << 20);
+    }
+
+    @Test
+    void aBackupOfANewerVersionIsNeitherRestoredNorPruned() throws Exception {
+        Job job = new Job(folder);
+        Restic restic = open(repositories().getFirst(), job);
+        restic.run(List.of("tag", "--add", "format=2", "--tag", Catalogue.MANIFEST));
+        Catalogue catalogue = Catalogue.read(restic, Catalogue.MANIFEST);
+
+        assertThatThrownBy(() -> catalogue.find(latest(catalogue).backup().getBackupId()))
+                .hasMessageContaining("a newer version of Holdfast made");
+        assertThatThrownBy(() -> Catalogue.prune(restic, job, PruneBackups.getDefaultInstance(), Instant.now()))
+                .hasMessageContaining("backups of a newer version");
+    }
+}
