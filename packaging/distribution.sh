@@ -58,7 +58,7 @@ cache() {
 
 [ -x "${JAVA_HOME:-}/bin/jlink" ] || fail "JAVA_HOME must name a JDK 25"
 rm -rf "$tree" "$tree.tar.gz"
-[ -n "${2:-}" ] || rm -rf "$out/holdfast-$built"+*
+[[ $version != "$built"+* ]] || rm -rf "$out/holdfast-$built"+*
 mkdir -p "$tree"/{bin,lib,systemd,doc} "$kept"
 exec {lock}>"$kept/lock"
 flock "$lock"

@@ -145,10 +145,11 @@ command_package() {
   build_console
   build cli manager supervisor agent
   mkdir -p "$out"
-  watched "archive" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/distribution.sh" "$out" || exit "$EXIT_FAILED"
-  say "$out/holdfast-$(build_version).tar.gz"
+  BUILD_VERSION=$("$HOLDFAST_HOME/packaging/version.sh")
+  watched "archive" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/distribution.sh" "$out" "$BUILD_VERSION" || exit "$EXIT_FAILED"
+  say "$out/holdfast-$BUILD_VERSION.tar.gz"
   [ "${1:-}" != --archive-only ] || return 0
-  watched "Debian packages" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/debian.sh" "$out" || exit "$EXIT_FAILED"
+  watched "Debian packages" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/debian.sh" "$out" "$BUILD_VERSION" || exit "$EXIT_FAILED"
   say "$out/packages: take this folder to your servers (docs/installing.md)"
 }
 
@@ -157,10 +158,8 @@ command_install() {
   require_jdk
   [ "$(id -u)" -eq 0 ] || fail "$EXIT_FAILED" "installing needs root." "Run: sudo $0 install"
   command_package --archive-only
-  exec "$HOLDFAST_HOME/target/holdfast-$(build_version)/install.sh" "$@"
+  exec "$HOLDFAST_HOME/target/holdfast-$BUILD_VERSION/install.sh" "$@"
 }
-
-build_version() { "$HOLDFAST_HOME/packaging/version.sh"; }
 
 print_version() { printf 'holdfast %s\n' "$(product_version)"; }
 

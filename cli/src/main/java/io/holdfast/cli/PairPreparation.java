@@ -14,7 +14,7 @@ final class PairPreparation {
     private static final String PACKAGES = """
             set -eu
             export DEBIAN_FRONTEND=noninteractive
-            missing=$(sed -n '/^.management.$/,/^$/s/^\\([a-z0-9-]*\\) .*/\\1/p' /usr/lib/holdfast/debian-packages.txt | while read -r package; do
+            missing=$(sed -n '/^.manage\\(r\\|ment\\).$/,/^$/s/^\\([a-z0-9-]*\\) .*/\\1/p' /usr/lib/holdfast/debian-packages.txt | while read -r package; do
               [ "$(dpkg-query --show --showformat='${db:Status-Status}' $package 2>/dev/null)" = installed ] || echo $package
             done)
             [ -n "$missing" ] || exit 0

@@ -68,6 +68,7 @@ final class SetupCommand implements Callable<Integer> {
         }
         try (FileChannel _ = ServerSetup.alone(session, ServerSetup.LOCK)) {
             session = answering();
+            requireLeader(session);
             return setUp(session, new ManagerAdmission(session.api()));
         }
     }
@@ -104,7 +105,11 @@ final class SetupCommand implements Callable<Integer> {
         findings.openForManager(server, MANAGER_PORTS);
         String code = opened(session);
         session.terminal().line(session.words().of("setup.others", CODE_MINUTES));
-        session.terminal().line("  holdfast join " + own + " --code " + code);
+        String join = " join " + own + " --code " + code;
+        String installer = root.environment("HOLDFAST_INSTALLER");
+        session.terminal().line("  sh " + (installer.isEmpty() ? "FOLDER/install.sh" : installer) + join);
+        session.terminal().line(session.words().of("setup.installed"));
+        session.terminal().line("  holdfast" + join);
         invite(session, own);
         JsonNode state = manager.state(findings.name());
         offerPair(session, state);
@@ -114,6 +119,17 @@ final class SetupCommand implements Callable<Integer> {
         return vip.isEmpty()
                 ? ExitCode.OK
                 : HaCommands.ofHosts(session, root::environment, state.path("offer"), vip, null);
+    }
+
+    /** A standby hands out no keys, so a code of its desk would let nobody in. */
+    static void requireLeader(Session session) {
+        JsonNode status = session.api().read("/status");
+        if (Json.string(status, "role").equals("standby")) {
+            String leader = Json.string(status, "leader");
+            Words words = session.words();
+            String remedy = leader.isEmpty() ? words.of("setup.noLeader") : words.of("setup.onLeader", leader);
+            throw ApiException.refused(new Problem(409, words.of("setup.standby"), "", "", remedy, "not-leader"));
+        }
     }
 
     /** The first person comes in by a link that works once. */

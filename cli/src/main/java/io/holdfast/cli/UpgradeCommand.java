@@ -40,6 +40,8 @@ final class UpgradeCommand implements Callable<Integer> {
     private static final Duration MANAGER_LIMIT = Duration.ofMinutes(3);
 
     private final Holdfast root;
+    /** Of the hosts that let root not in. */
+    private final List<String> refusals = new ArrayList<>();
 
     @Parameters(
             paramLabel = "FOLDER",
@@ -65,11 +67,29 @@ final class UpgradeCommand implements Callable<Integer> {
         Session session = root.session();
         UpgradePackages packages = UpgradePackages.in(folder);
         JsonNode management = session.api().read("/management");
+        requireSsh(session, packages);
         if (!Json.string(management, "mode").equals("pair")) {
             return machines(session, packages, !managerVersion(session).equals(packages.version()));
         }
         int code = pair(session, management, packages);
         return code == ExitCode.OK ? machines(session, packages, false) : code;
+    }
+
+    /** Before the first machine changes. A host that is away is left to {@link #isWell}. */
+    private void requireSsh(Session session, UpgradePackages packages) throws IOException {
+        for (JsonNode host : due(session, packages)) {
+            if (Json.string(host, "state").equals("ok")) {
+                try {
+                    RootShell.at(root::environment, Json.string(host, "address")).run("true");
+                } catch (IOException closed) {
+                    refusals.add(session.words()
+                            .of("upgrade.noSsh", Json.string(host, "name"), String.valueOf(closed.getMessage())));
+                }
+            }
+        }
+        if (!refusals.isEmpty() && !preview) {
+            throw new IOException(String.join("\n", refusals));
+        }
     }
 
     private int machines(Session session, UpgradePackages packages, boolean managerToo) throws IOException {
@@ -191,6 +211,7 @@ final class UpgradeCommand implements Callable<Integer> {
             }
         }
         List<String> problems = problems(session);
+        problems.addAll(refusals);
         problems.forEach(problem -> session.terminal().line(words.of("ha.refused", problem)));
         if (problems.isEmpty()) {
             session.terminal().line(words.of("ha.nothingAgainst"));

@@ -37,6 +37,7 @@ class UpgradeCommandTest {
         script("ssh", """
                 for word; do case $word in root@*) address=${word#root@} ;; esac; done
                 script=$(cat)
+                [ ! -e "${0%/*}/$address.closed" ] || { echo "Permission denied (publickey)."; exit 255; }
                 case $script in
                   *systemd-run*) [ ! -e "$0.broken" ] || { echo "dpkg: no space left"; exit 1; }
                     touch "${0%/*}/$address"; echo "install $address" >>"${0%/*}/typed" ;;
@@ -132,6 +133,18 @@ class UpgradeCommandTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_WELL);
         assertThat(run.out()).contains("host1: 1.0 becomes 2.0", "host2: The agent does not report.");
         assertThat(typed).doesNotExist();
+    }
+
+    @Test
+    void nothingChangesWhileAHostLetsRootNotIn() throws IOException {
+        Files.createFile(folder.resolve("203.0.113.2.closed"));
+
+        Run run = upgrade();
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err()).contains("host2 cannot be reached", "Permission denied", "authorized_keys");
+        assertThat(typed).doesNotExist();
+        assertThat(upgrade("--preview").exitCode()).isEqualTo(ExitCode.NOT_WELL);
     }
 
     @Test
