@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -77,6 +78,7 @@ final class Installation {
     private final List<Path> then;
     private final InstalledCeph ceph;
     private final InstalledSan san;
+    private final Optional<InstalledUpgrade> upgrade;
     private final AtomicReference<String> code = new AtomicReference<>(CODE);
     private final AtomicReference<String> key = new AtomicReference<>(KEY);
 
@@ -84,8 +86,9 @@ final class Installation {
      * @param packages folder with the packages of Holdfast
      * @param page what is typed
      * @param then further pages of this checkout, which are typed on the same servers afterwards
+     * @param former packages and page are a former commit's, and this build's packages follow
      */
-    Installation(String release, Path packages, Path page, List<Path> then) {
+    Installation(String release, Path packages, Path page, List<Path> then, boolean former) {
         this.then = then;
         this.page = page;
         this.release = release;
@@ -100,6 +103,7 @@ final class Installation {
                 .toList();
         ceph = new InstalledCeph(servers, new DebianServer(SERVERS + 1, ready, paths, fabric));
         san = new InstalledSan(servers, storage);
+        upgrade = former ? Optional.of(new InstalledUpgrade(servers)) : Optional.empty();
     }
 
     /** Where a release's clean system is kept. One with the packages of further pages at hand is kept apart. */
@@ -119,6 +123,7 @@ final class Installation {
     int run(Optional<Path> report, boolean update, Terminal terminal) {
         try (Progress progress = new Progress(terminal)) {
             step(progress, "three servers with Debian " + release, this::build);
+            upgrade.ifPresent(story -> step(progress, "server2 is a plain Debian", story::makeSecondPlain));
             List<ManualPage.Block> blocks = ManualPage.read(page);
             int commands = blocks.stream().mapToInt(ManualPage.Block::commands).sum();
             long began = Clock.bootNanos();
@@ -128,6 +133,7 @@ final class Installation {
             double minutes = (Clock.bootNanos() - began) / 1e6 / MILLIS_OF_MINUTE;
             step(progress, "each agent speaks over the management network", this::linksOverManagement);
             leaveTheManager();
+            upgrade.ifPresent(story -> upgrade(story, progress));
             DebianServer victim = host();
             // The page says to pull the cord, so the BMC can prove nothing.
             victim.bmc().losePower();
@@ -144,14 +150,20 @@ final class Installation {
                                 text -> further.equals(InstalledSan.PAGE)
                                         ? InstalledSan.named(text)
                                         : named(text, victim))
-                        .forEach(block -> step(progress, title(block), () -> type(block)));
+                        .forEach(block -> {
+                            if (further.equals(InstalledSwitchOff.PAGE) && block.text().contains("cluster start")) {
+                                step(progress, "all servers off, two on", () -> InstalledSwitchOff.offAndOn(servers));
+                            }
+                            step(progress, title(block), () -> type(block));
+                        });
                 after(further, progress);
             }
             JournalCheck check = journal.check(paths.root().resolve("hosts"));
             if (!check.clean()) {
                 throw new LabException("the disk of " + VM + " had two writers: " + check);
             }
-            report.ifPresent(file -> write(file, commands, minutes));
+            double rounded = Math.round(minutes * 10) / 10.0;
+            report.ifPresent(file -> write(file, Map.of("commands", commands, "minutes", rounded), true));
             terminal.line(String.format(
                     Locale.ROOT,
                     "Debian %s: %d commands, %.1f minutes, then a power cut survived.",
@@ -160,10 +172,21 @@ final class Installation {
                     minutes));
             return 0;
         } catch (LabException e) {
-            report.ifPresent(
-                    file -> LabHost.write(file, "{\"release\": \"" + release + "\", \"vmRestarted\": false}\n"));
+            report.ifPresent(file -> write(file, Map.of(), false));
             throw e;
         }
+    }
+
+    private void upgrade(InstalledUpgrade story, Progress progress) {
+        ManualPage.read(page.resolveSibling(PAIR_PAGE.getFileName()))
+                .forEach(block -> step(progress, title(block), () -> type(block)));
+        step(progress, "a guest on each server", story::startGuests);
+        step(progress, "server1# holdfast upgrade", story::upgrade);
+        long upgraded = Clock.bootNanos();
+        step(progress, "the second node leads", story::secondManages);
+        step(progress, "the virtual machine writes on", () -> awaitWriting(0, upgraded + 2 * SETTLED_NANOS));
+        step(progress, "no guest was restarted", story::compareGuests);
+        step(progress, "a support bundle", story::supportBundle);
     }
 
     private String build() {
@@ -534,12 +557,12 @@ final class Installation {
         }
     }
 
-    private void write(Path file, int commands, double minutes) {
+    private void write(Path file, Map<String, Object> figures, boolean survived) {
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("release", release);
-        result.put("commands", commands);
-        result.put("minutes", Math.round(minutes * 10) / 10.0);
-        result.put("vmRestarted", true);
+        result.putAll(new TreeMap<>(figures));
+        result.put("vmRestarted", survived);
+        upgrade.ifPresent(story -> story.report(result));
         try {
             LabHost.write(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(result) + "\n");
         } catch (IOException e) {

@@ -76,6 +76,13 @@ final class InstallationCommand implements Callable<Integer> {
             description = "further pages of this checkout, typed on the same servers afterwards; may be repeated")
     List<Path> then = List.of();
 
+    @Option(
+            names = "--from",
+            paramLabel = "COMMIT",
+            description = "install that commit's packages, make a pair, start guests, and upgrade to this build")
+    @Nullable
+    String from;
+
     @Option(names = "--keep", description = "keep the lab's folder (logs, disks) at the end")
     boolean keep;
 
@@ -90,13 +97,20 @@ final class InstallationCommand implements Callable<Integer> {
         if (then.contains(InstalledSan.PAGE) && then.size() > 1) {
             throw new LabException("--then " + InstalledSan.PAGE + " takes the cluster apart; name no other page");
         }
+        if (from != null && (page != null || update)) {
+            throw new LabException("--from types the pages of that commit; leave out --page and --update");
+        }
         Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
         file.ifPresent(DemoCommand::checkWritable);
         Programs programs = Programs.here();
         Path folder = packages == null ? programs.home().resolve("target/packages") : packages.toAbsolutePath();
         if (LabLauncher.inside()) {
             Path typed = programs.home().resolve(page == null ? Path.of(Installation.PAGE) : page);
-            return new Installation(release, folder, typed, then).run(file, update, Terminal.standard());
+            Path former = programs.home().resolve(InstalledUpgrade.FOLDER);
+            Installation installation = from == null
+                    ? new Installation(release, folder, typed, then, false)
+                    : new Installation(release, former.resolve("packages"), former.resolve(Installation.PAGE), then, true);
+            return installation.run(file, update, Terminal.standard());
         }
         try (Progress progress = new Progress(Terminal.standard())) {
             if (packages == null) {
@@ -106,6 +120,11 @@ final class InstallationCommand implements Callable<Integer> {
                     makeNext(programs);
                 }
                 step.done(folder.toString());
+            }
+            if (from != null) {
+                Progress.Step step = progress.begin("the packages of " + from);
+                InstalledUpgrade.prepare(programs, from, folder);
+                step.done("by its own launcher");
             }
             Progress.Step step = progress.begin("Debian " + release);
             makeDebian(programs, release, then);

@@ -24,6 +24,8 @@ final class InstallationTest {
             "trixie", List.of("docs/replace-server.md", "docs/management-pair.md", "docs/take-away.md"),
             "bookworm", List.of("docs/restore-manager.md", "docs/upgrade.md"));
 
+    private static final String LAST_RELEASE = "70c0657d";
+
     /** From bare servers on; Proxmox VE takes twice as many. */
     private static final int MOST_COMMANDS = 6;
 
@@ -41,6 +43,20 @@ final class InstallationTest {
         typePages("bookworm");
     }
 
+    @Test
+    @Tag("long")
+    void theLastReleaseIsUpgradedUnderItsGuests() throws Exception {
+        Programs programs = Programs.here();
+        InstallationCommand.makePackages(programs);
+
+        install(programs.home(), "trixie", Stream.of("--from", LAST_RELEASE, "--then", InstalledSwitchOff.PAGE.toString()));
+
+        JsonNode result = new ObjectMapper().readTree(Files.readString(folder.resolve("trixie.json")));
+        assertThat(result.path("upgraded").asBoolean()).isTrue();
+        assertThat(result.path("guestsRestarted").asInt(-1)).isZero();
+        assertThat(result.path("vmRestarted").asBoolean()).isTrue();
+    }
+
     private void typePages(String release) throws Exception {
         Programs programs = Programs.here();
         Parallel.run(List.of(
@@ -51,7 +67,10 @@ final class InstallationTest {
                     }
                 },
                 () -> InstallationCommand.makeDebian(programs, release, List.of())));
-        install(programs.home(), release);
+        install(
+                programs.home(),
+                release,
+                FURTHER_PAGES.getOrDefault(release, List.of()).stream().flatMap(page -> Stream.of("--then", page)));
         JsonNode result = new ObjectMapper().readTree(Files.readString(folder.resolve(release + ".json")));
         System.out.println(result);
         assertThat(result.path("release").asText()).isEqualTo(release);
@@ -59,9 +78,7 @@ final class InstallationTest {
         assertThat(result.path("commands").asInt()).isBetween(1, MOST_COMMANDS);
     }
 
-    private void install(Path home, String release) {
-        Stream<String> further =
-                FURTHER_PAGES.getOrDefault(release, List.of()).stream().flatMap(page -> Stream.of("--then", page));
+    private void install(Path home, String release, Stream<String> further) {
         System.out.println(Shell.patiently(Stream.concat(
                         Stream.of(
                                 Path.of(System.getProperty("java.home"), "bin", "java")
