@@ -600,6 +600,58 @@ paths:
       responses:
         '202': {description: Released, content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/shutdown:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: getClusterShutdown
+      x-role: viewer
+      x-scope: cluster
+      summary: How far the planned shutdown or start is
+      responses:
+        '200': {description: What is waited for, content: {application/json: {schema: {$ref: '#/components/schemas/ClusterShutdown'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/actions/shutdown:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    post:
+      operationId: shutDownCluster
+      x-role: administrator
+      x-scope: cluster
+      summary: Shut every VM down, so that all servers can be switched off
+      description: Each VM starts again when its host has booted. Refused while HA is frozen, or a host with VMs does not report.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [confirm]
+              properties:
+                confirm: {type: string, description: The name of the cluster}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/ClusterShutdown'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/actions/start:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    post:
+      operationId: startCluster
+      x-role: administrator
+      x-scope: cluster
+      summary: End a planned shutdown
+      description: Hosts that are off are switched on by their BMCs. Those that still run take their VMs again.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/ClusterShutdown'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /support-bundle/content:
+    get:
+      operationId: downloadSupportBundle
+      x-role: administrator
+      summary: Logs, versions, checks and events of all servers, as a ZIP file without secrets
+      description: Its `missing.txt` names the hosts that did not answer. The audit records each download.
+      responses:
+        '200': {description: The bundle, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/actions/adopt:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     post:
@@ -3950,6 +4002,13 @@ components:
       type: array
       description: The average of each step, oldest first. The last step is not over yet. Null means that nothing was measured.
       items: {type: [number, 'null']}
+    ClusterShutdown:
+      type: object
+      required: [hostsAwaited, vmsRunning, vmsToStart]
+      properties:
+        hostsAwaited: {type: array, items: {type: string}, description: Names of the hosts that were told to go down and have not come back}
+        vmsRunning: {type: array, items: {type: string}, description: Names of the VMs that still run on them}
+        vmsToStart: {type: integer, description: How many VMs start again with their hosts}
     Readiness:
       type: object
       required: [state, checks, vms]

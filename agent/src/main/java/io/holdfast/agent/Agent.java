@@ -30,6 +30,7 @@ import io.holdfast.agent.link.Reporter;
 import io.holdfast.agent.link.Screens;
 import io.holdfast.agent.link.SlotReports;
 import io.holdfast.agent.link.StateDisk;
+import io.holdfast.agent.link.SupportReport;
 import io.holdfast.agent.link.Uploads;
 import io.holdfast.agent.link.VirtV2v;
 import io.holdfast.agent.link.VmCopies;
@@ -476,6 +477,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case FENCE_SELF -> new CommandDesk.Work(endWorkers, vms::fenceSelf);
             case ACKNOWLEDGE_ENDED -> new CommandDesk.Work(endWorkers, vms::acknowledge);
             case READ_VM_COPY -> new CommandDesk.Work(probeWorkers, copies::read);
+            case SUPPORT_REPORT -> new CommandDesk.Work(diskWorkers, SupportReport::collect);
             case PROBE_PEER -> new CommandDesk.Work(probeWorkers, PeerProbe::ask);
             case WRITE_MAILBOX -> new CommandDesk.Work(mailWorkers, datastores::writeMailbox);
             case PROBE_DATASTORE -> new CommandDesk.Work(storageWorkers, datastores::probe);

@@ -23,7 +23,7 @@ final class ClusterCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with clusters: list, show, add, set, release-brake or adopt");
+        throw root.wrong("say what to do with clusters: list, show, add, set, shutdown, start, release-brake or adopt");
     }
 
     @Command(name = "list", description = "All clusters")
@@ -78,6 +78,26 @@ final class ClusterCommands implements Runnable {
         }
         Session session = root.session();
         return session.done(session.api().patch(ApiClient.path("clusters", name), body), "cluster.changed", name);
+    }
+
+    @Command(
+            name = "shutdown",
+            description = "Shuts every virtual machine down, so that all servers can be switched off",
+            footer = {"", "Each starts again when its host has booted. See: holdfast help switch-off"})
+    int shutDown(
+            @Parameters(paramLabel = "NAME", description = "Name of the cluster") String name,
+            @Option(names = "--confirm", required = true, paramLabel = "NAME", description = "The name, once more")
+                    String confirm) {
+        return new ClusterPower(root.session(), name).shutDown(confirm);
+    }
+
+    @Command(
+            name = "start",
+            description = "Ends a planned shutdown: switches the hosts on, and waits for their virtual machines")
+    int start(
+            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
+                    String name) {
+        return new ClusterPower(root.session(), name).start();
     }
 
     @Command(

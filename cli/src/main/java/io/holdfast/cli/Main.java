@@ -107,6 +107,7 @@ public final class Main {
         commands.put("audit", () -> new AuditCommands(root));
         commands.put("certificate", () -> new CertificateCommands(root));
         commands.put("token", () -> new TokenCommands(root));
+        commands.put("support", () -> new SupportCommands(root));
         commands.put("help", () -> new HelpCommand(root));
         return commands;
     }

@@ -79,6 +79,12 @@ public sealed interface Request {
      */
     record ShutDownHost(HostId host, boolean reboot) implements Request {}
 
+    /** Every VM is stopped, and starts again when its host has booted. */
+    record ShutDownCluster(String clusterNameAgain) implements Request {}
+
+    /** Hosts that were to go down and still run take their VMs again. */
+    record StartCluster() implements Request {}
+
     record AddDatastore(Datastore datastore) implements Request {}
 
     record ChangeDatastore(Datastore datastore) implements Request {}

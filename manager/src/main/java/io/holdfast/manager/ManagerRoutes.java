@@ -57,6 +57,7 @@ import io.holdfast.manager.rest.BackupRoutes;
 import io.holdfast.manager.rest.BackupSettingsRoutes;
 import io.holdfast.manager.rest.BalanceRoutes;
 import io.holdfast.manager.rest.CertificateRoutes;
+import io.holdfast.manager.rest.ClusterPowerRoutes;
 import io.holdfast.manager.rest.ClusterRoutes;
 import io.holdfast.manager.rest.ConsoleHost;
 import io.holdfast.manager.rest.DatastoreRoutes;
@@ -98,6 +99,7 @@ import io.holdfast.manager.rest.SnapshotRoutes;
 import io.holdfast.manager.rest.SpareRoutes;
 import io.holdfast.manager.rest.StatusRoutes;
 import io.holdfast.manager.rest.StoryRoutes;
+import io.holdfast.manager.rest.SupportRoutes;
 import io.holdfast.manager.rest.SwitchRoutes;
 import io.holdfast.manager.rest.VmRoutes;
 import io.holdfast.manager.rest.VolumeRoutes;
@@ -107,6 +109,7 @@ import io.holdfast.manager.rest.WhatIfRoutes;
 import io.holdfast.manager.rest.Writes;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.support.SupportBundle;
 import io.holdfast.manager.view.DatabaseWatch;
 import io.holdfast.manager.view.EventHub;
 import io.holdfast.manager.view.PowerMonitor;
@@ -345,6 +348,11 @@ final class ManagerRoutes {
         balance.start(parts.timers());
         routes.addAll(
                 new BalanceRoutes(directory, writes, balance, parts.views().vms()).routes());
+        routes.addAll(new ClusterPowerRoutes(directory, writes, parts.ledger(), parts.power()).routes());
+        SupportBundle bundle = new SupportBundle(parts.ledger(), parts.box(), parts.probe());
+        routes.addAll(new SupportRoutes(
+                        parts.clusters(), parts.ledger(), parts.views(), parts.readiness(), status, management, story, bundle)
+                .routes());
         Gate gate = new Gate(parts.leadership(), parts.handingOver(), doorkeeper);
         Metrics metrics = new Metrics(status::status, management::status);
         RestServer server = new RestServer(

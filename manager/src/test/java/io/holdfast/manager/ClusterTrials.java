@@ -16,6 +16,7 @@ final class ClusterTrials {
         rules(trials);
         drills(trials);
         hosts(trials);
+        wholeCluster(trials);
         oldDatabase(trials);
         failures(trials);
         secondCluster(trials);
@@ -79,6 +80,17 @@ final class ClusterTrials {
         trials.type("spare after 60");
         // Only a pair has spares.
         trials.type("spare remove 10.0.0.9", "10.0.0.9").exits(3);
+    }
+
+    private static void wholeCluster(Trials trials) {
+        trials.then(typist -> typist.agents.supportReport = SupportBundleTest.packed("a line of the log"));
+        trials.type("support bundle $here/support.zip", "support.zip");
+        trials.type("cluster shutdown default --confirm other", "default").exits(4);
+        trials.type("cluster shutdown default --confirm default", "systemctl poweroff");
+        trials.await("/status", "/vms/running", "0");
+        trials.type("cluster start", "default");
+        trials.awaitVm("vm1", "running");
+        trials.awaitVm("vm2", "running");
     }
 
     /** The manager gets a database back that does not know the last start of vm2. */

@@ -1,5 +1,6 @@
 package io.holdfast.manager;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentListener;
 import io.holdfast.protocol.agent.CephStatus;
@@ -35,6 +36,7 @@ final class TwinAgents implements AutoCloseable {
     volatile boolean storageFails;
 
     volatile CephStatus ceph = CephStatus.getDefaultInstance();
+    volatile ByteString supportReport = ByteString.EMPTY;
     volatile LunStatus lun = LunStatus.getDefaultInstance();
 
     private final Map<String, TwinHost> hosts = new LinkedHashMap<>();

@@ -284,6 +284,7 @@ final class TwinHost {
             case ACKNOWLEDGE_ENDED -> ended.remove(command.getAcknowledgeEnded().getVmId());
             case PROBE_PEER -> result.setPeerAnswer(PeerAnswer.PEER_SILENT);
             case ASK_GUEST -> result.getGuestBuilder().setHostName("twin").addAddresses("192.0.2.7");
+            case SUPPORT_REPORT -> result.setToken(world.supportReport);
             case CEPH -> result.setCephStatus(world.ceph);
             case INSPECT_LUN -> result.setLun(world.lun);
             case PROBE_DATASTORE -> {

@@ -108,7 +108,10 @@ public final class CommandDesk {
         }
         List<ManagerLink> waiting;
         synchronized (this) {
-            results.put(key(command), result);
+            // A report is large, and has no effect that must not be repeated.
+            if (!command.hasSupportReport()) {
+                results.put(key(command), result);
+            }
             waiting = underWay.remove(key(command));
         }
         if (waiting != null) {

@@ -41,6 +41,11 @@ public record HostWork(
         return !back && policy == ShutdownPolicy.MIGRATE;
     }
 
+    /** The host is to go down or is down, and its VMs wait for it. */
+    public boolean awaitedByItsVms() {
+        return !back && kind != Kind.MAINTENANCE && policy == ShutdownPolicy.FREEZE;
+    }
+
     /** Nothing is left to come back. */
     public boolean done() {
         return back && away.isEmpty() && frozen.isEmpty();

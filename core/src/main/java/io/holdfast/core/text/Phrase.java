@@ -123,6 +123,8 @@ public enum Phrase implements Wording {
     DID_BEGIN_MAINTENANCE("began the maintenance of host", "开始维护主机"),
     DID_ANNOUNCE_SHUTDOWN("announced the shutdown of host", "准备关闭主机"),
     DID_ANNOUNCE_REBOOT("announced the reboot of host", "准备重启主机"),
+    DID_SHUT_DOWN_CLUSTER("announced the shutdown of cluster", "准备关闭集群"),
+    DID_START_CLUSTER("started cluster", "启动集群"),
     DID_ADD_DATASTORE("added datastore", "添加数据存储"),
     DID_CHANGE_DATASTORE("changed datastore", "修改数据存储"),
     DID_REMOVE_DATASTORE("removed datastore", "移除数据存储"),

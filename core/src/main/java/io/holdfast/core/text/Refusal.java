@@ -307,6 +307,9 @@ public enum Refusal implements Text {
             "{0} may still run on host {1}, and HA, which is paused, forces nothing. It can be started as soon as its end is proven: wait, confirm that host {1} is isolated, or resume HA.",
             "{0} 可能仍在主机 {1} 上运行，而高可用已暂停，不会强制关机。证明其已结束后即可启动：请等待、确认主机 {1} 已隔离，或恢复高可用。"),
     REJECT_MOVE("{0} cannot be moved to host {1}: {2}.", "{0} 无法迁移到主机 {1}：{2}。"),
+    REJECT_SHUTDOWN_NAME(
+            "This shuts down every virtual machine. Confirm it with the name of the cluster, {0}.",
+            "此操作会关闭所有虚拟机。请输入集群名称 {0} 以确认。"),
     REJECT_HOST_SILENT(
             "Host {0} does not report; its virtual machines are recovered by what is proven about it.",
             "主机 {0} 没有上报；其虚拟机将在取得隔离证明后恢复。"),

@@ -56,6 +56,7 @@ public final class Permissions {
 
             viewer            GET    /openapi.yaml                                   group
             viewer            GET    /metrics
+            administrator     GET    /support-bundle/content
             viewer            GET    /events/stream                                  group
             viewer            GET    /events                                         group
             viewer            GET    /alarms                                         group
@@ -105,6 +106,9 @@ public final class Permissions {
             viewer            GET    /clusters/{cluster}                             cluster
             administrator     PATCH  /clusters/{cluster}                             cluster
             administrator     POST   /clusters/{cluster}/actions/release-brake       cluster
+            viewer            GET    /clusters/{cluster}/shutdown                    cluster
+            administrator     POST   /clusters/{cluster}/actions/shutdown            cluster
+            administrator     POST   /clusters/{cluster}/actions/start               cluster
             administrator     POST   /clusters/{cluster}/actions/adopt               cluster
             viewer            GET    /clusters/{cluster}/policy                      cluster
             administrator     PUT    /clusters/{cluster}/policy                      cluster

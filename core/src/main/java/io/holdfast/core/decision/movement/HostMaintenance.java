@@ -91,6 +91,11 @@ public final class HostMaintenance {
         if (policy == ShutdownPolicy.CONDITIONAL) {
             policy = request.reboot() ? ShutdownPolicy.FREEZE : ShutdownPolicy.FAILOVER;
         }
+        goDown(turn, host, request.reboot() ? HostWork.Kind.REBOOT : HostWork.Kind.SHUTDOWN, policy);
+        return null;
+    }
+
+    static void goDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy) {
         List<VmId> running = new ArrayList<>();
         for (VmId id : turn.liveOn(host.id())) {
             Vm vm = turn.vms().get(id);
@@ -101,7 +106,7 @@ public final class HostMaintenance {
         HostWork before = turn.hostWork().get(host.id());
         turn.put(new HostWork(
                 host.id(),
-                request.reboot() ? HostWork.Kind.REBOOT : HostWork.Kind.SHUTDOWN,
+                kind,
                 policy,
                 before == null ? List.of() : before.away(),
                 policy == ShutdownPolicy.FREEZE ? running : List.of(),
@@ -120,7 +125,6 @@ public final class HostMaintenance {
                 Recoveries.cold(turn, id, null, false);
             }
         }
-        return null;
     }
 
     private static boolean serves(StepDraft turn, VmId vm, HostId host) {

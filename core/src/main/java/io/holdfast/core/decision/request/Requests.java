@@ -8,6 +8,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.movement.BalancingMoves;
+import io.holdfast.core.decision.movement.ClusterShutdown;
 import io.holdfast.core.decision.movement.HaPause;
 import io.holdfast.core.decision.movement.HostMaintenance;
 import io.holdfast.core.decision.placement.LeaseInForce;
@@ -67,6 +68,8 @@ public final class Requests {
             case Request.SetBmc set -> HostRequests.setBmc(turn, set);
             case Request.SetAdminState set -> HostRequests.setAdmin(turn, set.host(), set.admin());
             case Request.ShutDownHost down -> HostMaintenance.announce(turn, down);
+            case Request.ShutDownCluster down -> ClusterShutdown.announce(turn, down.clusterNameAgain());
+            case Request.StartCluster ignored -> ClusterShutdown.callOff(turn);
             case Request.AddDatastore add -> addDatastore(turn, add.datastore());
             case Request.ChangeDatastore change -> changeDatastore(turn, change.datastore());
             case Request.RemoveDatastore remove -> removeDatastore(turn, remove.datastore());

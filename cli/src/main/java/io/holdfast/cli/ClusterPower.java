@@ -1,0 +1,63 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** {@code holdfast cluster shutdown} and {@code start}: each waits until it is over. */
+record ClusterPower(Session session, String cluster) {
+    private static final Duration LIMIT = Duration.ofMinutes(30);
+    private static final int MOST_NAMES = 5;
+
+    int shutDown(String confirm) {
+        session.api().post(path() + "/actions/shutdown", Json.object().put("confirm", confirm));
+        return follow("cluster.stopping", "cluster.down", now -> names(now, "vmsRunning"));
+    }
+
+    int start() {
+        session.api().post(path() + "/actions/start", null);
+        return follow("cluster.starting", "cluster.up", now -> {
+            String hosts = names(now, "hostsAwaited");
+            int vms = now.path("vmsToStart").asInt();
+            return hosts.isEmpty() && vms > 0 ? session.words().of("cluster.vmsToStart", vms) : hosts;
+        });
+    }
+
+    /** @param left what is still waited for; empty: nothing */
+    private int follow(String title, String done, Function<JsonNode, String> left) {
+        long until = System.nanoTime() + LIMIT.toNanos();
+        JsonNode now = look();
+        try (Progress progress = new Progress(session.json() ? VolumeProgress.nowhere() : session.terminal())) {
+            Progress.Step step = progress.begin(session.words().of(title));
+            for (; !left.apply(now).isEmpty() && System.nanoTime() - until < 0; now = look()) {
+                step.detail(left.apply(now));
+                UpgradeCommand.pause();
+            }
+            if (left.apply(now).isEmpty()) {
+                step.done();
+            } else {
+                step.failed("");
+            }
+        }
+        if (left.apply(now).isEmpty()) {
+            return session.done(now.toString(), done, cluster);
+        }
+        session.done(now.toString(), "cluster.late", left.apply(now));
+        return ExitCode.NOT_WELL;
+    }
+
+    private static String names(JsonNode answer, String field) {
+        JsonNode all = answer.path(field);
+        return all.valueStream().limit(MOST_NAMES).map(JsonNode::asText).collect(Collectors.joining(", "))
+                + (all.size() > MOST_NAMES ? ", … (" + all.size() + ")" : "");
+    }
+
+    private JsonNode look() {
+        return session.api().read(path() + "/shutdown");
+    }
+
+    private String path() {
+        return ApiClient.path("clusters", cluster);
+    }
+}
