@@ -43,8 +43,9 @@ final class SupportCommands implements Runnable {
         SavedFile.save(session, "/support-bundle/content", file);
         try (ZipFile zip = new ZipFile(file.toFile());
                 InputStream list = zip.getInputStream(zip.getEntry("missing.txt"))) {
-            List<String> missing =
-                    new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+            List<String> missing = new String(list.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             missing.forEach(host -> session.removed("support.missing", host));
             return missing.isEmpty() ? ExitCode.OK : ExitCode.NOT_WELL;
         }

@@ -80,7 +80,8 @@ final class UpgradeCommand implements Callable<Integer> {
         for (JsonNode host : due(session, packages)) {
             if (Json.string(host, "state").equals("ok")) {
                 try {
-                    RootShell.at(root::environment, Json.string(host, "address")).run("true");
+                    RootShell.at(root::environment, Json.string(host, "address"))
+                            .run("true");
                 } catch (IOException closed) {
                     refusals.add(session.words()
                             .of("upgrade.noSsh", Json.string(host, "name"), String.valueOf(closed.getMessage())));

@@ -68,7 +68,7 @@ class InstallScriptTest {
 
     private void script(String name, String text) throws IOException {
         Path file = folder.resolve(name);
-        Files.createDirectories(file.resolveSibling("."). normalize());
+        Files.createDirectories(file.resolveSibling(".").normalize());
         Files.writeString(file, "#!/bin/sh\n" + text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }

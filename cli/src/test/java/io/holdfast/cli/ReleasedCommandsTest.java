@@ -59,8 +59,8 @@ class ReleasedCommandsTest {
                 .toList();
         assertThat(recorded).hasSizeGreaterThan(20);
         try (RecordedServer server = new RecordedServer()) {
-            recorded.forEach(
-                    line -> server.text("GET " + line[0].replaceFirst("\\?.*", ""), Integer.parseInt(line[1]), line[2]));
+            recorded.forEach(line ->
+                    server.text("GET " + line[0].replaceFirst("\\?.*", ""), Integer.parseInt(line[1]), line[2]));
             for (String[] line : recorded) {
                 Run run = Run.of(server, line[3] + " --json");
 

@@ -151,7 +151,8 @@ final class Installation {
                                         ? InstalledSan.named(text)
                                         : named(text, victim))
                         .forEach(block -> {
-                            if (further.equals(InstalledSwitchOff.PAGE) && block.text().contains("cluster start")) {
+                            if (further.equals(InstalledSwitchOff.PAGE)
+                                    && block.text().contains("cluster start")) {
                                 step(progress, "all servers off, two on", () -> InstalledSwitchOff.offAndOn(servers));
                             }
                             step(progress, title(block), () -> type(block));

@@ -109,7 +109,8 @@ final class InstallationCommand implements Callable<Integer> {
             Path former = programs.home().resolve(InstalledUpgrade.FOLDER);
             Installation installation = from == null
                     ? new Installation(release, folder, typed, then, false)
-                    : new Installation(release, former.resolve("packages"), former.resolve(Installation.PAGE), then, true);
+                    : new Installation(
+                            release, former.resolve("packages"), former.resolve(Installation.PAGE), then, true);
             return installation.run(file, update, Terminal.standard());
         }
         try (Progress progress = new Progress(Terminal.standard())) {

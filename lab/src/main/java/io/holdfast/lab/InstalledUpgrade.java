@@ -36,7 +36,9 @@ final class InstalledUpgrade {
         this.servers = servers;
     }
 
-    /** Builds a commit by its own launcher, once, and fills {@link #FOLDER}. This build's packages are in {@code next}. */
+    /**
+     * Builds a commit by its own launcher, once, and fills {@link #FOLDER}. This build's packages are in {@code next}.
+     */
     static void prepare(Programs programs, String commit, Path next) {
         String home = programs.home().toString();
         String id;
@@ -45,7 +47,8 @@ final class InstalledUpgrade {
                     .strip();
             Shell.run("git", "-C", home, "cat-file", "-e", id + ":packaging/debian/install");
         } catch (LabException unknown) {
-            throw new LabException("--from " + commit + ": this checkout has no such commit with Debian packages", unknown);
+            throw new LabException(
+                    "--from " + commit + ": this checkout has no such commit with Debian packages", unknown);
         }
         Path built = programs.home().resolve(".tools/lab/releases").resolve(id);
         if (!Files.exists(built.resolve("target/packages/holdfast.gpg"))) {
@@ -82,7 +85,8 @@ final class InstalledUpgrade {
                     .formatted(server.number(), server.name()));
         }
         Waiting.until(
-                () -> items("vm").stream().allMatch(vm -> vm.path("state").asText().equals("running")),
+                () -> items("vm").stream()
+                        .allMatch(vm -> vm.path("state").asText().equals("running")),
                 2000,
                 LIMIT_MILLIS,
                 () -> "not every guest runs:\n" + first().answer("holdfast vm list"));
@@ -102,7 +106,8 @@ final class InstalledUpgrade {
         JsonNode nodes = json("ha status").path("nodes");
         if (wanted.equals(former)
                 || nodes.size() != 2
-                || !nodes.valueStream().allMatch(node -> node.path("version").asText().equals(wanted))
+                || !nodes.valueStream()
+                        .allMatch(node -> node.path("version").asText().equals(wanted))
                 || !items("host").stream()
                         .allMatch(host -> host.at("/agent/version").asText().equals(wanted))) {
             throw new LabException("not everything has gone from " + former + " to " + wanted + ":\n"
@@ -136,8 +141,8 @@ final class InstalledUpgrade {
                 .count();
         restarted = OptionalInt.of(count);
         if (count > 0) {
-            throw new LabException(count + " guests have not lived through the upgrade. Before: " + guests
-                    + ", now: " + now + "\n" + first().answer("holdfast event list"));
+            throw new LabException(count + " guests have not lived through the upgrade. Before: " + guests + ", now: "
+                    + now + "\n" + first().answer("holdfast event list"));
         }
         return "the same " + now.size() + " processes, under "
                 + (keepers().equals(keepers) ? "the former lease keepers" : "other lease keepers");

@@ -49,7 +49,10 @@ final class InstallationTest {
         Programs programs = Programs.here();
         InstallationCommand.makePackages(programs);
 
-        install(programs.home(), "trixie", Stream.of("--from", LAST_RELEASE, "--then", InstalledSwitchOff.PAGE.toString()));
+        install(
+                programs.home(),
+                "trixie",
+                Stream.of("--from", LAST_RELEASE, "--then", InstalledSwitchOff.PAGE.toString()));
 
         JsonNode result = new ObjectMapper().readTree(Files.readString(folder.resolve("trixie.json")));
         assertThat(result.path("upgraded").asBoolean()).isTrue();

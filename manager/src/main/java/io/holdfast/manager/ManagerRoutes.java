@@ -351,7 +351,14 @@ final class ManagerRoutes {
         routes.addAll(new ClusterPowerRoutes(directory, writes, parts.ledger(), parts.power()).routes());
         SupportBundle bundle = new SupportBundle(parts.ledger(), parts.box(), parts.probe());
         routes.addAll(new SupportRoutes(
-                        parts.clusters(), parts.ledger(), parts.views(), parts.readiness(), status, management, story, bundle)
+                        parts.clusters(),
+                        parts.ledger(),
+                        parts.views(),
+                        parts.readiness(),
+                        status,
+                        management,
+                        story,
+                        bundle)
                 .routes());
         Gate gate = new Gate(parts.leadership(), parts.handingOver(), doorkeeper);
         Metrics metrics = new Metrics(status::status, management::status);

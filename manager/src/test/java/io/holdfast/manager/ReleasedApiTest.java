@@ -58,10 +58,19 @@ class ReleasedApiTest {
         assertThat(afterChanging("/vms", "/machines")).contains("POST /vms is gone");
         assertThat(afterChanging("201", "202")).contains("POST /vms 201 is gone");
         assertThat(afterChanging("wait", "block")).containsExactly("POST /vms query wait is gone");
-        assertThat(afterChanging("{type: integer}", "{type: string}")).singleElement().asString().contains(".size was");
-        assertThat(afterChanging("[integer, string]", "integer")).singleElement().asString().contains(".cores was");
+        assertThat(afterChanging("{type: integer}", "{type: string}"))
+                .singleElement()
+                .asString()
+                .contains(".size was");
+        assertThat(afterChanging("[integer, string]", "integer"))
+                .singleElement()
+                .asString()
+                .contains(".cores was");
         assertThat(afterChanging("up, down", "up")).singleElement().asString().contains("lacks [down]");
-        assertThat(afterChanging("required: [size], ", "")).singleElement().asString().endsWith("may be missing");
+        assertThat(afterChanging("required: [size], ", ""))
+                .singleElement()
+                .asString()
+                .endsWith("may be missing");
         assertThat(afterChanging("{properties: {cores", "{required: [name], properties: {name: {}, cores"))
                 .singleElement()
                 .asString()

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.holdfast.core.Request.AdoptRuns.Forgotten;
 import io.holdfast.core.StoredState;
 import io.holdfast.manager.store.Database;
-import io.holdfast.manager.store.DatabaseCopy;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLedger;
@@ -39,7 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the manager of each release has really stored opens whole, and today's manager tells of it what that one did. */
+/**
+ * What the manager of each release has really stored opens whole, and today's manager tells of it what that one did.
+ */
 class ReleasedStateTest {
     private static final JsonMapper JSON = new JsonMapper();
     /** Their answers tell of the moment, and nothing of what is stored. */
@@ -108,8 +109,8 @@ class ReleasedStateTest {
         if (then.isObject()) {
             for (Map.Entry<String, JsonNode> field : then.properties()) {
                 if (!NOT_STORED.matcher(at + "." + field.getKey()).matches()) {
-                    compared += compare(
-                            at + "." + field.getKey(), field.getValue(), now.path(field.getKey()), differences);
+                    compared +=
+                            compare(at + "." + field.getKey(), field.getValue(), now.path(field.getKey()), differences);
                 }
             }
         } else if (then.isArray()) {
@@ -139,7 +140,9 @@ class ReleasedStateTest {
         try (SqlLedger ledger = ledger(database, state)) {
             assertThat(loaded(ledger).hosts().values())
                     .hasSize(3)
-                    .allSatisfy(host -> assertThat(ledger.secret(Objects.requireNonNull(host.bmc()).passwordReference())).isNotEmpty());
+                    .allSatisfy(host -> assertThat(ledger.secret(
+                                    Objects.requireNonNull(host.bmc()).passwordReference()))
+                            .isNotEmpty());
         }
     }
 
@@ -163,9 +166,12 @@ class ReleasedStateTest {
         assertThat(read).isNotEmpty().hasSameSizeAs(copies);
         try (SqlLedger ledger = ledger(database, state)) {
             StoredState stored = loaded(ledger);
-            assertThat(stored.vms().values()).containsAll(read.stream().map(Forgotten::vm).toList());
+            assertThat(stored.vms().values())
+                    .containsAll(read.stream().map(Forgotten::vm).toList());
             assertThat(stored.volumes().values())
-                    .containsAll(read.stream().flatMap(copy -> copy.volumes().stream()).toList());
+                    .containsAll(read.stream()
+                            .flatMap(copy -> copy.volumes().stream())
+                            .toList());
         }
         String written = json.write(read.getFirst());
         assertThat(json.vmOf(written)).isEqualTo(read.getFirst().vm().id());
@@ -271,8 +277,9 @@ class ReleasedStateTest {
     private static Map<String, List<List<String>>> rows(Database database) throws SQLException {
         Map<String, List<List<String>>> tables = new TreeMap<>();
         try (Connection connection = database.open(PATIENCE);
-                ResultSet names =
-                        connection.getMetaData().getTables(connection.getCatalog(), null, "%", new String[] {"TABLE"})) {
+                ResultSet names = connection
+                        .getMetaData()
+                        .getTables(connection.getCatalog(), null, "%", new String[] {"TABLE"})) {
             while (names.next()) {
                 String table = names.getString("TABLE_NAME");
                 if (!table.equals(HISTORY)) {

@@ -58,7 +58,11 @@ class SupportBundleTest {
             String silent = cluster.hostOf("vm1").equals("host3") ? "host2" : "host3";
             cluster.host(silent).powerOff();
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> !manager.get("/hosts/" + silent).body().path("state").asText().equals("ok"));
+                    .until(() -> !manager.get("/hosts/" + silent)
+                            .body()
+                            .path("state")
+                            .asText()
+                            .equals("ok"));
 
             Map<String, String> files = bundle(manager);
 
@@ -85,10 +89,11 @@ class SupportBundleTest {
                 manager.send("PUT", "/backup-repositories/nas", """
                         {"location": "/srv/backup", "password": "%s"}""".formatted(KEPT.get(1))),
                 manager.send("PUT", "/receivers/chat", """
-                        {"webhook": {"url": "http://127.0.0.1:%d/planted-path", "token": "%s"}}"""
-                        .formatted(manager.manager.restPort(), KEPT.get(2))),
+                        {"webhook": {"url": "http://127.0.0.1:%d/planted-path", "token": "%s"}}""".formatted(manager.manager.restPort(), KEPT.get(2))),
                 manager.send("PATCH", "/vms/vm1", "{\"notes\": \"root's is planted-in-notes\"}"));
-        assertThat(answers).allSatisfy(answer -> assertThat(answer.status()).as("%s", answer.body()).isLessThan(300));
+        assertThat(answers)
+                .allSatisfy(answer ->
+                        assertThat(answer.status()).as("%s", answer.body()).isLessThan(300));
     }
 
     static ByteString packed(String text) throws IOException {

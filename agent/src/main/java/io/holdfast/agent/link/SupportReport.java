@@ -9,7 +9,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** This host's part of a support bundle. It reads no key and no guest's settings; the manager takes secrets out of the logs. */
+/**
+ * This host's part of a support bundle. It reads no key and no guest's settings; the manager takes secrets out of the
+ * logs.
+ */
 public final class SupportReport {
     /** Each part has its own limits of time and size, so that one that hangs or floods costs only itself. */
     private static final String SCRIPT = """

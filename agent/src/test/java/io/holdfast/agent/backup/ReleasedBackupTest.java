@@ -30,7 +30,8 @@ class ReleasedBackupTest {
 
     private Restic open(Path archive, Job job) throws Exception {
         RepositoryAccess access = RepositoryAccess.newBuilder()
-                .setLocation(Releases.unpack(archive, folder).resolve("repository").toString())
+                .setLocation(
+                        Releases.unpack(archive, folder).resolve("repository").toString())
                 .setPassword("a made-up password")
                 .build();
         return new Restic(access, job, folder.resolve("cache"));

@@ -131,14 +131,17 @@ class BackupsTest {
     void backupOfEachReleaseIsRestored() throws Exception {
         List<Path> backups;
         try (var files = Files.walk(Path.of("../compatibility/releases"))) {
-            backups = files.filter(file -> file.endsWith("manager-backup.tar.gpg")).toList();
+            backups = files.filter(file -> file.endsWith("manager-backup.tar.gpg"))
+                    .toList();
         }
         assertThat(backups).isNotEmpty();
         Files.writeString(root.resolve("usr/lib/holdfast/SCHEMA"), "999\n");
         for (Path backup : backups) {
             at(MONDAY.plusSeconds(backups.indexOf(backup))).restore(backup, "MADEX-UPXXX-KEYXX-FORXX-TESTS", true);
 
-            assertThat(state.resolve("holdfast.db")).content(StandardCharsets.ISO_8859_1).startsWith("SQLite format 3");
+            assertThat(state.resolve("holdfast.db"))
+                    .content(StandardCharsets.ISO_8859_1)
+                    .startsWith("SQLite format 3");
             assertThat(state.resolve("pki/secrets.key")).isNotEmptyFile();
         }
     }

@@ -76,7 +76,9 @@ public record ClusterPowerRoutes(Directory directory, Writes writes, Ledger ledg
                 context,
                 loop,
                 WriteRequest.of(
-                        cause, state -> List.of(request), state -> new Answer(202, view(state).toString())));
+                        cause,
+                        state -> List.of(request),
+                        state -> new Answer(202, view(state).toString())));
     }
 
     /** Those that were told to go down, and have not come back. */

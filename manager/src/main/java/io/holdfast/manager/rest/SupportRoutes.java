@@ -37,7 +37,8 @@ public record SupportRoutes(
     private static final int EVENTS = 5000;
     private static final int FAILOVERS = 20;
     /** Not notes, tags or kernel command lines, where people put passwords. */
-    private static final List<String> OF_A_VM = List.of("id", "name", "state", "desired", "since", "host", "run", "protection");
+    private static final List<String> OF_A_VM =
+            List.of("id", "name", "state", "desired", "since", "host", "run", "protection");
 
     /** Its operations. */
     public List<Route> routes() {

@@ -127,8 +127,9 @@ public final class Database {
     public void migrateKeepingCopy(Path folder) {
         int present = storedSchema();
         if (present > SCHEMA_VERSION) {
-            throw new StorageException("The database has schema " + present + ", and this version reads up to "
-                    + SCHEMA_VERSION + ": install the newer version again, or see \"Go back\" in: holdfast help upgrade");
+            throw new StorageException(
+                    "The database has schema " + present + ", and this version reads up to " + SCHEMA_VERSION
+                            + ": install the newer version again, or see \"Go back\" in: holdfast help upgrade");
         }
         if (present > 0 && present < SCHEMA_VERSION) {
             try {

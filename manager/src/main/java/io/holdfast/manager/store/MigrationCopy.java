@@ -87,7 +87,9 @@ final class MigrationCopy {
         }
         try (PreparedStatement insert = target.prepareStatement("insert into %s (%s) values (%s)"
                 .formatted(
-                        table, String.join(",", columns), String.join(",", Collections.nCopies(columns.size(), "?"))))) {
+                        table,
+                        String.join(",", columns),
+                        String.join(",", Collections.nCopies(columns.size(), "?"))))) {
             while (rows.next()) {
                 for (int column = 1; column <= columns.size(); column++) {
                     insert.setObject(column, rows.getObject(column));

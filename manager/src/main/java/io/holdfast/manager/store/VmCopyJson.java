@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the sealed copy of a VM holds: its records, and the schema that they follow. A copy lives as long as its VM runs,
- * and so outlives upgrades. An older one goes through the database's own migrations, so that each rule stands once.
+ * What the sealed copy of a VM holds: its records, and the schema that they follow. A copy lives as long as its VM
+ * runs, and so outlives upgrades. An older one goes through the database's own migrations, so that each rule stands
+ * once.
  */
 public final class VmCopyJson {
     private static final Logger LOG = LoggerFactory.getLogger(VmCopyJson.class);
@@ -63,7 +64,8 @@ public final class VmCopyJson {
                 }
                 some.forEach(copy -> read(copy).ifPresent(found::add));
             } catch (IOException | SQLException | RuntimeException failure) {
-                LOG.warn("{} copies of VMs with schema {} can't be read: {}", some.size(), schema, failure.getMessage());
+                LOG.warn(
+                        "{} copies of VMs with schema {} can't be read: {}", some.size(), schema, failure.getMessage());
             }
         });
         return found;
@@ -124,7 +126,8 @@ public final class VmCopyJson {
                 copy.set("vm", visitor.visit(connection, "vms", Integer.toString(row++), copy.path("vm")));
                 ArrayNode volumes = copy.withArrayProperty("volumes");
                 for (int at = 0; at < volumes.size(); at++) {
-                    volumes.set(at, visitor.visit(connection, "made_volumes", Integer.toString(row++), volumes.get(at)));
+                    volumes.set(
+                            at, visitor.visit(connection, "made_volumes", Integer.toString(row++), volumes.get(at)));
                 }
             }
             connection.commit();

@@ -26,14 +26,19 @@ final class Redaction {
     /** What {@link SecretBox} makes. */
     private static final Pattern SEALED = Pattern.compile("[A-Za-z0-9+/]{38,}+={0,2}");
 
+    /** Of a secret's field. The name may itself be somebody's password, and so be hidden already. */
+    private static final String NAME = "(?:password|passphrase|secret|token|key|\\*\\*\\*)";
+
     /** With what takes the place of each. */
     private static final List<Map.Entry<Pattern, String>> FORMS = List.of(
             form("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----", HIDDEN),
             // The audit's lines hold whole requests.
             form("(?m)( Audit: ).*$", "$1" + HIDDEN),
             form("(?i)\\b(Bearer|Basic|Holdfast-Root) +[\\w.~+/=:-]{8,}", "$1 " + HIDDEN),
-            form("(?i)((?:password|passphrase|secret|token|key)\\\\?\"\\s*:\\s*\\\\?\")(?:\\\\.|[^\"\\\\])*+", "$1" + HIDDEN),
-            form("(?i)((?:password|passphrase|secret|token|key)=)[^\\s\"\\\\]+", "$1" + HIDDEN),
+            form(
+                    "(?i)(" + NAME + "\\\\?\"\\s*:\\s*\\\\?\")(?:\\\\.|[^\"\\\\])*+",
+                    "$1" + HIDDEN),
+            form("(?i)(" + NAME + "=)[^\\s\"\\\\]+", "$1" + HIDDEN),
             // A webhook's path is its password.
             form("(https?://)(?:[^/\\s\"@]*@)?([^/\\s\"\\\\]+)/[^\\s\"\\\\]+", "$1$2/" + HIDDEN),
             form("(://)[^/\\s\"@]+@", "$1"),
@@ -69,7 +74,8 @@ final class Redaction {
             state.datastores().values().forEach(datastore -> open(json.write(datastore), box, known));
         }
         ledger.receivers()
-                .forEach(receiver -> ledger.secret("receiver/" + receiver.name()).ifPresent(known::add));
+                .forEach(
+                        receiver -> ledger.secret("receiver/" + receiver.name()).ifPresent(known::add));
         ledger.access().forEach(record -> open(String.valueOf(record.content()), box, known));
         return new Redaction(known);
     }

@@ -76,10 +76,16 @@ public final class SupportBundle {
         state.hosts().values().stream()
                 .filter(host -> !answering.contains(host))
                 .forEach(host -> missing.add(host.name() + ": its agent does not report\n"));
-        Iterable<Answer> answers = answering.stream().gather(Gatherers.mapConcurrent(
-                HOSTS_AT_ONCE,
-                (Host host) -> new Answer(
-                        host, hosts.work(state, host, Command.newBuilder().setSupportReport(true), HOST_LIMIT))))::iterator;
+        Iterable<Answer> answers = answering.stream()
+                        .gather(Gatherers.mapConcurrent(
+                                HOSTS_AT_ONCE,
+                                (Host host) -> new Answer(
+                                        host,
+                                        hosts.work(
+                                                state,
+                                                host,
+                                                Command.newBuilder().setSupportReport(true),
+                                                HOST_LIMIT))))::iterator;
         for (Answer answer : answers) {
             String name = answer.host().name();
             String text;

@@ -34,7 +34,8 @@ class ReleasedLeaseAreaTest {
         assertThat(records(area, 1, at -> LeaseAreaLayout.HEADER_OFFSET, SECTOR, LeaseHeader::decode))
                 .singleElement()
                 .satisfies(header -> assertThat(header.expiryMillis()).isEqualTo(15_000));
-        List<HostSlot> slots = records(area, LeaseAreaLayout.SLOTS, LeaseAreaLayout::slotOffset, SECTOR, HostSlot::decode);
+        List<HostSlot> slots =
+                records(area, LeaseAreaLayout.SLOTS, LeaseAreaLayout::slotOffset, SECTOR, HostSlot::decode);
         assertThat(slots).hasSize(3).allMatch(slot -> slot.generation() > 0 && slot.sequence() > 0 && slot.complete());
         records(area, LeaseAreaLayout.SLOTS, LeaseAreaLayout::mailboxOffset, SECTOR, MailboxRecord::decode);
         List<OwnershipRecord> owners = records(
@@ -59,7 +60,8 @@ class ReleasedLeaseAreaTest {
 
         assertThat(LeaseHeader.decode(header))
                 .isInstanceOfSatisfying(
-                        Decoded.Unreadable.class, refused -> assertThat(refused.why()).contains("layout version 99"));
+                        Decoded.Unreadable.class,
+                        refused -> assertThat(refused.why()).contains("layout version 99"));
     }
 
     private static byte[] read(Path file) throws IOException {

@@ -21,13 +21,18 @@ public final class ClusterShutdown {
     /** Repeating it changes nothing for a host that is already told. */
     public static @Nullable Rejected announce(StepDraft turn, String clusterNameAgain) {
         if (!turn.cluster().name().equals(clusterNameAgain)) {
-            return reject(Rejected.Code.INVALID, "confirm", Refusal.REJECT_SHUTDOWN_NAME, turn.cluster().name());
+            return reject(
+                    Rejected.Code.INVALID,
+                    "confirm",
+                    Refusal.REJECT_SHUTDOWN_NAME,
+                    turn.cluster().name());
         }
         if (turn.haFrozen()) {
             return Rejected.frozen(turn.cluster().name());
         }
-        List<Host> due =
-                turn.hosts().values().stream().filter(host -> !isTold(turn, host)).toList();
+        List<Host> due = turn.hosts().values().stream()
+                .filter(host -> !isTold(turn, host))
+                .toList();
         for (Host host : due) {
             if (!turn.health(host.id()).reporting() && !turn.liveOn(host.id()).isEmpty()) {
                 return reject(Rejected.Code.NOT_NOW, "", Refusal.REJECT_HOST_SILENT, host.name());

@@ -37,7 +37,8 @@ record RequestText(Phrase what, String subject) {
                         down.reboot() ? Phrase.DID_ANNOUNCE_REBOOT : Phrase.DID_ANNOUNCE_SHUTDOWN,
                         turn.name(down.host()));
             case Request.ShutDownCluster down -> new RequestText(Phrase.DID_SHUT_DOWN_CLUSTER, down.clusterNameAgain());
-            case Request.StartCluster ignored -> new RequestText(Phrase.DID_START_CLUSTER, turn.cluster().name());
+            case Request.StartCluster ignored ->
+                new RequestText(Phrase.DID_START_CLUSTER, turn.cluster().name());
             case Request.AddDatastore add ->
                 new RequestText(Phrase.DID_ADD_DATASTORE, add.datastore().name());
             case Request.ChangeDatastore change ->
