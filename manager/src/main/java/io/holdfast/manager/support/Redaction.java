@@ -35,9 +35,7 @@ final class Redaction {
             // The audit's lines hold whole requests.
             form("(?m)( Audit: ).*$", "$1" + HIDDEN),
             form("(?i)\\b(Bearer|Basic|Holdfast-Root) +[\\w.~+/=:-]{8,}", "$1 " + HIDDEN),
-            form(
-                    "(?i)(" + NAME + "\\\\?\"\\s*:\\s*\\\\?\")(?:\\\\.|[^\"\\\\])*+",
-                    "$1" + HIDDEN),
+            form("(?i)(" + NAME + "\\\\?\"\\s*:\\s*\\\\?\")(?:\\\\.|[^\"\\\\])*+", "$1" + HIDDEN),
             form("(?i)(" + NAME + "=)[^\\s\"\\\\]+", "$1" + HIDDEN),
             // A webhook's path is its password.
             form("(https?://)(?:[^/\\s\"@]*@)?([^/\\s\"\\\\]+)/[^\\s\"\\\\]+", "$1$2/" + HIDDEN),

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Vm;
-import java.io.IOException;
+import io.holdfast.manager.store.VmCopyJson;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class VmCopiesTest {
@@ -19,8 +20,8 @@ class VmCopiesTest {
             "next":null,"tags":["prod"],"notes":"\\"shutdown\\":1","schedule":null},"volumes":[]}""";
 
     @Test
-    void copyOfTheFirstReleaseOpensWhole() throws IOException {
-        Vm vm = VmCopies.read(OLD_COPY).vm();
+    void copyOfTheFirstReleaseOpensWhole() {
+        Vm vm = new VmCopyJson().read(List.of(OLD_COPY)).getFirst().vm();
         assertThat(vm.ha()).isEqualTo(HaSettings.DEFAULT.withLiveMigration(false));
         assertThat(vm.shutdown()).isNull();
         assertThat(vm.notes()).isEqualTo("\"shutdown\":1");
