@@ -15,7 +15,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,30 +22,37 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The formal model (model/holdfast.pml) checked exhaustively by Spin: no violation as it is, one for each sabotage. */
+/** The formal models (model/*.pml) checked exhaustively by Spin: no violation as they are, one for each sabotage. */
 class ModelTest {
-    private static final Path MODEL =
-            Path.of("..", "model", "holdfast.pml").toAbsolutePath().normalize();
+    private static final String PLACEMENT = "holdfast.pml";
+    private static final String LEGS = "legs.pml";
     private static final List<String> SMALL = List.of("-DFAULTS=1", "-DMAX_RUN=3");
     private static final String NO_SELF_FENCE = "SABOTAGE_NO_SELF_FENCE";
 
     /** Without anything broken. */
     private static final String AS_IT_IS = "";
 
+    /** A model with one switch set. */
+    record Variant(String model, String define) {}
+
     @TempDir
     private static Path folder;
 
-    private static final Map<String, Future<Result>> RESULTS = new HashMap<>();
+    private static final Map<Variant, Future<Result>> RESULTS = new HashMap<>();
     private static final ExecutorService CHECKS =
             Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
 
     /** Each check is one process on one core, so they run side by side. */
     @BeforeAll
     static void begin() throws IOException {
-        Stream.concat(Stream.of(AS_IT_IS, "REACH_RESTART", NO_SELF_FENCE), sabotages())
-                .forEach(broken -> RESULTS.put(
-                        broken,
-                        CHECKS.submit(() -> check(Files.createDirectory(folder.resolve("of-" + broken)), broken))));
+        List<Variant> all = new ArrayList<>(List.of(
+                new Variant(PLACEMENT, AS_IT_IS), new Variant(PLACEMENT, NO_SELF_FENCE), new Variant(LEGS, AS_IT_IS)));
+        all.addAll(goals());
+        all.addAll(sabotages());
+        for (Variant variant : all) {
+            Path directory = Files.createDirectory(folder.resolve(variant.model + "-" + variant.define));
+            RESULTS.put(variant, CHECKS.submit(() -> check(directory, variant)));
+        }
     }
 
     @AfterAll
@@ -54,57 +60,85 @@ class ModelTest {
         CHECKS.shutdownNow();
     }
 
-    private static Result result(String broken) throws Exception {
-        return Objects.requireNonNull(RESULTS.get(broken), broken).get();
+    private static Result result(Variant variant) throws Exception {
+        return Objects.requireNonNull(RESULTS.get(variant), variant.toString()).get();
     }
 
     @Test
     void holdsAtTheSmallSizeInEveryReachableState() throws Exception {
-        Result result = result(AS_IT_IS);
+        Result result = result(new Variant(PLACEMENT, AS_IT_IS));
         assertThat(result.errors()).as(result.output()).isZero();
         assertThat(result.states()).isGreaterThan(1_000_000);
         System.out.println("model: " + result.states() + " states, no violation");
     }
 
     @Test
-    void reachesARestartAtAll() throws Exception {
-        assertThat(result("REACH_RESTART").errors()).isPositive();
+    void twoLegsHoldInEveryReachableState() throws Exception {
+        Result result = result(new Variant(LEGS, AS_IT_IS));
+        assertThat(result.errors()).as(result.output()).isZero();
+        assertThat(result.states()).isGreaterThan(100_000);
+        System.out.println("two legs: " + result.states() + " states, no violation");
+    }
+
+    /** A model in which nothing is ever restarted or woken would hold, too. */
+    @ParameterizedTest
+    @MethodSource("goals")
+    void reachesItsGoalsAtAll(Variant goal) throws Exception {
+        assertThat(result(goal).errors()).isPositive();
     }
 
     /** The watchdog alone keeps the bound: the agent's own kill is the quicker of two nets, not the only one. */
     @Test
     void holdsWithoutTheAgentsKillAsLongAsTheWatchdogIsThere() throws Exception {
-        assertThat(result(NO_SELF_FENCE).errors()).isZero();
+        assertThat(result(new Variant(PLACEMENT, NO_SELF_FENCE)).errors()).isZero();
     }
 
-    static Stream<String> sabotages() throws IOException {
-        return Files.readString(MODEL, StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> line.startsWith("#ifdef SABOTAGE_"))
-                .map(line -> line.substring("#ifdef ".length()))
-                .filter(name -> !name.equals(NO_SELF_FENCE))
-                .distinct()
-                .sorted();
+    static List<Variant> goals() throws IOException {
+        return switches("REACH_");
+    }
+
+    static List<Variant> sabotages() throws IOException {
+        return switches("SABOTAGE_");
+    }
+
+    private static List<Variant> switches(String prefix) throws IOException {
+        List<Variant> result = new ArrayList<>();
+        for (String model : List.of(PLACEMENT, LEGS)) {
+            Files.readAllLines(path(model), StandardCharsets.UTF_8).stream()
+                    .filter(line -> line.startsWith("#ifdef " + prefix))
+                    .map(line -> line.substring("#ifdef ".length()))
+                    .filter(name -> !name.equals(NO_SELF_FENCE))
+                    .distinct()
+                    .sorted()
+                    .forEach(name -> result.add(new Variant(model, name)));
+        }
+        return result;
+    }
+
+    private static Path path(String model) {
+        return Path.of("..", "model", model).toAbsolutePath().normalize();
     }
 
     @ParameterizedTest
     @MethodSource("sabotages")
-    void findsEverySabotage(String sabotage) throws Exception {
-        assertThat(result(sabotage).errors()).as(sabotage).isPositive();
+    void findsEverySabotage(Variant sabotage) throws Exception {
+        assertThat(result(sabotage).errors()).as(sabotage.toString()).isPositive();
     }
 
     private record Result(int errors, long states, String output) {}
 
-    private static Result check(Path directory, String broken) throws Exception {
+    private static Result check(Path directory, Variant variant) throws Exception {
+        String broken = variant.define;
         List<String> spin = new ArrayList<>(List.of("spin"));
         spin.addAll(SMALL);
         if (!broken.isEmpty()) {
             spin.add("-D" + broken);
         }
-        spin.addAll(List.of("-a", MODEL.toString()));
+        spin.addAll(List.of("-a", path(variant.model).toString()));
         run(directory, spin);
-        // Optimizing takes 5 s. It pays only for a search of all states; the others end at their first violation.
-        String optimize = broken.equals(AS_IT_IS) || broken.equals(NO_SELF_FENCE) ? "-O2" : "-O0";
+        // Optimizing takes 5 s. It pays only for a search of all states of the large model.
+        boolean large = variant.model.equals(PLACEMENT) && (broken.equals(AS_IT_IS) || broken.equals(NO_SELF_FENCE));
+        String optimize = large ? "-O2" : "-O0";
         run(directory, List.of("gcc", optimize, "-DSAFETY", "-DCOLLAPSE", "-DMEMLIM=3000", "-w", "-o", "pan", "pan.c"));
         String output = run(directory, List.of("./pan", "-m300000"));
         int errors = Integer.parseInt(after(output, "errors: "));
