@@ -56,6 +56,9 @@ final class FakeHost {
     boolean usesSecond;
 
     long secondLostNanos = Long.MAX_VALUE;
+    /** Its keeper tells of no pause on {@link #SECOND}. */
+    boolean secondNeverPauses;
+
     private boolean secondHeld = true;
     /** Cores busy besides one for each VM. */
     double otherLoad;
@@ -433,7 +436,8 @@ final class FakeHost {
     }
 
     private LeaseLegs legs(LeaseStatus status, long nanos) {
-        long sincePause = pauseEndedNanos == 0 ? 0 : 1 + (nanos - pauseEndedNanos) / World.MILLI;
+        boolean undisturbed = secondNeverPauses && status.datastore().equals(SECOND);
+        long sincePause = pauseEndedNanos == 0 || undisturbed ? 0 : 1 + (nanos - pauseEndedNanos) / World.MILLI;
         boolean silent = status.held() && status.ageMillis() >= lease.lossMillis();
         return olderKeeper ? LeaseLegs.ONE : new LeaseLegs(true, silent, sincePause, full, unboundedWrites);
     }
@@ -526,6 +530,7 @@ final class FakeHost {
         boolean here = running.getOrDefault(vm, -1L) == command.run();
         boolean refused = command.epoch() < highestEpoch
                 || !held
+                || (twoLegs && storageCut)
                 || command.generations().stream().anyMatch(lease -> lease.generation() != generation)
                 || !here
                 || (incoming.contains(vm) && !complete.contains(vm));

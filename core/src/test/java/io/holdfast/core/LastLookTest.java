@@ -7,9 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Bmc;
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
-import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.placement.Placement;
@@ -181,34 +179,13 @@ class LastLookTest {
         assertThat(confirm(1).message()).isEqualTo(Refusal.REJECT_HOST_UNSEEN);
     }
 
-    /** Every host uses a second datastore, too. */
-    private void addSecondDatastore() {
-        world.request(new Request.AddDatastore(
-                new Datastore(FakeHost.SECOND, "second", new Datastore.Location.SharedPath("/second"))));
-        for (Host host : List.copyOf(world.state.hosts().values())) {
-            world.request(new Request.ChangeHost(new Host(
-                    host.id(),
-                    host.name(),
-                    host.managementAddress(),
-                    host.cpuCores(),
-                    host.memoryBytes(),
-                    host.bmc(),
-                    host.leaseSlot(),
-                    List.of(FakeHost.STORE, FakeHost.SECOND),
-                    host.networks(),
-                    host.admin())));
-        }
-        world.hosts.values().forEach(host -> host.usesSecond = true);
-        world.run(2000);
-    }
-
     private void loseSecondDatastore() {
         world.hosts.values().forEach(host -> host.secondLostNanos = world.nanos);
     }
 
     @Test
     void aVmOutlivesTheDatastoreOfItsReadOnlyDisk() {
-        addSecondDatastore();
+        world.addSecondDatastore();
         Disk own = World.machine(5).disks().getFirst();
         Disk iso = new Disk("iso", FakeHost.SECOND, "debian.iso", 1L << 30, true);
         assertThat(world.request(new Request.AddVm(World.machine(5).withDisks(List.of(own, iso)))))
@@ -224,7 +201,7 @@ class LastLookTest {
     /** The last that the others saw there is a host that renews its lease. They go on saying so. */
     @Test
     void deadDatastoreDoesNotHoldBackTheVmsOfAHostThatDiesLater() {
-        addSecondDatastore();
+        world.addSecondDatastore();
         loseSecondDatastore();
         world.run(10_000);
         List<VmId> there = world.on(1);
@@ -239,7 +216,7 @@ class LastLookTest {
      */
     @Test
     void bmcOfAHostThatDiesTogetherWithADatastoreIsStillBelieved() {
-        addSecondDatastore();
+        world.addSecondDatastore();
         List<VmId> there = world.on(1);
         loseSecondDatastore();
         world.at(1).powerOff();
@@ -249,7 +226,7 @@ class LastLookTest {
 
     @Test
     void hostThatDiesAfterADatastoreIsSwitchedOffByForce() {
-        addSecondDatastore();
+        world.addSecondDatastore();
         loseSecondDatastore();
         world.run(10_000);
         world.at(1).managementCut = true;
@@ -259,7 +236,7 @@ class LastLookTest {
 
     @Test
     void aPersonsWordCountsForTheVmsWhoseDatastoresAreSeen() {
-        addSecondDatastore();
+        world.addSecondDatastore();
         world.request(new Request.AddVm(
                 World.machine(5).withDisks(List.of(new Disk("d0", FakeHost.SECOND, "vm5", 1L << 30, false)))));
         world.until(5000, () -> world.runningOn(vm(5)) != null);

@@ -37,6 +37,18 @@ class ParkingTest {
     }
 
     @Test
+    void aLateHostIsWaitedForAlsoWhereOnlyOneDatastoreWasAway() {
+        world.addSecondDatastore();
+        world.hosts.values().forEach(each -> each.secondNeverPauses = true);
+        everythingAwayForAMinute();
+        networks(world.at(2), true);
+        networks(world.at(3), true);
+        world.run(20_000);
+        networks(host, true);
+        world.until(2000, world::firstRunsGoOn);
+    }
+
+    @Test
     void aHostThatStaysAwayIsNotWaitedForEver() {
         everythingAwayForAMinute();
         host.bmcDead = true;

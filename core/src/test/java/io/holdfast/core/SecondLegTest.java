@@ -26,6 +26,32 @@ class SecondLegTest {
     }
 
     @Test
+    void aGuestThatWasHandedOverWaitsForTheStorageOfItsTarget() {
+        FakeHost target = world.at(2);
+        world.copyMillis = 10_000;
+        assertThat(world.request(new Request.MoveVm(vm, target.id, true))).isNull();
+        world.run(2000);
+        target.storageCut = true;
+        world.run(15_000);
+        assertThat(world.sent(Command.ResumeVm.class)).isNotEmpty();
+        target.storageCut = false;
+        world.until(4000, () -> target.id.equals(world.runningOn(vm)));
+        assertThat(target.running).containsEntry(vm, 2L);
+    }
+
+    @Test
+    void aStandstillThatWasSeenUnderGrantsIsNoSignOfDeath() {
+        host.storageCut = true;
+        world.run(10_000);
+        world.hosts.values().forEach(each -> each.readsHang = each != host);
+        host.storageCut = false;
+        world.run(1000);
+        host.managementCut = true;
+        world.run(5000);
+        assertThat(world.sent(Command.PowerOff.class)).isEmpty();
+    }
+
+    @Test
     void aHungHostIsSwitchedOffBeforeItsLeaseIsLost() {
         host.agent = false;
         host.managementCut = true;

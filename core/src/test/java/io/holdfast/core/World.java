@@ -166,6 +166,27 @@ final class World {
         return world.withTwoLegs().withVms(vms);
     }
 
+    /** Every host uses a second datastore, too. */
+    void addSecondDatastore() {
+        request(new Request.AddDatastore(
+                new Datastore(FakeHost.SECOND, "second", new Datastore.Location.SharedPath("/second"))));
+        for (Host host : List.copyOf(state.hosts().values())) {
+            request(new Request.ChangeHost(new Host(
+                    host.id(),
+                    host.name(),
+                    host.managementAddress(),
+                    host.cpuCores(),
+                    host.memoryBytes(),
+                    host.bmc(),
+                    host.leaseSlot(),
+                    List.of(FakeHost.STORE, FakeHost.SECOND),
+                    host.networks(),
+                    host.admin())));
+        }
+        hosts.values().forEach(host -> host.usesSecond = true);
+        run(2000);
+    }
+
     void storageLocksOut() {
         Datastore store = state.datastores().get(FakeHost.STORE);
         request(new Request.ChangeDatastore(new Datastore(store.id(), store.name(), store.location(), "head", true)));

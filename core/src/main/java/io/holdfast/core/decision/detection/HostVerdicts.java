@@ -77,9 +77,10 @@ final class HostVerdicts {
             return Verdict.AGENT_DOWN;
         }
         Verdict before = suspicion.verdict() == Verdict.MANAGER_SIDE ? null : suspicion.verdict();
-        if (leases.stale(lease.lossMillis())
+        boolean still = leases.stale(lease.lossMillis())
                 || SuddenSilence.shown(turn, host, leases)
-                || CephLockOutTiming.silentAlone(turn, host, leases)) {
+                || CephLockOutTiming.silentAlone(turn, host, leases);
+        if (still && SuddenSilence.readLateEnough(turn, host, leases)) {
             // A new leader finds a lease that is long stale before it has heard a single peer.
             return suspicion.peers().heard(turn.nanos(), HEARD_NANOS) && !Homecoming.awaits(turn, host)
                     ? Verdict.DEAD

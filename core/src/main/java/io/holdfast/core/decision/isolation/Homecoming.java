@@ -4,10 +4,10 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.ClusterSettings;
-import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
-import java.util.Objects;
+import java.util.List;
 
 /**
  * Waits for hosts that are on their way back from an outage of everything (safety argument, section 5). The ports of a
@@ -30,29 +30,43 @@ public final class Homecoming {
         long lastWord = turn.health(suspect).heardNanos();
         long first = Long.MAX_VALUE;
         long latest = Long.MIN_VALUE;
-        for (DatastoreId datastore : turn.host(suspect).datastores()) {
-            for (HostHealth witness : turn.health.values()) {
-                if (witness.host().equals(suspect) || !witness.renews(datastore)) {
-                    continue;
-                }
-                LeaseStatus lease = Objects.requireNonNull(witness.lease(datastore));
-                if (!lease.legs().two()) {
-                    continue; // An older keeper tells of no pause.
-                }
-                long storageBack = witness.heardNanos() - MILLI * lease.legs().sincePauseMillis();
-                if (lease.legs().sincePauseMillis() == 0
-                        || storageBack <= lastWord
-                        || witness.steadySinceNanos() <= lastWord) {
-                    return false;
-                }
-                long back = Math.max(storageBack, witness.steadySinceNanos());
-                first = Math.min(first, back);
-                latest = Math.max(latest, back);
+        for (HostHealth witness : turn.health.values()) {
+            List<LeaseStatus> shared = witness.host().equals(suspect) ? List.of() : shared(turn, witness, suspect);
+            if (shared.stream().noneMatch(LeaseStatus::renews)) {
+                continue;
             }
+            long storageBack = storageBack(witness, shared);
+            if ((storageBack <= lastWord && shared.stream().allMatch(LeaseStatus::renews))
+                    || witness.steadySinceNanos() <= lastWord) {
+                return false;
+            }
+            long back = Math.max(storageBack, witness.steadySinceNanos());
+            first = Math.min(first, back);
+            latest = Math.max(latest, back);
         }
         long waitNanos = MILLI * turn.settings().storageWaitMillis();
         return first != Long.MAX_VALUE
                 && turn.nanos() - latest < waitNanos
                 && turn.nanos() - first < ClusterSettings.MOST_STORAGE_WAITS * waitNanos;
+    }
+
+    /** The witness's leases on the suspect's datastores. An older keeper tells of no pause, so it is left out. */
+    private static List<LeaseStatus> shared(StepDraft turn, HostHealth witness, HostId suspect) {
+        Report report = witness.reporting() ? witness.report() : null;
+        return report == null
+                ? List.of()
+                : report.leases().stream()
+                        .filter(lease -> lease.legs().two()
+                                && turn.host(suspect).datastores().contains(lease.datastore()))
+                        .toList();
+    }
+
+    /** When its latest pause ended. One datastore that was away is enough to have parked the suspect's guests. */
+    private static long storageBack(HostHealth witness, List<LeaseStatus> leases) {
+        return leases.stream()
+                .filter(lease -> lease.legs().sincePauseMillis() > 0)
+                .mapToLong(lease -> witness.heardNanos() - MILLI * lease.legs().sincePauseMillis())
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 }

@@ -7,6 +7,7 @@ import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PeerSurvey;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.LeaseProfile;
@@ -52,6 +53,29 @@ public final class SuddenSilence {
                 // over.
                 && leases.lastChangeNanos() - health.heardNanos() <= MILLI * lease.pausedMillis()
                 && leases.newest().stream().allMatch(seen -> hasJustRenewed(turn, seen, lease));
+    }
+
+    /**
+     * Each slot was read after a pause that is forgiven would have been over. An older standstill shows nothing: a host
+     * lives through any standstill while it gets grants, and may have renewed since.
+     */
+    public static boolean readLateEnough(StepDraft turn, HostId host, LeaseView leases) {
+        if (!applies(turn, host)) {
+            return true;
+        }
+        long from = turn.health(host).heardNanos() + MILLI * FORGIVEN_MILLIS;
+        return leases.newest().stream()
+                .allMatch(seen -> leases.newest().stream()
+                        .anyMatch(other -> other.observation()
+                                        .datastore()
+                                        .equals(seen.observation().datastore())
+                                && readNanos(turn, other) >= from));
+    }
+
+    /** An older agent does not tell when it has read. */
+    private static long readNanos(StepDraft turn, LeaseView.Seen seen) {
+        Report report = turn.health(seen.observer()).report();
+        return report != null && report.knowsGrants() ? seen.readNanos() : seen.heardNanos();
     }
 
     private static boolean hasJustRenewed(StepDraft turn, LeaseView.Seen seen, LeaseProfile lease) {

@@ -239,7 +239,9 @@ public final class LiveMigrations {
                     if (!standsStill(turn, placement)) {
                         completed(turn, placement);
                     }
-                } else if (fromTarget) {
+                } else if (fromTarget
+                        && (event.nothingRunning() || !StorageLoss.holdsUp(turn, move.vm(), placement.host()))) {
+                    // While the target's storage is silent the guest waits there, and the command is repeated.
                     turn.put(move.failed(event.message()));
                     giveUpMemory(turn, placement);
                 }
