@@ -1,6 +1,7 @@
 package io.holdfast.simulator;
 
 import io.holdfast.core.StoredState;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.simulator.fault.Fault;
@@ -51,7 +52,7 @@ public final class History {
      * weighs most.
      */
     private static final List<LeaseProfile> PROFILES =
-            List.of(LeaseProfile.STANDARD, LeaseProfile.STANDARD, LeaseProfile.FAST, PATIENT);
+            List.of(LeaseProfile.FAST, LeaseProfile.STANDARD, LeaseProfile.FAST, PATIENT);
 
     private final long seed;
     private final Options options;
@@ -108,8 +109,7 @@ public final class History {
         invariants.addAll(watchers);
         Trace trace = new Trace(traced);
         World world = new World(settings, seed, inventory, invariants, trace, rules, World.Behaviour.HEALTHY);
-        Dice machines = new Dice(~seed);
-        world.hosts().stream().filter(host -> machines.percent(8)).forEach(SimHost::withoutWatchdog);
+        equip(world, new Dice(~seed));
         Injector injector = new Injector(
                 world, inventory.vms().values().stream().map(Vm::id).toList());
         EnumMap<FaultKind, Integer> done = new EnumMap<>(FaultKind.class);
@@ -122,6 +122,21 @@ public final class History {
         }
         return new Outcome(
                 seed, schedule, violation, world.totalNanos(), done, times.millis(), world.steps, trace.toString());
+    }
+
+    private void equip(World world, Dice dice) {
+        world.hosts().stream().filter(host -> dice.percent(8)).forEach(SimHost::withoutWatchdog);
+        if (dice.percent(15)) {
+            world.hosts().stream()
+                    .filter(host -> dice.percent(50))
+                    .forEach(host -> host.runsOldSoftware(dice.percent(40)));
+        }
+        List<Datastore> datastores = List.copyOf(inventory.datastores().values());
+        for (int index = 0; index < datastores.size(); index++) {
+            if (datastores.get(index).lockOutDriver() == null && dice.percent(25)) {
+                world.storages().get(index).asNetworkFileSystem();
+            }
+        }
     }
 
     /** A fault begins, or one that lasts is mended. */
@@ -172,6 +187,9 @@ public final class History {
                 if (injector.leftOff()) {
                     injector.switchOn();
                 } else {
+                    if (lasting.isEmpty() && Quiet.allHeard(world)) {
+                        world.calm();
+                    }
                     world.skip(left - leadIn);
                     left = leadIn;
                 }

@@ -41,8 +41,18 @@ final class Quiet {
         return true;
     }
 
+    /** The database is not known to be old. Every host reports to the leader, and has carried out every stop. */
+    static boolean allHeard(World world) {
+        SimManager leader = world.leader();
+        return leader != null
+                && !world.database.isOld()
+                && leader.state().working.stops().isEmpty()
+                && leader.state().health().values().stream().allMatch(HostHealth::reporting);
+    }
+
     private static boolean lives(SimHost host) {
         return !host.frozen()
+                && !host.anyParked()
                 && host.agent().works()
                 && host.keeper().works()
                 && host.keeper().holdsAll();

@@ -8,11 +8,8 @@ import io.holdfast.core.Event;
 import io.holdfast.core.State;
 import io.holdfast.core.Step;
 import io.holdfast.core.health.LeaseObservation;
-import io.holdfast.core.health.LeaseStatus;
-import io.holdfast.core.health.Report;
 import io.holdfast.simulator.world.ProductRules;
 import io.holdfast.simulator.world.SlotContent;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Broken rules of agents. */
@@ -58,8 +55,9 @@ final class AgentSabotages {
 
     static final class KeepOverRestart extends ProductRules {
         @Override
-        public LeaseRule restored(LeaseTimes times, long generation, long lastStartNanos, long nowNanos) {
-            return super.restored(times, generation, nowNanos, nowNanos);
+        public LeaseRule restored(
+                LeaseTimes times, long generation, long lastStartNanos, long grantedNanos, long nowNanos) {
+            return super.restored(times, generation, nowNanos, grantedNanos, nowNanos);
         }
     }
 
@@ -74,43 +72,15 @@ final class AgentSabotages {
             return true;
         }
 
+        @Override
+        public long readBegan(long readStartNanos, long nowNanos) {
+            return nowNanos;
+        }
+
         /** The core looks itself whether an observer holds a lease of its own. */
         @Override
         public Step step(State state, Event event) {
-            return super.step(
-                    state,
-                    event instanceof Event.HostReported reported
-                            ? new Event.HostReported(reported.now(), reported.host(), allHeld(reported.report()))
-                            : event);
-        }
-
-        private static Report allHeld(Report report) {
-            List<LeaseStatus> leases = report.leases().stream()
-                    .map(lease -> new LeaseStatus(
-                            lease.datastore(),
-                            lease.generation(),
-                            lease.sequence(),
-                            lease.ageMillis(),
-                            true,
-                            "",
-                            lease.lastWriteMillis(),
-                            lease.slow()))
-                    .toList();
-            return new Report(
-                    report.sequence(),
-                    leases,
-                    report.vms(),
-                    report.uplinks(),
-                    report.observations(),
-                    report.libvirtConnected(),
-                    report.watchdog(),
-                    report.highestEpoch(),
-                    report.cpuLoadCores(),
-                    report.memoryUsedBytes(),
-                    report.inventoryComplete(),
-                    report.managementUplinks(),
-                    report.highestCommit(),
-                    report.leaseProfile());
+            return super.step(state, Reports.changed(event, report -> Reports.withLeases(report, Reports::renewed)));
         }
     }
 

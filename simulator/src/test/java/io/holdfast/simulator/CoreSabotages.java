@@ -218,18 +218,7 @@ final class CoreSabotages {
     }
 
     private static Report with(Report report, List<VmStatus> vms) {
-        return new Report(
-                report.sequence() + 1,
-                report.leases(),
-                vms,
-                report.uplinks(),
-                report.observations(),
-                report.libvirtConnected(),
-                report.watchdog(),
-                report.highestEpoch(),
-                report.cpuLoadCores(),
-                report.memoryUsedBytes(),
-                report.inventoryComplete());
+        return Reports.withVms(report, vms);
     }
 
     static final class RestartIsReboot extends ProductRules {
@@ -261,25 +250,7 @@ final class CoreSabotages {
 
         @Override
         public Step step(State state, Event event) {
-            if (event instanceof Event.HostReported reported) {
-                Report report = reported.report();
-                List<LeaseObservation> observations =
-                        report.observations().stream().map(change).toList();
-                Report other = new Report(
-                        report.sequence(),
-                        report.leases(),
-                        report.vms(),
-                        report.uplinks(),
-                        observations,
-                        report.libvirtConnected(),
-                        report.watchdog(),
-                        report.highestEpoch(),
-                        report.cpuLoadCores(),
-                        report.memoryUsedBytes(),
-                        report.inventoryComplete());
-                return super.step(state, new Event.HostReported(event.now(), reported.host(), other));
-            }
-            return super.step(state, event);
+            return super.step(state, Reports.changed(event, report -> Reports.withObservations(report, change)));
         }
     }
 
@@ -300,6 +271,12 @@ final class CoreSabotages {
     static final class EarlyExpiry extends FalseObservations {
         EarlyExpiry() {
             super(seen -> observation(seen, seen.generation(), seen.unchangedMillis() * 3));
+        }
+
+        /** The grants are waited for as little. */
+        @Override
+        public Step step(State state, Event event) {
+            return super.step(GrantSabotages.withoutGrants(state), event);
         }
     }
 
@@ -411,19 +388,7 @@ final class CoreSabotages {
                                 ? new VmStatus(status.vm(), status.run(), status.state(), EndCause.MIGRATED, "")
                                 : status)
                         .toList();
-                Report report = reported.report();
-                Report other = new Report(
-                        report.sequence(),
-                        report.leases(),
-                        vms,
-                        report.uplinks(),
-                        report.observations(),
-                        report.libvirtConnected(),
-                        report.watchdog(),
-                        report.highestEpoch(),
-                        report.cpuLoadCores(),
-                        report.memoryUsedBytes(),
-                        report.inventoryComplete());
+                Report other = Reports.withVms(reported.report(), vms);
                 return super.step(state, new Event.HostReported(event.now(), reported.host(), other));
             }
             return super.step(state, event);

@@ -28,6 +28,8 @@ import io.holdfast.simulator.world.Dice;
 import io.holdfast.simulator.world.Inventory;
 import io.holdfast.simulator.world.ProductRules;
 import io.holdfast.simulator.world.Settings;
+import io.holdfast.simulator.world.SimHost;
+import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.Trace;
 import io.holdfast.simulator.world.World;
 import java.util.ArrayList;
@@ -97,13 +99,19 @@ final class FullCluster {
         runUntil(40, () -> down().isEmpty());
     }
 
-    /** VMs that are to run and have no process, in truth. */
+    /** VMs that are to run and have no process, or only a parked one. */
     Set<VmId> down() {
         Set<VmId> down = new TreeSet<>();
         state().vms().values().stream()
                 .filter(vm -> vm.requested() == RequestedState.STARTED && vm.priority() != RestartPriority.NEVER)
                 .forEach(vm -> down.add(vm.id()));
-        world.hosts().forEach(host -> host.processes().forEach(process -> down.remove(process.vm.id())));
+        for (SimHost host : world.hosts()) {
+            for (SimProcess process : host.processes()) {
+                if (!process.parked()) {
+                    down.remove(process.vm.id());
+                }
+            }
+        }
         return down;
     }
 

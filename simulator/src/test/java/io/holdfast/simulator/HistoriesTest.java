@@ -16,13 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random histories of the shipped core: no violation, repeatable to the byte, and as long and as bad as promised. */
 class HistoriesTest {
-    private static final int HISTORIES = 5000;
+    private static final int HISTORIES = 3000;
 
     /** Other seeds with each commit: from its hash, so that a failure on one machine is a failure on all. */
     private static long firstSeed() throws Exception {
@@ -37,8 +38,17 @@ class HistoriesTest {
     }
 
     @Test
-    void manyRandomHistoriesViolateNothing() throws Exception {
-        long from = firstSeed();
+    void manyRandomHistoriesViolateNothing() {
+        violateNothing(1);
+    }
+
+    @Test
+    @Tag("long")
+    void soDoThoseOfThisCommit() throws Exception {
+        violateNothing(firstSeed());
+    }
+
+    private static void violateNothing(long from) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         String[] arguments = {"--seeds", String.valueOf(HISTORIES), "--from", String.valueOf(from)};

@@ -2,12 +2,12 @@ package io.holdfast.simulator;
 
 import static io.holdfast.simulator.fault.FaultKind.*;
 import static io.holdfast.simulator.fault.FaultKind.AGENT_BROKEN;
-import static io.holdfast.simulator.fault.FaultKind.KEEPER_KILLED;
 import static io.holdfast.simulator.fault.FaultKind.OPERATOR_CHANGES_LEASE;
 
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.simulator.fault.FaultKind;
 import io.holdfast.simulator.world.ProductRules;
+import io.holdfast.simulator.world.Violation;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -20,13 +20,11 @@ import java.util.function.Supplier;
  */
 enum Sabotage {
     // The agent's lease.
-    COUNT_LEASE_FROM_ACKNOWLEDGEMENT(
-            AgentSabotages.CountFromAcknowledgement::new, STORAGE_SILENT, STORAGE_CUT, VM_STUCK, HOST_FROZEN),
-    REVIVE_LATE_ACKNOWLEDGEMENT(AgentSabotages.ReviveLate::new, STORAGE_SLOW, STORAGE_CUT),
+    COUNT_LEASE_FROM_ACKNOWLEDGEMENT(AgentSabotages.CountFromAcknowledgement::new),
+    REVIVE_LATE_ACKNOWLEDGEMENT(AgentSabotages.ReviveLate::new),
     NEVER_KILL_AND_FEED_ALWAYS(AgentSabotages.NeverKill::new),
     FEED_WATCHDOG_ALWAYS(AgentSabotages.FeedAlways::new, STORAGE_CUT, VM_STUCK),
-    KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE(
-            AgentSabotages.KeepOverRestart::new, STORAGE_CUT, STORAGE_CUT, STORAGE_CUT, KEEPER_KILLED),
+    KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE(AgentSabotages.KeepOverRestart::new),
     KEEPER_CALLS_RUNS_ENDED_WITHOUT_AGENT(AgentSabotages.EndedWithoutAgent::new, AGENT_BROKEN),
     // The observer.
     OBSERVER_COUNTS_WITHOUT_READING(
@@ -35,8 +33,7 @@ enum Sabotage {
     SLOT_LEFT_OUT_COUNTS_AS_STANDING_STILL(AgentSabotages.LeftOutStandsStill::new, MANAGEMENT_CUT),
     // What an agent obeys.
     OBEY_ANY_EPOCH(AgentSabotages.AnyEpoch::new),
-    FORGET_EPOCH_AT_RESTART(
-            AgentSabotages.ForgetEpoch::new, COMMANDS_REPEATED, AGENT_KILLED, MANAGER_KILLED, VM_KILLED),
+    FORGET_EPOCH_AT_RESTART(AgentSabotages.ForgetEpoch::new),
     START_ANY_GENERATION(AgentSabotages.AnyGeneration::new),
     START_ENDED_RUNS(AgentSabotages.EndedRuns::new, COMMANDS_REPEATED, OPERATOR_STOPS),
     // The leadership row and the journal.
@@ -55,8 +52,7 @@ enum Sabotage {
     // Proofs.
     TRUST_FIRST_BMC_ANSWER(CoreSabotages.FirstAnswer::new, BMC_LIES, HOST_FROZEN),
     SILENT_BMC_MEANS_OFF(CoreSabotages.SilentBmc::new, BMC_DEAD, HOST_FROZEN),
-    ACCEPTED_POWER_OFF_MEANS_OFF(
-            CoreSabotages.AcceptedMeansOff::new, BMC_LAZY, HOST_FROZEN, AGENT_STOPPED, STORAGE_CUT, MANAGEMENT_CUT),
+    ACCEPTED_POWER_OFF_MEANS_OFF(CoreSabotages.AcceptedMeansOff::new),
     BROKEN_CONNECTION_MEANS_ENDED(CoreSabotages.DisconnectedEnded::new),
     AGENT_RESTART_MEANS_REBOOT(CoreSabotages.RestartIsReboot::new),
     LEASE_EXPIRES_THREE_TIMES_TOO_EARLY(CoreSabotages.EarlyExpiry::new),
@@ -84,7 +80,7 @@ enum Sabotage {
     // Lock-out.
     LOCK_OUT_BELIEVED_BEFORE_THE_ANSWER(
             CoreSabotages.LockOutBelieved::new, HOST_FROZEN, STORAGE_CONTROL_DEAD, STORAGE_CONTROL_SLOW),
-    STORAGE_OBEYS_LATE_ORDERS(AgentSabotages.LateOrders::new, STORAGE_CONTROL_SLOW, STORAGE_CONTROL_SLOW, HOST_FROZEN),
+    STORAGE_OBEYS_LATE_ORDERS(AgentSabotages.LateOrders::new),
     LOCKED_OUT_HOST_IS_NEVER_LET_IN(CoreSabotages.NeverLetIn::new),
     EXPIRY_BELIEVED_WHERE_OPERATIONS_MAY_WAIT(CoreSabotages.ExpiryAlwaysProves::new),
     // Who speaks, and what is remembered.
@@ -98,15 +94,46 @@ enum Sabotage {
             OPERATOR_MOVES,
             VM_KILLED,
             POWER_OFF,
-            MANAGEMENT_CUT);
+            MANAGEMENT_CUT),
+    // The second leg.
+    GRANT_COUNTS_FROM_ITS_ARRIVAL(GrantSabotages.CountFromArrival::new),
+    PROOF_IGNORES_GRANTS(GrantSabotages.IgnoreGrants::new),
+    NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS(GrantSabotages.NoWaitAfterTakeOver::new),
+    PROOF_IGNORES_WHEN_THE_SLOT_WAS_READ(GrantSabotages.IgnoreReadAfter::new),
+    GRANTS_ARE_NEVER_WITHHELD(GrantSabotages.NeverWithheld::new),
+    GRACE_THAT_THE_PROOF_DOES_NOT_COUNT(GrantSabotages.GraceForAll::new),
+    // Parking and waking.
+    KILL_INSTEAD_OF_PARKING(GrantSabotages.NeverPark::new, BOTH_SWITCHES_DOWN),
+    PARKED_WITH_A_WRITE_IN_FLIGHT(GrantSabotages.ParkWithWrite::new),
+    WAKE_IN_ANY_GENERATION(GrantSabotages.WakeInAnyGeneration::new),
+    WAKE_BEFORE_THE_PLACEMENT_IS_STORED(GrantSabotages.WakeBeforeStoring::new, BOTH_SWITCHES_DOWN),
+    PARKED_RUNS_ARE_NEVER_WOKEN(GrantSabotages.NeverWake::new, BOTH_SWITCHES_DOWN),
+    // Patience. These come last.
+    NO_HOMECOMING(GrantSabotages.NoHomecoming::new),
+    RELOCATION_DURING_A_GENERAL_OUTAGE(GrantSabotages.RelocateInOutage::new),
+    LAST_HOST_BACK_IS_NOT_WAITED_FOR(GrantSabotages.ForgetReturns::new),
+    PAUSE_OF_TWO_SECONDS_COUNTS_AS_DEATH(GrantSabotages.BlinkIsDeath::new, BOTH_NETWORKS_BLINK);
 
     private final Supplier<ProductRules> rules;
     private final List<FaultKind> faults;
 
-    /** @param faults those under which it shows, named again where they are to come more often; none: all */
+    /**
+     * @param faults those under which it shows, named again where they are to come more often; none: all, or those of
+     *     {@link Traps}
+     */
     Sabotage(Supplier<ProductRules> rules, FaultKind... faults) {
         this.rules = rules;
         this.faults = faults.length == 0 ? List.of(FaultKind.values()) : List.of(faults);
+    }
+
+    /**
+     * An alarm that stays, or a guest that is ended, may be a side effect of a sabotage, and shows nothing about its
+     * rule. The latter counts only for the rules that are there to spare guests.
+     */
+    boolean shownBy(Violation violation) {
+        boolean sparesGuests = this == KILL_INSTEAD_OF_PARKING || compareTo(NO_HOMECOMING) >= 0;
+        return !violation.invariant().equals("AlarmsEnd")
+                && violation.invariant().equals("NoHarm") == sparesGuests;
     }
 
     /** Fresh, for one history. */
@@ -119,19 +146,20 @@ enum Sabotage {
      * that make them weigh.
      */
     Options options() {
-        int hosts =
-                this == STORAGE_OBEYS_LATE_ORDERS || this == KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE ? 2 : 3;
         int vms = switch (this) {
             case START_ENDED_RUNS, GONE_AT_AGENT_RESTART_COUNTS_AS_HAND_OVER -> 1;
-            case KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE -> 3;
-            case STORAGE_OBEYS_LATE_ORDERS -> 8;
             default -> 5;
         };
         LeaseProfile profile = switch (this) {
-            case COUNT_LEASE_FROM_ACKNOWLEDGEMENT, KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE -> History.PATIENT;
-            case REVIVE_LATE_ACKNOWLEDGEMENT -> LeaseProfile.FAST;
+            case COUNT_LEASE_FROM_ACKNOWLEDGEMENT,
+                    KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE,
+                    ACCEPTED_POWER_OFF_MEANS_OFF,
+                    NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS,
+                    PROOF_IGNORES_WHEN_THE_SLOT_WAS_READ -> History.PATIENT;
+            case GRANTS_ARE_NEVER_WITHHELD -> LeaseProfile.STANDARD;
+            case REVIVE_LATE_ACKNOWLEDGEMENT, PAUSE_OF_TWO_SECONDS_COUNTS_AS_DEATH -> LeaseProfile.FAST;
             default -> null;
         };
-        return new Options(hosts, vms, faults, profile);
+        return new Options(3, vms, faults, profile);
     }
 }

@@ -2,6 +2,7 @@ package io.holdfast.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.simulator.world.ProductRules;
 import io.holdfast.simulator.world.Violation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SabotageTest {
     private static final int SEEDS = 2000;
     /** Histories that run side by side, so that no core looks at seeds far behind the one that shows it. */
-    private static final int BLOCK = 32;
+    private static final int BLOCK = 8;
 
     /** Prints the row of the table in docs/simulator.md. */
     @ParameterizedTest
@@ -34,15 +35,21 @@ class SabotageTest {
         for (long from = 1; found == null && from <= SEEDS; from += BLOCK) {
             found = LongStream.range(from, from + BLOCK)
                     .parallel()
-                    .mapToObj(seed -> History.run(seed, options, sabotage.rules(), null, false))
-                    .filter(outcome -> outcome.violation() != null
-                            // An alarm that stays may be a side effect of the sabotage, and shows nothing about its
-                            // rule.
-                            && !outcome.violation().invariant().equals("AlarmsEnd"))
+                    .mapToObj(seed -> History.run(seed, options, sabotage.rules(), Traps.of(sabotage), false))
+                    .filter(outcome -> outcome.violation() != null && sabotage.shownBy(outcome.violation()))
                     .findFirst()
                     .orElse(null);
         }
         assertThat(found).as("not found in " + SEEDS + " seeds").isNotNull();
+        assertThat(History.run(
+                                Objects.requireNonNull(found).seed(),
+                                options,
+                                ProductRules.REAL,
+                                found.schedule(),
+                                false)
+                        .violation())
+                .as("the same history without the sabotage")
+                .isNull();
         Violation violation = Objects.requireNonNull(found).violation();
         System.out.println("| " + text(sabotage) + " | " + found.seed() + " | `"
                 + Objects.requireNonNull(violation).invariant() + "` |");

@@ -9,6 +9,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.readiness.Prediction;
 import io.holdfast.simulator.world.SimHost;
+import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.World;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,7 +43,7 @@ class WhatIfTest {
             world.runUntil(world.now() + playedNanos / 2);
             assertThat(cluster.state().liveOn(lost)).as("seed %d", seed).isNotEmpty();
             world.runUntil(world.now() + playedNanos);
-            assertThat(host.processes()).as("seed %d", seed).isEmpty();
+            assertThat(host.processes()).as("seed %d", seed).allMatch(SimProcess::parked);
             assertThat(cluster.down()).as("seed %d", seed).isEmpty();
         }
     }

@@ -5,6 +5,7 @@ import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.simulator.world.Inventory;
@@ -38,6 +39,7 @@ public final class SmallCluster {
                     List.of(Inventory.disk(index, 0, datastores.getFirst().id(), false)),
                     RestartPriority.MEDIUM));
         }
-        return Inventory.stored(ClusterSettings.DEFAULT, hostList, datastores, vmList, List.of());
+        return Inventory.stored(
+                ClusterSettings.DEFAULT.withLease(LeaseProfile.STANDARD), hostList, datastores, vmList, List.of());
     }
 }

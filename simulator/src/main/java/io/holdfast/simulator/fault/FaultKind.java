@@ -44,6 +44,24 @@ public enum FaultKind {
     STORAGE_REPEATS(Target.HOST, 5, 60),
     /** A datastore answers nobody. */
     STORAGE_STALLED(Target.DATASTORE, 1, 30),
+    /** The same, but the hosts get it back one by one, up to 20 s apart. So it is with the three switches. */
+    STORAGE_TAKE_OVER(Target.DATASTORE, 1, 90),
+    /** No host has a carrier towards any storage. */
+    STORAGE_SWITCH_DOWN(Target.NONE, 1, 90),
+    MANAGEMENT_SWITCH_DOWN(Target.NONE, 1, 60),
+    /** All hosts lose both networks. With an odd part the managers lose theirs, too. */
+    BOTH_SWITCHES_DOWN(Target.NONE, 1, 90),
+    /** A datastore refuses every write, and can be read. */
+    STORAGE_FULL(Target.DATASTORE, 1, 60),
+    /** The path is cut, and the host sees that it has no carrier. */
+    STORAGE_UNPLUGGED(Target.HOST, 1, 40),
+    BOTH_NETWORKS_CUT(Target.HOST, 1, 40),
+    /** The same for so short a time that it must cost nothing. */
+    BOTH_NETWORKS_BLINK(Target.HOST, 1, 2),
+    /** Most grants to a host get lost. */
+    GRANTS_LOST(Target.HOST, 5, 60),
+    /** They take up to 20 s, and overtake each other. */
+    GRANTS_LATE(Target.HOST, 5, 60),
     /** Orders to a storage to refuse a host, or not any more, are lost, or carried out without an answer. */
     STORAGE_CONTROL_DEAD(Target.DATASTORE, 5, 60),
     /** They and their answers take up to 20 s each, and overtake each other. */
@@ -53,6 +71,8 @@ public enum FaultKind {
     AGENT_STOPPED(Target.HOST, 1, 40),
     /** The agent ends, and cannot start until the fault is over. */
     AGENT_BROKEN(Target.HOST, 5, 90),
+    /** The agent starts again as the present version. An old lease keeper follows at the next boot. */
+    HOST_UPDATED(Target.HOST, 0, 0),
     KEEPER_KILLED(Target.HOST, 0, 0),
     KEEPER_STOPPED(Target.HOST, 1, 40),
     /** The host's state directory is full. */
@@ -159,6 +179,14 @@ public enum FaultKind {
                     STORAGE_SILENT,
                     STORAGE_SLOW,
                     STORAGE_STALLED,
+                    STORAGE_TAKE_OVER,
+                    STORAGE_SWITCH_DOWN,
+                    MANAGEMENT_SWITCH_DOWN,
+                    BOTH_SWITCHES_DOWN,
+                    STORAGE_FULL,
+                    STORAGE_UNPLUGGED,
+                    BOTH_NETWORKS_CUT,
+                    BOTH_NETWORKS_BLINK,
                     STORAGE_REPEATS,
                     MANAGEMENT_LOSSY,
                     MANAGEMENT_SLOW,

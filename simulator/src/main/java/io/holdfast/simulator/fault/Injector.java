@@ -37,6 +37,7 @@ public final class Injector {
     private static final long TYPED_AFTER = 250_000_000;
 
     private final World world;
+    private final Outages outages;
     /** The database was put back from a backup in this history. */
     private boolean putBack;
 
@@ -55,6 +56,7 @@ public final class Injector {
     public Injector(World world, List<VmId> vms) {
         this.world = world;
         this.vms = vms;
+        outages = new Outages(world);
         unpowered = new int[world.hosts().size()];
     }
 
@@ -121,6 +123,11 @@ public final class Injector {
                         (host.index + 1 + fault.part()) % world.hosts().size(),
                         on);
             case STORAGE_CUT -> storage(fault).cut(host.index, on);
+            case STORAGE_UNPLUGGED -> storage(fault).unplug(host.index, on);
+            case BOTH_NETWORKS_CUT, BOTH_NETWORKS_BLINK -> outages.cutOff(host, on);
+            case GRANTS_LOST -> host.agent().grants.lose(on);
+            case GRANTS_LATE -> host.agent().grants.delay(on);
+            case HOST_UPDATED -> host.update();
             case STORAGE_SILENT -> storage(fault).silence(host.index, on);
             case STORAGE_SLOW -> storage(fault).slow(host.index, on);
             case STORAGE_REPEATS -> storage(fault).repeat(host.index, on);
@@ -254,6 +261,11 @@ public final class Injector {
     private void onDatastore(Fault fault, int storage, boolean on) {
         switch (fault.kind()) {
             case STORAGE_STALLED -> stall(world.storages().get(storage), on);
+            case STORAGE_TAKE_OVER -> outages.apply(fault, on);
+            case STORAGE_FULL -> {
+                world.hosts().forEach(host -> host.lastFaultAt = world.now());
+                world.storages().get(storage).fill(on);
+            }
             case STORAGE_CONTROL_DEAD -> world.storageControl.dead(storage, on);
             case STORAGE_CONTROL_SLOW -> world.storageControl.slow(storage, on);
             default -> throw new IllegalArgumentException(fault + " is not done to a datastore");
@@ -348,6 +360,7 @@ public final class Injector {
     private void onAll(Fault fault, boolean on) {
         int first = world.hosts().size();
         switch (fault.kind()) {
+            case STORAGE_SWITCH_DOWN, MANAGEMENT_SWITCH_DOWN, BOTH_SWITCHES_DOWN -> outages.apply(fault, on);
             case MANAGERS_APART -> apart(first, first + 1, on);
             case MANAGER_SIDE_CUT -> {
                 for (SimHost host : world.hosts()) {

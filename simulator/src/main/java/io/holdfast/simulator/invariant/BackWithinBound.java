@@ -36,6 +36,9 @@ public final class BackWithinBound implements Invariant {
             int running = 0;
             for (SimHost host : world.hosts()) {
                 for (SimProcess process : host.processes()) {
+                    if (process.vm.id().equals(vm.id()) && process.parked()) {
+                        result.add(vm.id() + " run " + process.run + " is still parked on " + host.id);
+                    }
                     running += process.vm.id().equals(vm.id()) && !process.incoming() ? 1 : 0;
                 }
             }

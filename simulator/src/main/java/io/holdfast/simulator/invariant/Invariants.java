@@ -20,6 +20,8 @@ public final class Invariants {
                 new JournalFirst(),
                 new EndedStaysEnded(),
                 new ForgottenRunsLive(),
-                new NeverContinuedFromOldMemory());
+                new NeverContinuedFromOldMemory(),
+                new ParkedRunsRest(),
+                new NoHarm());
     }
 }

@@ -2,6 +2,7 @@ package io.holdfast.simulator.invariant;
 
 import io.holdfast.core.Command;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.simulator.world.Invariant;
 import io.holdfast.simulator.world.SimHost;
@@ -9,6 +10,7 @@ import io.holdfast.simulator.world.SimManager;
 import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.World;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -23,9 +25,26 @@ public final class JournalFirst implements Invariant {
     /** Those of them that a backup may have made the journal forget. Their order can still arrive. */
     private final Set<Run> forgotten = new HashSet<>();
 
+    /** The same for parked runs. */
+    private final Set<Run> wakes = new HashSet<>();
+
+    private final Set<Run> forgottenWakes = new HashSet<>();
+
     @Override
     public void restored(World world) {
         forgotten.addAll(resumed);
+        forgottenWakes.addAll(wakes);
+    }
+
+    /**
+     * An expiry of the generation that the journal names would be no proof against a run that writes in a later one.
+     */
+    @Override
+    public void woken(World world, SimProcess process, SimHost host) {
+        Run run = new Run(process.vm.id(), process.run);
+        if (!forgottenWakes.contains(run)) {
+            generationsStored(world, run, host.keeper().generations(), "woken on " + host.id);
+        }
     }
 
     @Override
@@ -39,14 +58,33 @@ public final class JournalFirst implements Invariant {
                 sourceEnded(world, resume.vm(), resume.run(), command);
                 resumed.add(new Run(resume.vm(), resume.run()));
             }
+            case Command.WakeVm wake -> {
+                Run run = new Run(wake.vm(), wake.run());
+                generationsStored(world, run, wake.generations(), "told to wake");
+                wakes.add(run);
+            }
             default -> {}
         }
     }
 
-    private void committed(World world, VmId vm, long run, Command command) {
+    private void committed(World world, VmId vm, long run, Object command) {
         Placement placement = world.database.stored().placements().get(vm);
         if (placement == null || placement.highestRun() < run) {
             throw violated(vm + " run " + run + " is commanded by " + command + ", the journal knows " + placement);
+        }
+    }
+
+    /** A leader that stood still may send it when the journal has gone on, but never before. */
+    private void generationsStored(World world, Run run, List<LeaseGeneration> generations, String what) {
+        committed(world, run.vm, run.run, what);
+        Placement placement = world.database.stored().placements().get(run.vm);
+        for (LeaseGeneration lease : generations) {
+            long stored =
+                    placement == null || placement.run() != run.run ? 0 : placement.generationOn(lease.datastore());
+            if (stored != 0 && stored < lease.generation()) {
+                throw violated(run.vm + " run " + run.run + " is " + what + " under " + lease + ", the journal knows "
+                        + placement);
+            }
         }
     }
 

@@ -51,7 +51,7 @@ final class AgentAcceptance {
         for (DatastoreId datastore : datastores) {
             LeaseRule lease = host.keeper.leases[world.storage(datastore).index];
             long asked = generation(generations, datastore);
-            if (!world.rules.generationAccepted(asked, lease.generation(), lease.held(agent.localNow()))) {
+            if (!world.rules.generationAccepted(asked, lease.generation(), lease.storageHeld(agent.localNow()))) {
                 return "generation " + asked + " on " + datastore + " is not the present one or not held";
             }
         }
@@ -68,11 +68,12 @@ final class AgentAcceptance {
     }
 
     /** Writes the ownership records, one datastore after the other; {@code done} is told why not, or null. */
-    void claim(Vm vm, long run, Consumer<@Nullable String> done) {
-        claim(vm, run, vm.writableDatastores(), 0, done);
+    void claim(Vm vm, long run, boolean start, Consumer<@Nullable String> done) {
+        claim(vm, new SimStorage.Owner(run, host.index, start), vm.writableDatastores(), 0, done);
     }
 
-    private void claim(Vm vm, long run, List<DatastoreId> datastores, int next, Consumer<@Nullable String> done) {
+    private void claim(
+            Vm vm, SimStorage.Owner mine, List<DatastoreId> datastores, int next, Consumer<@Nullable String> done) {
         if (next == datastores.size()) {
             done.accept(null);
             return;
@@ -83,15 +84,15 @@ final class AgentAcceptance {
                 host.index,
                 vm.id(),
                 owner -> agent.receive(() -> {
-                    if (!world.rules.ownerAccepted(run, owner.run(), owner.host() == host.index)) {
+                    if (!world.rules.ownerAccepted(mine.run(), owner.run(), owner.host() == host.index)) {
                         done.accept("the ownership record shows run " + owner.run());
                         return;
                     }
                     storage.writeOwner(
                             host.index,
                             vm.id(),
-                            run,
-                            () -> agent.receive(() -> claim(vm, run, datastores, next + 1, done)),
+                            mine,
+                            () -> agent.receive(() -> claim(vm, mine, datastores, next + 1, done)),
                             fails);
                 }),
                 fails);

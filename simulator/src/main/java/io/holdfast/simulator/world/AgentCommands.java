@@ -25,6 +25,7 @@ final class AgentCommands {
     private final SimHost host;
     private final AgentAcceptance acceptance;
     private final AgentMigrations migrations;
+    private final AgentWakes wakes;
     private final Set<OperationId> underWay = new HashSet<>();
 
     AgentCommands(World world, SimAgent agent, AgentAcceptance acceptance, AgentMigrations migrations) {
@@ -33,6 +34,7 @@ final class AgentCommands {
         this.acceptance = acceptance;
         this.migrations = migrations;
         host = agent.host;
+        wakes = new AgentWakes(world, agent, acceptance);
     }
 
     void restart() {
@@ -80,9 +82,9 @@ final class AgentCommands {
             case Command.PrepareIncoming prepare -> migrations.prepare(manager, prepare);
             case Command.MigrateVm migrate -> migrations.migrate(manager, migrate);
             case Command.ResumeVm resume -> migrations.resume(manager, resume);
+            case Command.WakeVm wake -> wakes.wake(manager, wake);
+            case Command.Grant grant -> throw new IllegalArgumentException(grant + " takes the way of AgentGrants");
             case Command.CancelMigration cancel -> migrations.cancel(manager, cancel);
-            case Command.Grant grant -> {}
-            case Command.WakeVm wake -> {}
         }
     }
 
@@ -108,7 +110,7 @@ final class AgentCommands {
             return;
         }
         if (underWay.add(start.operation())) {
-            acceptance.claim(start.vm(), start.run(), why -> spawn(manager, start, why));
+            acceptance.claim(start.vm(), start.run(), true, why -> spawn(manager, start, why));
         }
     }
 
@@ -188,7 +190,7 @@ final class AgentCommands {
                         process,
                         EndCause.COMMANDED,
                         world.dice().between(10 * MILLI, 100 * MILLI)
-                                + world.dice().between(0, graceNanos));
+                                + world.dice().between(0, process.parked ? 0 : graceNanos));
             }
         } else {
             host.disk.ended(vm, run, EndCause.COMMANDED);

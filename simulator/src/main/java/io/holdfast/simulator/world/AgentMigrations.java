@@ -106,7 +106,7 @@ final class AgentMigrations {
         if (refusal != null) {
             refuse(manager, prepare, refusal);
         } else if (underWay.add(prepare.operation())) {
-            acceptance.claim(prepare.vm(), prepare.run(), why -> accept(manager, prepare, why));
+            acceptance.claim(prepare.vm(), prepare.run(), false, why -> accept(manager, prepare, why));
         }
     }
 
@@ -151,6 +151,7 @@ final class AgentMigrations {
                 && process.run == migrate.run()
                 && process.running
                 && !process.dying
+                && !process.parked
                 && !process.incoming
                 && process.migration == null;
         String lease =

@@ -4,11 +4,13 @@ import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.ObserverRule;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.SlotVm;
+import io.holdfast.core.health.Space;
 import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
@@ -55,7 +57,8 @@ final class AgentReports {
                         memory,
                         true)
                 .withHighestCommit(host.disk.highestCommit)
-                .withLeaseProfile(agent.host.keeper.profile);
+                .withLeaseProfile(agent.host.keeper.profile)
+                .withSentNanos(host.oldAgent ? 0 : agent.localNow());
     }
 
     private List<LeaseStatus> leases() {
@@ -64,6 +67,7 @@ final class AgentReports {
         for (SimStorage storage : agent.host.world.storages) {
             LeaseRule lease = agent.host.keeper.leases[storage.index];
             long age = lease.ageNanos(now);
+            boolean overdue = age > 2 * agent.host.keeper.profile.renewMillis() * MILLI;
             result.add(new LeaseStatus(
                     storage.id,
                     lease.generation(),
@@ -71,9 +75,30 @@ final class AgentReports {
                     age < 0 ? -1 : age / MILLI,
                     lease.held(now),
                     "",
-                    5));
+                    5,
+                    false,
+                    Space.UNKNOWN,
+                    false,
+                    List.of(),
+                    overdue && !agent.host.oldAgent && storage.noCarrier(agent.host.index),
+                    legs(storage, lease, now),
+                    agent.grants.readAfter(agent.readBegan[storage.index])));
         }
         return result;
+    }
+
+    private LeaseLegs legs(SimStorage storage, LeaseRule lease, long now) {
+        SimHost host = agent.host;
+        if (host.oldKeeper) {
+            return LeaseLegs.ONE;
+        }
+        long sincePause = lease.sincePauseNanos(now);
+        return new LeaseLegs(
+                true,
+                lease.held(now) && !lease.storageHeld(now),
+                sincePause < 0 ? 0 : Math.max(1, sincePause / MILLI),
+                host.keeper.full[storage.index],
+                storage.unboundedWrites);
     }
 
     private List<VmStatus> vms() {
@@ -99,6 +124,9 @@ final class AgentReports {
     }
 
     private static VmState state(SimProcess process) {
+        if (process.parked && !process.dying) {
+            return VmState.PARKED;
+        }
         if (process.migration != null) {
             return VmState.MIGRATING;
         }

@@ -29,6 +29,18 @@ public interface Invariant {
     /** Neither the process nor a write of it in flight is left. */
     default void writerGone(World world, SimProcess process, SimHost host) {}
 
+    /** A guest loses its memory: its process is killed, or its host goes off. */
+    default void guestEnded(World world, SimProcess process, SimHost host, String how) {}
+
+    /** A parked run is about to go on. */
+    default void woken(World world, SimProcess process, SimHost host) {}
+
+    /** A write that the host's kernel had held reaches the storage. */
+    default void writeLanded(World world, SimProcess process, SimHost host) {}
+
+    /** No fault lasts, and the cluster has dealt with all before. */
+    default void calm(World world) {}
+
     /** An agent obeys a command of this epoch. */
     default void epochObeyed(World world, SimHost host, long epoch) {}
 

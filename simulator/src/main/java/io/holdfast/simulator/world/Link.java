@@ -52,6 +52,11 @@ final class Link {
         return world.network.reaches(managerNode, host.index);
     }
 
+    /** What is sent now arrives at once, both ways. */
+    boolean sound() {
+        return open && slow == 0 && lossy == 0 && upWorks() && downWorks();
+    }
+
     /** The agent dials. */
     void dial() {
         if (!host.agent.up() || (open && agentLife == host.agent.starts())) {

@@ -93,7 +93,7 @@ final class Migration {
             boolean sourceGone = source.boot != sourceBoot || source.process(from.vm.id()) != from || from.dying;
             if (sourceGone) {
                 over();
-            } else if (source.frozen || (target.frozen && target.boot == targetBoot)) {
+            } else if (source.frozen || from.parked || (target.frozen && target.boot == targetBoot)) {
                 next(STEP, step);
             } else {
                 step.run();
@@ -161,6 +161,8 @@ final class Migration {
         if (!breaks && there != null) {
             complete(there);
             world.say(source.id.value(), "has handed over " + from.vm.id() + " run " + from.run);
+            from.hasGuest = false;
+            there.hasGuest = true;
             phase = Phase.OVER;
             outcome.handedOver(this);
             return;

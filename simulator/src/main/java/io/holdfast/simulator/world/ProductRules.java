@@ -4,6 +4,7 @@ import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.ObserverRule;
 import io.holdfast.agent.rule.WitnessRule;
+import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.Now;
@@ -14,7 +15,9 @@ import io.holdfast.core.decision.Core;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.placement.LeaseGeneration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +50,38 @@ public class ProductRules {
     }
 
     /** After a restart of the agent in the same boot. */
-    public LeaseRule restored(LeaseTimes times, long generation, long lastStartNanos, long nowNanos) {
-        return LeaseRule.restored(times, generation, lastStartNanos, nowNanos);
+    public LeaseRule restored(
+            LeaseTimes times, long generation, long lastStartNanos, long grantedNanos, long nowNanos) {
+        return LeaseRule.restored(times, generation, lastStartNanos, grantedNanos, nowNanos);
+    }
+
+    /** From when the manager leg counts. */
+    public long grantCountsFrom(long reportSentNanos, long arrivedNanos) {
+        return reportSentNanos;
+    }
+
+    /** By how much the manager leg outlasts F. */
+    public int graceMillis(Command.Grant grant, DatastoreId datastore) {
+        return grant.graceMillis().getOrDefault(datastore, 0);
+    }
+
+    /** The instant that an observer names as the start of its latest read. */
+    public long readBegan(long readStartNanos, long nowNanos) {
+        return readStartNanos;
+    }
+
+    /** Whether a lease keeper parks at all. */
+    public boolean parks() {
+        return true;
+    }
+
+    public boolean mayPark(boolean writeUnderWay) {
+        return !writeUnderWay;
+    }
+
+    /** The generations that a wake is compared with the present ones by. */
+    public List<LeaseGeneration> wakesUnder(Command.WakeVm wake, List<LeaseGeneration> present) {
+        return wake.generations();
     }
 
     public ObserverRule<SlotContent> observed(
@@ -56,9 +89,9 @@ public class ProductRules {
         return rule.read(content, start, end);
     }
 
-    /** The observer's own lease was held. */
+    /** The observer's own storage leg held. */
     public boolean observerHeld(LeaseRule rule, long nowNanos) {
-        return rule.held(nowNanos);
+        return rule.storageHeld(nowNanos);
     }
 
     /** May a command of this epoch be obeyed. */

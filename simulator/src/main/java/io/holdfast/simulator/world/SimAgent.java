@@ -19,11 +19,22 @@ import java.util.function.Function;
 public final class SimAgent extends Actor {
     private static final long MILLI = 1_000_000;
     static final long REPORT = 500 * MILLI;
+    /** While a slot has just begun to stand still, an agent in a small cluster reads and reports so often. */
+    private static final long QUICK = 100 * MILLI;
+
+    private static final long QUICK_UNTIL = 4500 * MILLI;
+    private static final int QUICK_HOSTS = 32;
+
+    public final AgentGrants grants;
     final SimHost host;
     final AgentCommands commands;
     private final AgentMigrations migrations;
     private final ObserverRule<SlotContent>[][] seen;
     private final boolean[] observerHeld;
+    /** Start of the read behind the observations of each datastore. */
+    final long[] readBegan;
+
+    private boolean quick;
     final AgentReports reports;
     WitnessRule witness = new WitnessRule();
 
@@ -39,6 +50,8 @@ public final class SimAgent extends Actor {
         this.host = host;
         int stores = world.settings().datastores();
         observerHeld = new boolean[stores];
+        readBegan = new long[stores];
+        grants = new AgentGrants(world, this);
         seen = new ObserverRule[stores][world.settings().hosts()];
         forgetObservations();
         AgentAcceptance acceptance = new AgentAcceptance(world, this);
@@ -84,6 +97,8 @@ public final class SimAgent extends Actor {
         world.say(host.id.value(), "agent starts");
         forgetObservations();
         witness = new WitnessRule();
+        quick = false;
+        grants.restart();
         commands.restart();
         for (Map.Entry<VmId, Long> each : new TreeMap<>(host.disk.started).entrySet()) {
             SimProcess process = host.process(each.getKey());
@@ -167,7 +182,8 @@ public final class SimAgent extends Actor {
             LeaseRule lease = host.keeper.leases[storage.index];
             if (!lease.held(localNow())) {
                 migrations.leaseLost(storage);
-                if (world.rules.duty(lease, true, localNow()).kill()) {
+                if (!host.keeper.works()
+                        && world.rules.duty(lease, true, localNow()).kill()) {
                     host.keeper.killAll(storage);
                 }
             }
@@ -202,17 +218,49 @@ public final class SimAgent extends Actor {
         after(host.keeper.profile.renewMillis() * MILLI, this::cycle);
     }
 
+    private void lookQuickly(SimStorage read) {
+        if (quick || !justStandsStill(read)) {
+            return;
+        }
+        quick = true;
+        reportSoon();
+        after(QUICK, () -> {
+            quick = false;
+            world.storages.stream().filter(this::justStandsStill).forEach(this::look);
+        });
+    }
+
+    private boolean justStandsStill(SimStorage storage) {
+        if (host.oldAgent || world.hosts.size() > QUICK_HOSTS || !observerHeld[storage.index]) {
+            return false;
+        }
+        long from = host.keeper.profile.renewMillis() * MILLI * 3 / 2;
+        for (int other = 0; other < seen[storage.index].length; other++) {
+            ObserverRule<SlotContent> slot = seen[storage.index][other];
+            long still = slot.unchangedNanos();
+            if (other != host.index
+                    && still >= from
+                    && still <= QUICK_UNTIL
+                    && !SlotContent.EMPTY.equals(slot.value())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void look(SimStorage storage) {
         long started = localNow();
         storage.read(
                 host.index,
                 slots -> receive(() -> {
                     long ended = localNow();
+                    readBegan[storage.index] = started;
                     observerHeld[storage.index] = world.rules.observerHeld(host.keeper.leases[storage.index], ended);
                     for (int other = 0; other < slots.length; other++) {
                         seen[storage.index][other] =
                                 world.rules.observed(seen[storage.index][other], slots[other], started, ended);
                     }
+                    lookQuickly(storage);
                 }));
     }
 

@@ -78,6 +78,9 @@ public final class SimBmc {
     /** What a power-off at this host's address does. */
     boolean powerOffAtAddress() {
         behindAddress.host.lastFaultAt = world.now();
+        if (behindAddress != this) {
+            world.failures.failed(behindAddress.host, "its BMC is wired as that of " + host.id);
+        }
         return behindAddress.powerOff();
     }
 
@@ -112,7 +115,7 @@ public final class SimBmc {
             return false;
         }
         if (lazy == 0) {
-            host.powerOff("BMC command");
+            host.switchOff("BMC command");
         }
         return true;
     }

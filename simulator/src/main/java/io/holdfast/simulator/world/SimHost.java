@@ -2,6 +2,7 @@ package io.holdfast.simulator.world;
 
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -42,7 +43,13 @@ public final class SimHost {
     Clock clock;
     boolean frozen;
     int businessDown;
+    /** It takes no grants, and does not know when it read by the leader's clock. */
+    boolean oldAgent;
+    /** It has the storage leg alone, and kills. */
+    boolean oldKeeper;
+
     boolean watchdogArmed = true;
+    private boolean updated;
     private long fedAt;
     private boolean watchdogRuns;
 
@@ -99,6 +106,21 @@ public final class SimHost {
         watchdogArmed = false;
     }
 
+    /** It runs the software of before the second leg: the lease keeper alone, or the agent too. */
+    public void runsOldSoftware(boolean agentToo) {
+        oldKeeper = true;
+        oldAgent = agentToo;
+    }
+
+    /**
+     * The agent starts again as a new one. The keeper is not updated under running VMs: it follows at the next boot.
+     */
+    public void update() {
+        oldAgent = false;
+        updated = true;
+        agent.die(true);
+    }
+
     public boolean hasWatchdog() {
         return watchdogArmed;
     }
@@ -114,6 +136,7 @@ public final class SimHost {
         }
         power = true;
         boot++;
+        oldKeeper &= !updated;
         clock = newClock();
         world.say(id.value(), "power on, boot " + boot);
         bmc.powerChanged();
@@ -131,6 +154,12 @@ public final class SimHost {
 
     /** Power goes: every process is gone at once, writes that have left the machine may still land. */
     public void powerOff(String why) {
+        world.failures.failed(this, why);
+        switchOff(why);
+    }
+
+    /** The same by the platform's own hand. */
+    void switchOff(String why) {
         stop(why, SHORT_FLIGHT);
     }
 
@@ -175,6 +204,7 @@ public final class SimHost {
             return;
         }
         world.say(id.value(), "power off (" + why + ")");
+        processes.values().forEach(process -> world.truth.ends(process, this, why));
         power = false;
         resetAt = world.now();
         frozen = false;
@@ -209,8 +239,13 @@ public final class SimHost {
                 .anyMatch(each -> each.operationsWait && !each.refuses(index));
     }
 
-    /** Reset by its watchdog or by a person: off, and booting at once. */
+    /** Reset by a person: off, and booting at once. */
     public void reset(String why) {
+        world.failures.failed(this, "reset by " + why);
+        restart(why);
+    }
+
+    private void restart(String why) {
         stop(why, world.profile().inFlightNanos());
         powerOn(world.dice().between(15_000 * MILLI, 40_000 * MILLI));
     }
@@ -223,6 +258,7 @@ public final class SimHost {
         frozen = on;
         world.say(id.value(), on ? "frozen" : "goes on after a freeze");
         if (on) {
+            world.failures.failed(this, "it hangs");
             agent.pause();
             keeper.pause();
         } else {
@@ -250,7 +286,7 @@ public final class SimHost {
                 return;
             }
             if (world.now() - fedAt >= timeout) {
-                reset("watchdog");
+                restart("watchdog");
             } else {
                 watch(mine);
             }
@@ -297,6 +333,7 @@ public final class SimHost {
      */
     void handedOver(SimProcess process, int agentLife, Runnable told) {
         process.dying = true;
+        process.handedOver = true;
         reapHandedOver(process, agentLife, boot, told);
     }
 
@@ -312,8 +349,11 @@ public final class SimHost {
             processes.remove(process.vm.id());
             world.say(id.value(), "has reaped " + process.vm.id() + " run " + process.run + ", handed over");
             world.truth.writerGone(process, this, 0);
+            boolean certain = agent.up() && agent.starts() == agentLife;
+            if (!certain) {
+                world.failures.failed(this, process.vm.id(), "its agent died during the hand-over");
+            }
             if (agent.up()) {
-                boolean certain = agent.starts() == agentLife;
                 EndCause cause = certain ? EndCause.MIGRATED : EndCause.CRASHED;
                 disk.ended(process.vm.id(), process.run, cause);
             }
@@ -335,10 +375,18 @@ public final class SimHost {
         if (process.stuck) {
             return;
         }
+        if (!process.dying) {
+            world.truth.ends(process, this, cause.toString());
+            writeUnderWay(process);
+        }
         process.dying = true;
         int mine = boot;
         world.at(world.now() + reapNanos, () -> {
             if (boot != mine || processes.get(process.vm.id()) != process || process.stuck) {
+                return;
+            }
+            if (process.writesHeld > 0) {
+                kill(process, cause, 100 * MILLI);
                 return;
             }
             processes.remove(process.vm.id());
@@ -353,6 +401,46 @@ public final class SimHost {
             }
             agent.reaped(process);
         });
+    }
+
+    /** Whether the kernel holds a write of this process that nobody can take back. */
+    boolean writeUnderWay(SimProcess process) {
+        if (process.writesHeld == 0 && !process.incoming && !process.parked) {
+            for (DatastoreId datastore : process.writable) {
+                Runnable lands = () -> {
+                    process.writesHeld--;
+                    world.truth.writeLanded(process, this);
+                };
+                process.writesHeld += world.storage(datastore).holdsWrite(index, lands) ? 1 : 0;
+            }
+        }
+        return process.writesHeld > 0;
+    }
+
+    void park(SimProcess process) {
+        process.parked = true;
+        world.say(id.value(), "has parked " + process.vm.id() + " run " + process.run);
+        world.truth.parked(process, this);
+        agent.reportSoon();
+    }
+
+    void wake(SimProcess process) {
+        process.parked = false;
+        world.say(id.value(), "wakes " + process.vm.id() + " run " + process.run);
+        world.truth.woken(process, this);
+    }
+
+    public boolean anyParked() {
+        for (SimProcess process : processes.values()) {
+            if (process.parked) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean hasClone() {
+        return !clones.isEmpty();
     }
 
     /** The uplinks of the business network lose their carrier, or get it back. */
@@ -445,8 +533,9 @@ public final class SimHost {
     public void vmDies(VmId vm, boolean wished) {
         SimProcess process = processes.get(vm);
         boolean pausedForHandOver = process != null && process.migration != null && process.migration.handingOver();
-        boolean shutsDown = process != null && !process.incoming && !pausedForHandOver;
+        boolean shutsDown = process != null && !process.incoming && !process.parked && !pausedForHandOver;
         if (process != null && !process.dying && (shutsDown || !wished)) {
+            world.failures.failed(this, vm, "it ends by itself");
             kill(process, wished ? EndCause.GUEST_SHUTDOWN : EndCause.CRASHED, MILLI);
         }
     }
@@ -458,15 +547,16 @@ public final class SimHost {
             return false;
         }
         process.stuck = on;
-        if (!on && process.dying) {
+        if (!on && process.dying && !process.handedOver) {
             kill(process, EndCause.COMMANDED, MILLI);
         }
         return true;
     }
 
+    /** Parked runs do not count, here and below. */
     boolean anyOn(SimStorage storage) {
         for (SimProcess process : processes.values()) {
-            if (process.writable.contains(storage.id)) {
+            if (!process.parked && process.writable.contains(storage.id)) {
                 return true;
             }
         }
@@ -476,7 +566,7 @@ public final class SimHost {
     List<SimProcess> allOn(SimStorage storage) {
         List<SimProcess> result = new ArrayList<>();
         for (SimProcess process : processes.values()) {
-            if (process.writable.contains(storage.id)) {
+            if (!process.parked && process.writable.contains(storage.id)) {
                 result.add(process);
             }
         }

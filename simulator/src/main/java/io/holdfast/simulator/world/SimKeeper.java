@@ -6,11 +6,13 @@ import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.inventory.LeaseProfile;
+import io.holdfast.core.placement.LeaseGeneration;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * The lease keeper of one host: renews the leases, kills VMs without one, and feeds the watchdog. It needs no agent.
+ * The lease keeper of one host: renews the leases, parks or kills VMs without one, and feeds the watchdog. It needs no
+ * agent.
  */
 public final class SimKeeper extends Actor {
     private static final long MILLI = 1_000_000;
@@ -31,10 +33,14 @@ public final class SimKeeper extends Actor {
 
     final long[] sequences;
     private final boolean[] outstanding;
+    /** Numbers the timers for the loss: only the latest is set again. */
+    private final int[] watches;
     /** The file in memory of this boot: generation and start of the last acknowledged renewal; generation 0: none. */
     private final long[] recordGeneration;
 
     private final long[] recordStart;
+    /** The storage refused the latest renewal because it is full. */
+    final boolean[] full;
 
     /** Of the last Welcome, which lies on the host's disk. */
     private LeaseProfile wanted;
@@ -52,9 +58,11 @@ public final class SimKeeper extends Actor {
         leases = new LeaseRule[stores];
         sequences = new long[stores];
         outstanding = new boolean[stores];
+        watches = new int[stores];
         wanted = profile;
         recordGeneration = new long[stores];
         recordStart = new long[stores];
+        full = new boolean[stores];
         Arrays.fill(leases, LeaseRule.none(times));
     }
 
@@ -73,13 +81,19 @@ public final class SimKeeper extends Actor {
             pause();
         }
         world.say(host.id.value(), "lease keeper starts");
+        world.failures.keeperStarts(host);
         receive(() -> {
+            host.processes().forEach(process -> process.parking = false);
             for (int storage = 0; storage < leases.length; storage++) {
                 outstanding[storage] = false;
                 sequences[storage] = 0;
+                long granted = leases[storage].generation() == recordGeneration[storage]
+                        ? leases[storage].grantedNanos()
+                        : LeaseRule.NEVER;
                 leases[storage] = recordGeneration[storage] == 0
                         ? LeaseRule.none(times)
-                        : world.rules.restored(times, recordGeneration[storage], recordStart[storage], localNow());
+                        : world.rules.restored(
+                                times, recordGeneration[storage], recordStart[storage], granted, localNow());
                 watchLoss(storage);
             }
             evaluate();
@@ -91,6 +105,7 @@ public final class SimKeeper extends Actor {
     /** Killed. The host's init brings the keeper back. */
     public void die() {
         if (up()) {
+            world.failures.failed(host, "its lease keeper is dead");
             end();
             world.say(host.id.value(), "lease keeper ends");
             host.restartSoon(this::start);
@@ -118,15 +133,35 @@ public final class SimKeeper extends Actor {
             if (before.phase() != LeaseRule.Phase.HELD) {
                 recordGeneration[index] = 0;
             }
-            leases[index] = new LeaseRule(times, before.phase(), before.generation(), before.lastStartNanos());
+            leases[index] = new LeaseRule(
+                    times,
+                    before.phase(),
+                    before.generation(),
+                    before.lastStartNanos(),
+                    before.grantedNanos(),
+                    before.pauses());
             watchLoss(index);
         }
     }
 
-    /** All its leases are held. */
+    /** The agent posts a grant that arrives while its lease holds. It counts at once, also while the keeper hangs. */
+    void granted(int index, long generation, long sentNanos) {
+        if (!host.oldKeeper && leases[index].held(localNow())) {
+            leases[index] = leases[index].handedOver(generation, sentNanos);
+        }
+    }
+
+    /** The present one of each lease. */
+    public List<LeaseGeneration> generations() {
+        return world.storages.stream()
+                .map(storage -> new LeaseGeneration(storage.id, leases[storage.index].generation()))
+                .toList();
+    }
+
+    /** All its leases are held by their storage legs. */
     public boolean holdsAll() {
         for (LeaseRule lease : leases) {
-            if (!lease.held(localNow())) {
+            if (!lease.storageHeld(localNow())) {
                 return false;
             }
         }
@@ -178,7 +213,8 @@ public final class SimKeeper extends Actor {
 
     private void renew(SimStorage storage) {
         int index = storage.index;
-        LeaseRule lease = leases[index].tick(localNow());
+        take(index, leases[index].tick(localNow()));
+        LeaseRule lease = leases[index];
         boolean over = lease.phase() == LeaseRule.Phase.NONE || lease.phase() == LeaseRule.Phase.LOST;
         if (over && !outstanding[index] && !guards(storage) && !host.disk.full() && host.admitted()) {
             long generation = host.disk.nextGeneration(storage.id);
@@ -199,51 +235,63 @@ public final class SimKeeper extends Actor {
                 slot(generation, sequences[index]),
                 () -> receive(() -> {
                     outstanding[index] = false;
+                    full[index] = false;
                     acknowledged(index, generation, started);
                 }),
-                () -> receive(() -> outstanding[index] = false));
+                () -> receive(() -> {
+                    outstanding[index] = false;
+                    full[index] = storage.full();
+                }));
     }
 
     private void acknowledged(int index, long generation, long started) {
         LeaseRule before = leases[index];
-        leases[index] = world.rules.acknowledged(before, generation, started, localNow());
+        take(index, world.rules.acknowledged(before, generation, started, localNow()));
         if (leases[index].held(localNow())) {
             recordGeneration[index] = leases[index].generation();
             recordStart[index] = leases[index].lastStartNanos();
             if (before.phase() != LeaseRule.Phase.HELD) {
                 world.say(host.id.value(), "holds " + world.storages.get(index).id + " generation " + generation);
                 host.agent.reportSoon();
+                watchLoss(index);
             }
         }
-        watchLoss(index);
     }
 
     private void watchLoss(int index) {
         long loss = leases[index].lossNanos();
+        int mine = ++watches[index];
         if (loss != Long.MAX_VALUE) {
             after(Math.max(0, loss - localNow()), () -> {
                 if (leases[index].lossNanos() <= localNow()) {
                     evaluate();
+                } else if (watches[index] == mine) {
+                    watchLoss(index);
                 }
             });
         }
     }
 
-    /** Loss of a lease, the duty to kill, and the watchdog. */
+    private void take(int index, LeaseRule next) {
+        LeaseRule before = leases[index];
+        leases[index] = next;
+        if (before.phase() == LeaseRule.Phase.HELD && next.phase() == LeaseRule.Phase.LOST) {
+            world.say(
+                    host.id.value(), "has lost " + world.storages.get(index).id + " generation " + before.generation());
+            host.agent.leaseLost();
+        }
+    }
+
+    /** Loss of a lease, the duty to park or kill, and the watchdog. */
     private void evaluate() {
         boolean feed = true;
         for (SimStorage storage : world.storages) {
             int index = storage.index;
-            LeaseRule before = leases[index];
-            leases[index] = before.tick(localNow());
-            if (before.phase() == LeaseRule.Phase.HELD && leases[index].phase() == LeaseRule.Phase.LOST) {
-                world.say(host.id.value(), "has lost " + storage.id + " generation " + before.generation());
-                host.agent.leaseLost();
-            }
+            take(index, leases[index].tick(localNow()));
             LeaseRule.Duty duty = world.rules.duty(leases[index], guards(storage), localNow());
             feed &= duty.feedWatchdog();
             if (duty.kill()) {
-                killAll(storage);
+                fence(storage);
             }
         }
         if (feed) {
@@ -251,15 +299,58 @@ public final class SimKeeper extends Actor {
         }
     }
 
-    void killAll(SimStorage storage) {
+    private void fence(SimStorage storage) {
         for (SimProcess process : host.allOn(storage)) {
-            if (!process.dying) {
-                host.kill(
-                        process,
-                        EndCause.SELF_FENCED,
-                        clock().trueLength(world.dice().between(5 * MILLI, times.killNanos() * 8 / 10)));
+            if (process.parking) {
+                continue;
+            }
+            if (host.oldKeeper || !world.rules.parks()) {
+                kill(process);
+            } else if (parkable(process)) {
+                process.parking = true;
+                after(fenceNanos(), () -> park(process));
+            } else {
+                unparkable(process);
             }
         }
+    }
+
+    private boolean parkable(SimProcess process) {
+        return process.running
+                && host.agent.grants.cameInThisBoot()
+                && !process.dying
+                && !process.stuck
+                && world.rules.mayPark(host.writeUnderWay(process));
+    }
+
+    private void park(SimProcess process) {
+        process.parking = false;
+        if (host.process(process.vm.id()) == process && !process.dying && !process.stuck) {
+            host.park(process);
+        }
+        evaluate();
+    }
+
+    private void unparkable(SimProcess process) {
+        world.failures.failed(host, process.vm.id(), "it cannot be parked");
+        kill(process);
+        if (process.stuck || process.writesHeld > 0) {
+            world.failures.failed(host, "a run can neither be parked nor ended");
+        }
+    }
+
+    void killAll(SimStorage storage) {
+        host.allOn(storage).forEach(this::kill);
+    }
+
+    private void kill(SimProcess process) {
+        if (!process.dying) {
+            host.kill(process, EndCause.SELF_FENCED, clock().trueLength(fenceNanos()));
+        }
+    }
+
+    private long fenceNanos() {
+        return world.dice().between(5 * MILLI, times.killNanos() * 8 / 10);
     }
 
     void reaped() {

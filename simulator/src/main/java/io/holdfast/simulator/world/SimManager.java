@@ -266,11 +266,17 @@ public final class SimManager extends Actor {
         if (!world.rules.journalFirst() || step.commands().isEmpty()) {
             return;
         }
-        if (crash == Crash.STOP_BEFORE_SENDING && leadership.mayAct(localNow())) {
+        if (crash == Crash.STOP_BEFORE_SENDING && leadership.mayAct(localNow()) && worthAStop(step)) {
             standStill(Crash.STOP_BEFORE_SENDING, () -> step.commands().forEach(this::send));
         } else {
             send(step.commands());
         }
+    }
+
+    /** Grants go out all the time, and would crowd the decisions out. */
+    private boolean worthAStop(Step step) {
+        return !step.commands().stream().allMatch(Command.Grant.class::isInstance)
+                || world.dice().percent(1);
     }
 
     /** Tells the lease profile to a host that connects, and to all hosts when it may have changed. */
@@ -384,6 +390,10 @@ public final class SimManager extends Actor {
     }
 
     private void send(Command command) {
+        if (command instanceof Command.Grant grant) {
+            world.host(grant.host()).agent.grants.send(this, grant);
+            return;
+        }
         world.truth.commanded(this, command);
         if (world.trace.on() && !(command instanceof Command.ProbePeer) && !(command instanceof Command.ReadPower)) {
             world.say(

@@ -21,6 +21,16 @@ public final class SimProcess {
     boolean stuck;
 
     boolean dying;
+    /** Its guest is on another host now. */
+    boolean handedOver;
+    /** The only copy of a living guest's memory is in here. */
+    boolean hasGuest;
+    /** The lease keeper is about to park it. */
+    boolean parking;
+    /** Frozen by the lease keeper. */
+    boolean parked;
+    /** Writes that the kernel holds until the path is back. Nobody can take them back, and the process can't end. */
+    int writesHeld;
     /** The target of a live migration, paused: its guest has not been let run. */
     boolean incoming;
     /** Of an incoming one: all of the guest's memory has come. */
@@ -43,6 +53,14 @@ public final class SimProcess {
     /** The target of a live migration that has not been let run. */
     public boolean incoming() {
         return incoming;
+    }
+
+    public boolean hasGuest() {
+        return hasGuest;
+    }
+
+    public boolean parked() {
+        return parked;
     }
 
     /** Ground truth: the guest would go on from memory that is older than its disks. */

@@ -35,6 +35,11 @@ public final class SimStorage {
      */
     final boolean operationsWait;
 
+    /** A network file system: the kernel of a host holds writes for as long as its path is cut. */
+    boolean unboundedWrites;
+
+    private int full;
+    private final int[] unplugged;
     private final int[] repeating;
     private final int[] cuts;
     private final int[] silent;
@@ -45,9 +50,9 @@ public final class SimStorage {
     /** A command that was written into a mailbox. */
     record Mail(long epoch, long id, Command.Mail command) {}
 
-    /** What stands in a VM's ownership record. */
-    record Owner(long run, int host) {
-        static final Owner NOBODY = new Owner(0, -1);
+    /** What stands in a VM's ownership record. The target of a live move writes it too, but not as a start. */
+    record Owner(long run, int host, boolean start) {
+        static final Owner NOBODY = new Owner(0, -1, false);
     }
 
     SimStorage(World world, int index, int hosts, boolean operationsWait) {
@@ -58,6 +63,7 @@ public final class SimStorage {
         renewedAt = new long[hosts];
         refused = new boolean[hosts];
         lastOrders = new OperationId[hosts];
+        unplugged = new int[hosts];
         repeating = new int[hosts];
         slots = new SlotContent[hosts];
         mailboxes = new Mail[hosts];
@@ -77,6 +83,43 @@ public final class SimStorage {
         if (cuts[host] == 0) {
             drain(hanging.get(host));
         }
+    }
+
+    /** The path is cut, and the host sees that its link has no carrier. */
+    public void unplug(int host, boolean on) {
+        unplugged[host] += on ? 1 : -1;
+        cut(host, on);
+    }
+
+    boolean noCarrier(int host) {
+        return unplugged[host] > 0;
+    }
+
+    /** It refuses every write, or has room again. */
+    public void fill(boolean on) {
+        full += on ? 1 : -1;
+    }
+
+    boolean full() {
+        return full > 0;
+    }
+
+    public void asNetworkFileSystem() {
+        unboundedWrites = true;
+    }
+
+    /** Something is wrong with the storage or the host's path. A lock-out is no fault. */
+    boolean faulty(int host) {
+        return cuts[host] > 0 || silent[host] > 0 || slow[host] > 0 || full > 0;
+    }
+
+    /** Whether the host's kernel holds a write of a guest now. If so, it lands when the path is back. */
+    boolean holdsWrite(int host, Runnable lands) {
+        boolean holds = unboundedWrites && cuts[host] > 0 && world.dice().percent(40);
+        if (holds) {
+            hanging.get(host).add(lands);
+        }
+        return holds;
     }
 
     /** Requests of a host arrive, answers do not come back. */
@@ -156,7 +199,12 @@ public final class SimStorage {
             }
             slots[host] = content;
         };
-        write(host, land, acknowledged, failed);
+        long began = world.now();
+        Runnable answered = () -> {
+            world.failures.renewed(host, index, began);
+            acknowledged.run();
+        };
+        write(host, land, answered, failed);
     }
 
     /** When the host's slot last got another content. */
@@ -192,11 +240,15 @@ public final class SimStorage {
         request(host, () -> seen[0] = owners.getOrDefault(vm, Owner.NOBODY), () -> done.accept(seen[0]), failed);
     }
 
-    void writeOwner(int host, VmId vm, long run, Runnable acknowledged, Runnable failed) {
-        write(host, () -> owners.put(vm, new Owner(run, host)), acknowledged, failed);
+    void writeOwner(int host, VmId vm, Owner owner, Runnable acknowledged, Runnable failed) {
+        write(host, () -> owners.put(vm, owner), acknowledged, failed);
     }
 
     private void write(int host, Runnable land, Runnable answer, Runnable failed) {
+        if (full > 0) {
+            request(host, () -> {}, failed, failed);
+            return;
+        }
         request(host, land, answer, failed);
         if (repeating[host] > 0 && world.dice().percent(20)) {
             int boot = world.hosts.get(host).boot;

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /** What really happens, whatever anybody believes: who can write which VM's disks. Tells the invariants. */
 public final class Truth {
-    /** What others may want to know besides the invariants. */
+    /** What others may want to know besides the invariants. A parked guest is down. */
     public interface Listener {
         default void hostPower(SimHost host, boolean on) {}
 
@@ -114,20 +114,55 @@ public final class Truth {
         for (SimProcess process : host.processes()) {
             boolean writes = writers.getOrDefault(process.vm.id(), List.of()).stream()
                     .anyMatch(writer -> writer.process == process && !writer.flying);
-            if (!process.incoming && !writes && canWrite(process, host)) {
+            if (!process.incoming && !process.parked && !writes && canWrite(process, host)) {
                 writerBegins(process, host);
             }
         }
     }
 
+    /** Frozen: no writer any more, unless the kernel still holds a write of it. */
+    void parked(SimProcess process, SimHost host) {
+        if (process.writesHeld == 0) {
+            writers.getOrDefault(process.vm.id(), new ArrayList<>()).removeIf(writer -> writer.process == process);
+        }
+        listeners.forEach(listener -> listener.vmDown(process, host));
+    }
+
+    void woken(SimProcess process, SimHost host) {
+        invariants.forEach(invariant -> invariant.woken(world, process, host));
+        if (canWrite(process, host)) {
+            writerBegins(process, host);
+        }
+        running(process, host);
+    }
+
+    void writeLanded(SimProcess process, SimHost host) {
+        invariants.forEach(invariant -> invariant.writeLanded(world, process, host));
+    }
+
+    /** Told of every process that is about to end. One that has no guest yet, or no more, does not count. */
+    void ends(SimProcess process, SimHost host, String how) {
+        if (process.hasGuest && !process.dying) {
+            invariants.forEach(invariant -> invariant.guestEnded(world, process, host, how));
+        }
+        process.hasGuest = false;
+    }
+
+    void calm() {
+        invariants.forEach(invariant -> invariant.calm(world));
+    }
+
     void running(SimProcess process, SimHost host) {
+        process.hasGuest = true;
         listeners.forEach(listener -> listener.vmRunning(process, host));
     }
 
     void writerGone(SimProcess process, SimHost host, long flightNanos) {
         List<Writer> list = writers.getOrDefault(process.vm.id(), new ArrayList<>());
         boolean wrote = list.removeIf(writer -> writer.process == process);
-        listeners.forEach(listener -> listener.vmDown(process, host));
+        if (!process.parked) {
+            listeners.forEach(listener -> listener.vmDown(process, host));
+        }
         if (flightNanos <= 0 || !wrote) {
             invariants.forEach(invariant -> invariant.writerGone(world, process, host));
             return;

@@ -38,6 +38,7 @@ public final class World {
     public final SimDatabase database;
     public final StorageControl storageControl;
     public final Truth truth;
+    public final Failures failures;
     public long steps;
     private final Settings settings;
     private final Dice dice;
@@ -78,6 +79,7 @@ public final class World {
         this.behaviour = behaviour;
         dice = new Dice(seed);
         truth = new Truth(this, invariants);
+        failures = new Failures(this);
         network = new Network(this, settings.hosts() + 3);
         database = new SimDatabase(this, start);
         storageControl = new StorageControl(this, settings.datastores());
@@ -269,6 +271,12 @@ public final class World {
         }
         leader.learn(at -> new Event.Requested(at, "operator", request));
         return true;
+    }
+
+    /** No fault lasts, and the cluster has dealt with all before. */
+    public void calm() {
+        failures.over();
+        truth.calm();
     }
 
     /** All faults have been over for a while: what must hold then is asked. */

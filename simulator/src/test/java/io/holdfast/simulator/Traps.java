@@ -1,0 +1,87 @@
+package io.holdfast.simulator;
+
+import io.holdfast.simulator.fault.Schedule;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Written faults for the sabotages that need three or four of them within a second. Random histories find those only
+ * after hundreds of seeds. The seed still draws the cluster and every delay.
+ */
+final class Traps {
+    /** Only a lease or a lock-out can prove anything against the first host. */
+    private static final String NO_BMC = "bmc-dead@39000+90000:0.0";
+
+    private static final String UNHEARD = NO_BMC + ",management-cut@40000+60000:0.0";
+
+    private Traps() {}
+
+    /** Null: the seed's own faults. */
+    static @Nullable Schedule of(Sabotage sabotage) {
+        return switch (sabotage) {
+            case COUNT_LEASE_FROM_ACKNOWLEDGEMENT ->
+                faults(UNHEARD, paths("storage-silent@41000+8000:0"), paths("storage-cut@48900+40000:0"));
+            case REVIVE_LATE_ACKNOWLEDGEMENT ->
+                faults(UNHEARD, paths("storage-silent@41000+5000:0"), paths("storage-cut@45900+40000:0"));
+            case KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE ->
+                faults(UNHEARD, paths("storage-cut@40000+40000:0"), "keeper-killed@47000+0:0.0");
+            case FORGET_EPOCH_AT_RESTART ->
+                faults(
+                        "commands-repeated@39000+60000:0.0,manager-killed@41000+20000:0.0",
+                        each("vm-killed@40000+0", 5),
+                        each("vm-killed@47000+0", 5),
+                        each("agent-killed@51000+0", 3));
+            case START_ANY_GENERATION ->
+                faults(
+                        NO_BMC + ",management-cut@41000+40000:0.0",
+                        paths("storage-silent@40000+30000:0"),
+                        each("vm-killed@40100+0", 5));
+            case ACCEPTED_POWER_OFF_MEANS_OFF -> faults("bmc-lazy@39000+90000:0.0,both-networks-cut@40000+30000:0.0");
+            case STORAGE_OBEYS_LATE_ORDERS ->
+                faults(NO_BMC + ",both-networks-cut@40000+5000:0.0", each("storage-control-slow@39000+5000", 2));
+            case GRANT_COUNTS_FROM_ITS_ARRIVAL ->
+                faults(NO_BMC + ",grants-late@40000+60000:0.0,both-networks-cut@65000+40000:0.0");
+            case PROOF_IGNORES_GRANTS ->
+                faults(NO_BMC + ",management-cut@58000+40000:0.0", paths("storage-cut@40000+60000:0"));
+            case NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS ->
+                faults(
+                        NO_BMC + ",management-cut@60000+40000:0.0,manager-killed@60000+20000:0.0",
+                        paths("storage-cut@40000+60000:0"));
+            // The observers sleep while the first host comes back, and their next reads are slow.
+            case PROOF_IGNORES_WHEN_THE_SLOT_WAS_READ ->
+                faults(
+                        NO_BMC + ",management-cut@60000+40000:0.0",
+                        paths("storage-cut@40000+19000:0"),
+                        "agent-stopped@58500+20000:1.0,agent-stopped@58500+20000:2.0",
+                        paths("storage-slow@76000+20000:1"),
+                        paths("storage-slow@76000+20000:2"));
+            case GRANTS_ARE_NEVER_WITHHELD -> faults(NO_BMC + ",both-networks-cut@40000+3800:0.0");
+            case GRACE_THAT_THE_PROOF_DOES_NOT_COUNT -> faults(NO_BMC + ",both-networks-cut@40000+30000:0.0");
+            case PARKED_WITH_A_WRITE_IN_FLIGHT -> faults("both-switches-down@40000+60000:0.0");
+            case WAKE_IN_ANY_GENERATION ->
+                faults(
+                        "commands-repeated@39000+60000:0.0,both-switches-down@40000+6000:0.0",
+                        "management-switch-down@49000+25000:0.0,storage-switch-down@49000+6000:0.0");
+            case NO_HOMECOMING -> faults("both-switches-down@40003+60000:0.0");
+            case RELOCATION_DURING_A_GENERAL_OUTAGE -> faults("storage-take-over@40000+60000:0.0");
+            case LAST_HOST_BACK_IS_NOT_WAITED_FOR -> faults("storage-take-over@40003+90000:0.0");
+            default -> null;
+        };
+    }
+
+    private static Schedule faults(String... faults) {
+        return Schedule.parse("140000/" + String.join(",", faults));
+    }
+
+    /** On a host's paths to both datastores. */
+    private static String paths(String fault) {
+        return fault + ".0," + fault + ".1";
+    }
+
+    private static String each(String fault, int targets) {
+        return IntStream.range(0, targets)
+                .mapToObj(target -> fault + ":" + target + ".0")
+                .collect(Collectors.joining(","));
+    }
+}
