@@ -58,6 +58,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -413,7 +414,8 @@ class CephTest {
     }
 
     @Test
-    @Order(20)
+    @Tag("long")
+    @Order(8)
     void parkedGuestWritesNothingAndGoesOnWithNewConnections() throws Exception {
         two.manager().granting(true);
         StartVm.Builder vm = two.vm(6);
@@ -437,6 +439,7 @@ class CephTest {
                 .setWakeVm(WakeVm.newBuilder().setVmId(VM).setRun(6).addAllGenerations(next)));
         await("the same guest counts on").atMost(SOON).until(() -> count() > last + 10);
         two.kill(6);
+        two.manager().welcome(welcome(2, 300_000));
     }
 
     /** A removal begins with a move to the trash. The seventh byte of the entry says why; 3 means "removing". */

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -273,7 +274,34 @@ class ParkingTest {
     }
 
     @Test
+    @Tag("long")
     @Order(4)
+    void aGuestIsParkedAlsoAfterItsQemuHasGivenAConnectionUp() throws Exception {
+        String first = host.run("ss", "-Htn", "state", "established", "dport", "3260", "-p")
+                .lines()
+                .filter(line -> line.contains("qemu"))
+                .map(line -> line.strip().split("\\s+", -1)[2])
+                .findFirst()
+                .orElseThrow();
+        host.command("cut");
+        await("QEMU closes it")
+                .atMost(SOON.multipliedBy(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> host.run("ss", "-Htnp", "src", first).lines().noneMatch(line -> line.contains("qemu")));
+        assertThat(host.run("ss", "-Htn", "src", first))
+                .as("the kernel keeps none of its writes")
+                .isEmpty();
+
+        loseBothLegs();
+        regainBothLegs();
+        done(wake(generation));
+
+        host.awaitGuestWrites(SOON);
+        assertThat(host.qemu()).isEqualTo(qemu);
+    }
+
+    @Test
+    @Order(5)
     void aParkedRunThatWasStartedElsewhereIsKilledAndNeverWoken() throws Exception {
         loseBothLegs();
         int count = host.guestCount();
@@ -287,7 +315,7 @@ class ParkingTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aShutdownOfAParkedRunKillsItAtOnce() throws Exception {
         startRun();
         loseBothLegs();

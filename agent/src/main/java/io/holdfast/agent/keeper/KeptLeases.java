@@ -213,6 +213,15 @@ public final class KeptLeases implements AutoCloseable {
         return find(datastoreId).filter(LeaseRenewal::storageHeld).isPresent();
     }
 
+    /** The latest renewal there began less than four periods ago. */
+    boolean answers(String datastoreId) {
+        return find(datastoreId)
+                .map(LeaseRenewal::rule)
+                .filter(rule -> host.bootNanos().getAsLong() - rule.lastStartNanos()
+                        < 4 * rule.times().renewNanos())
+                .isPresent();
+    }
+
     /** The storage leg of this generation holds. */
     boolean storageHeld(LeaseGeneration meant) {
         long now = host.bootNanos().getAsLong();

@@ -149,8 +149,9 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     }
 
     /**
-     * While grants carry a lease, QEMU gives its connection up and dials again. The kernel would keep the old one with
-     * its writes: they could land after newer ones, and the run could neither be parked nor be proven to have ended.
+     * In a long pause of the storage, QEMU gives its connection up and dials again. The kernel would keep the old one
+     * with its writes: they could land after newer ones, and the run could neither be parked nor be proven to have
+     * ended.
      */
     private void preventOrphans() {
         long now = host.bootNanos().getAsLong();
@@ -158,7 +159,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
             orphansNanos = now;
             runs.all().stream()
                     .filter(run -> !parking.holds(run)
-                            && !run.getDatastoresList().stream().allMatch(leases::storageHeld))
+                            && !run.getDatastoresList().stream().allMatch(leases::answers))
                     .map(GuardedRun::getProcess)
                     .filter(process -> process.getPid() != 0)
                     .distinct()
