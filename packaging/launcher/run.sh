@@ -176,7 +176,14 @@ Holdfast: virtual machines that survive any single failure and never have two wr
   ./holdfast bench …           how fast the decision core is, each figure beside its target
 
   ./holdfast status            the cluster in a few lines          (over REST: --server URL, or HOLDFAST_SERVER)
-  ./holdfast host|vm|datastore|cluster|policy|rule|event|failover|alarm|ha …      each with --help; --json for programs
+  ./holdfast COMMAND …         each with --help; --json for programs:
+      health       check, alarm, event, failover, performance, availability, forecast, what-if, drill, balance
+      machines     vm, snapshot, volume, image, import, rule, policy
+      cluster      cluster, host, datastore, switch, port-group
+      backups      repository, vm-backup, vm-backup-policy, site-backup, recovery-plan
+      management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, notify
+      people       login, logout, account, token, directory, openid, audit
+      the manual   help TOPIC
 
   ./holdfast manager …         starts a manager                    ./holdfast agent …   starts a host's agent
   ./holdfast build [MODULE…]   builds what has changed             ./holdfast version

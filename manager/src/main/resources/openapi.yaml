@@ -4519,7 +4519,7 @@ components:
         severity: {type: string, enum: [warning, error], description: Only alarms of at least this severity}
         language: {type: string, enum: [en, zh]}
         mail: {$ref: '#/components/schemas/MailReceiver'}
-        webhook: {type: object, required: [url], properties: {url: {type: string}}}
+        webhook: {type: object, required: [url], properties: {url: {type: string}, proxy: {type: string}}}
         delivery:
           type: object
           required: [state, lastDelivered, waiting, failures, problem, problemSince, nextAttempt]
@@ -4561,7 +4561,8 @@ components:
           required: [url]
           properties:
             url: {type: string, description: Gets a POST with JSON}
-            token: {type: string, description: 'Sent as `Authorization: Bearer …`'}
+            token: {type: string, description: 'Sent as `Authorization: Bearer …`. For DingTalk and Feishu: the secret with which messages are signed'}
+            proxy: {type: string, description: 'An HTTP proxy, as `http://HOST:PORT`. Empty: none. Left out: as before'}
     Snapshot:
       type: object
       required: [status, clusters, hosts, datastores, vms, failovers, alarms, events]

@@ -1,16 +1,14 @@
 package io.holdfast.agent;
 
+import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
-import java.io.Reader;
 import java.net.URI;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -47,14 +45,7 @@ final class ConfigurationKeys {
 
     static ConfigurationKeys read(Path file) throws IOException {
         Path absolute = file.toAbsolutePath().normalize();
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(absolute, StandardCharsets.UTF_8)) {
-            properties.load(reader);
-        } catch (CharacterCodingException e) {
-            throw new IOException(file + " is no text in UTF-8; write it anew", e);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": " + e.getMessage() + "; write \\\\ for one backslash", e);
-        }
+        Properties properties = SavedText.properties(absolute);
         Path folder = absolute.getParent();
         return new ConfigurationKeys(properties, folder == null ? absolute : folder, file.toString());
     }
@@ -145,7 +136,7 @@ final class ConfigurationKeys {
     }
 
     boolean flag(String key, boolean otherwise) {
-        String value = take(key, String.valueOf(otherwise));
+        String value = take(key, String.valueOf(otherwise)).toLowerCase(Locale.ROOT);
         if (!value.equals("true") && !value.equals("false")) {
             wrong(key, value, "but must be true or false; correct it, or remove the line");
         }

@@ -1,10 +1,10 @@
 package io.holdfast.agent;
 
 import io.holdfast.agent.link.OwnCertificate;
+import io.holdfast.protocol.text.SavedText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -60,7 +60,7 @@ final class TlsFiles {
     }
 
     private static @Nullable X509Certificate certificate(String name, Path file, ConfigurationKeys keys) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = new ByteArrayInputStream(OwnCertificate.pem(file))) {
             X509Certificate certificate =
                     (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
             certificate.checkValidity();
@@ -81,7 +81,7 @@ final class TlsFiles {
 
     private static @Nullable PrivateKey key(Path file, @Nullable X509Certificate own, ConfigurationKeys keys) {
         try {
-            Matcher text = KEY.matcher(Files.readString(file, StandardCharsets.US_ASCII));
+            Matcher text = KEY.matcher(SavedText.pem(file));
             if (!text.find()) {
                 keys.wrong(AgentConfiguration.TLS_KEY, file.toString(), "which holds no private key in PEM" + ANEW);
                 return null;
@@ -102,7 +102,7 @@ final class TlsFiles {
     /** The file holds two authorities while the cluster's is changed. */
     private static boolean signedBy(X509Certificate certificate, Path authorities) {
         try {
-            return OwnCertificate.signer(certificate, OwnCertificate.readAll(Files.readAllBytes(authorities)))
+            return OwnCertificate.signer(certificate, OwnCertificate.readAll(OwnCertificate.pem(authorities)))
                     .isPresent();
         } catch (GeneralSecurityException | IOException e) {
             return false;

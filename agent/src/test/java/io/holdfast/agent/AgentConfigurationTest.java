@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.agent.testing.TestAuthority;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +40,18 @@ class AgentConfigurationTest {
         assertThat(read.certificateAuthority()).isEqualTo(folder.resolve("ca.pem"));
         assertThat(read.key()).isEqualTo(folder.resolve("agent.key"));
         assertThat(read.stateDirectory()).isEqualTo(Path.of("/var/lib/holdfast"));
+    }
+
+    @Test
+    void filesThatWentThroughNotepadMeanTheSame() throws Exception {
+        file("# ours\n" + ENROLLED.replace("managers", "Managers"));
+        for (String name : List.of("agent.properties", "ca.pem", "agent.pem", "agent.key")) {
+            String text = "\uFEFF" + Files.readString(folder.resolve(name)).replace("\n", " \r\n");
+            Files.writeString(folder.resolve(name), text, StandardCharsets.UTF_16LE);
+        }
+
+        assertThat(ConfigurationCheck.problems(folder.resolve("agent.properties")))
+                .isEmpty();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.holdfast.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +110,7 @@ final class AuditCommands implements Runnable {
             body.put("syslog", syslog.equals("off") ? "" : syslog).put("authority", "");
         }
         if (authority != null) {
-            body.put("authority", Files.readString(authority));
+            body.put("authority", root.text(authority));
         }
         Session session = root.session();
         String path = "/audit/settings";

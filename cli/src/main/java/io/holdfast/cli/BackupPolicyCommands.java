@@ -105,9 +105,7 @@ final class BackupPolicyCommands implements Runnable {
                     .put("keepYearly", keepYearly)
                     .put("testEveryDays", testEveryDays);
             given.properties().removeIf(field -> field.getValue().isNull());
-            return bandwidth == null
-                    ? given
-                    : given.put("bytesPerSecond", bandwidth.equals("0") ? 0 : Bytes.parse(bandwidth));
+            return bandwidth == null ? given : given.put("bytesPerSecond", Bytes.ofRate(bandwidth));
         }
     }
 

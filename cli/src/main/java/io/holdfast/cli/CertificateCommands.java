@@ -1,11 +1,10 @@
 package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -48,16 +47,16 @@ final class CertificateCommands implements Runnable {
                             paramLabel = "FILE",
                             description = "PEM: the chain, the server's own certificate first")
                     Path certificate,
-            @Option(names = "--key", required = true, paramLabel = "FILE", description = "PEM: PKCS #8, not encrypted")
-                    Path key)
-            throws IOException {
+            @Option(names = "--key", paramLabel = "FILE", description = "PEM, not encrypted. Default: the same file")
+                    @Nullable
+                    Path key) {
         Session session = root.session();
         String answer = session.api()
                 .put(
                         "/certificate",
                         Json.object()
-                                .put("certificate", Files.readString(certificate))
-                                .put("key", Files.readString(key)));
+                                .put("certificate", root.text(certificate))
+                                .put("key", root.text(key == null ? certificate : key)));
         return session.show(answer, shown -> print(session, shown));
     }
 

@@ -1,7 +1,8 @@
 package io.holdfast.cli;
 
+import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +64,7 @@ final class Credentials {
         Path file = named.isEmpty() ? ROOT_KEY : Path.of(named);
         try {
             return Files.isReadable(file) && (!named.isEmpty() || isOurs(server.getHost()))
-                    ? Files.readString(file).strip()
+                    ? SavedText.secret(file)
                     : "";
         } catch (IOException unreadable) {
             return "";
@@ -84,10 +86,25 @@ final class Credentials {
     static @Nullable URI virtualAddress() {
         try {
             String vip = read(SUPERVISOR).getProperty("vip", "").replaceFirst("/.*", "");
-            boolean https = read(MANAGER).getProperty("https", "on").strip().equals("on");
+            boolean https = read(MANAGER).getProperty("https", "on").equalsIgnoreCase("on");
             return vip.isEmpty() ? null : URI.create((https ? "https://" : "http://") + vip + ":7480");
         } catch (IOException unreadable) {
             return null;
+        }
+    }
+
+    /** Where a host that is no management node has its manager. @param folder with the settings of this machine */
+    static Optional<String> managerOfHost(Path folder) {
+        try {
+            String first = read(folder.resolve("agent.properties"))
+                    .getProperty("managers", "")
+                    .split(",", -1)[0]
+                    .strip();
+            return first.isEmpty() || Files.exists(folder.resolve("manager.properties"))
+                    ? Optional.empty()
+                    : Optional.of("https://" + first.replaceFirst(":\\d+$", "") + ":7480");
+        } catch (IOException unreadable) {
+            return Optional.empty();
         }
     }
 
@@ -123,21 +140,18 @@ final class Credentials {
     }
 
     private Properties kept() {
+        Properties logins = new Properties();
         try {
-            return read(file());
+            // Its names are addresses, with their capitals.
+            logins.load(new StringReader(SavedText.read(file())));
+            return logins;
         } catch (IOException unreadable) {
             return new Properties();
         }
     }
 
     private static Properties read(Path file) throws IOException {
-        Properties properties = new Properties();
-        if (Files.isReadable(file)) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                properties.load(reader);
-            }
-        }
-        return properties;
+        return Files.isReadable(file) ? SavedText.properties(file) : new Properties();
     }
 
     private void write(Properties all) throws IOException {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +123,7 @@ final class DirectoryCommands implements Runnable {
         put(body, "bindName", bindName);
         put(body, "nameAttribute", nameAttribute);
         put(body, "filter", filter);
-        put(body, "authority", authority == null ? null : Files.readString(authority));
+        put(body, "authority", authority == null ? null : root.text(authority));
         put(body, "bindPassword", root.environment(PASSWORD));
         Session session = root.session();
         return session.show(session.api().put("/directory", body), shown -> print(session, shown));

@@ -10,18 +10,18 @@ import picocli.CommandLine.ParameterException;
 final class Failures {
 
     private final Holdfast root;
-    private final PrintStream err;
+    private final Terminal err;
 
     Failures(Holdfast root, PrintStream err) {
         this.root = root;
-        this.err = err;
+        this.err = Terminal.plain(err);
     }
 
     int wrongUsage(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
-        err.println("holdfast: " + wrong.getMessage());
-        if (!CommandLine.UnmatchedArgumentException.printSuggestions(wrong, err)) {
-            err.println("See: " + command.getCommandSpec().qualifiedName() + " --help");
+        err.line("holdfast: " + wrong.getMessage());
+        if (!CommandLine.UnmatchedArgumentException.printSuggestions(wrong, err.out())) {
+            err.line("See: " + command.getCommandSpec().qualifiedName() + " --help");
         }
         return ExitCode.USAGE;
     }
@@ -34,29 +34,34 @@ final class Failures {
             tell(refused.problem());
             return refused.exitCode();
         }
-        err.println("holdfast: " + (failure.getMessage() == null ? failure.toString() : failure.getMessage()));
+        err.line("holdfast: " + (failure.getMessage() == null ? failure.toString() : failure.getMessage()));
         return ExitCode.FAILED;
     }
 
     private void tell(Problem problem) {
         if (root.json()) {
-            err.println(problem.document());
+            err.line(problem.document().toString());
             return;
         }
         Words words = new Words(root.language());
-        err.println("holdfast: " + problem.title());
+        err.line("holdfast: " + problem.title());
         line(problem.detail());
         if (!problem.field().isEmpty()) {
             line(words.of("problem.field", problem.field()));
         }
-        if (!problem.remedy().isEmpty()) {
-            line(words.of("problem.remedy", problem.remedy()));
+        String remedy = problem.code().equals("unreachable") && !root.serverChosen()
+                ? Credentials.managerOfHost(EnrolmentDelivery.TARGET)
+                        .map(manager -> words.of("problem.plainHost", manager))
+                        .orElse(problem.remedy())
+                : problem.remedy();
+        if (!remedy.isEmpty()) {
+            line(words.of("problem.remedy", remedy));
         }
     }
 
     private void line(String text) {
         if (!text.isEmpty()) {
-            err.println("  " + text);
+            err.line("  " + text);
         }
     }
 }

@@ -1,8 +1,14 @@
 package io.holdfast.cli;
 
+import io.holdfast.protocol.text.SavedText;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -70,7 +76,8 @@ final class Holdfast implements Runnable {
 
     Holdfast(Terminal terminal, Environment environment) {
         this.terminal = terminal;
-        this.environment = environment;
+        // A secret often comes from a file, by $(cat FILE), which leaves a byte order mark and a carriage return.
+        this.environment = name -> SavedText.plain(environment.get(name)).replaceFirst("\n+\\z", "");
     }
 
     @Override
@@ -82,12 +89,16 @@ final class Holdfast implements Runnable {
     Session session() {
         Words words = new Words(language());
         URI manager = address();
-        boolean chosen = server != null || !environment("HOLDFAST_SERVER").isEmpty();
+        boolean chosen = serverChosen();
         URI leader = chosen ? null : Credentials.virtualAddress();
         ApiClient api =
                 new ApiClient(manager, words.language(), credentials().of(manager), leader).breakingGlass(emergency);
         return new Session(
                 terminal, api.preferring(chosen ? null : credentials().socket(manager)), words, json);
+    }
+
+    boolean serverChosen() {
+        return server != null || !environment("HOLDFAST_SERVER").isEmpty();
     }
 
     String language() {
@@ -101,6 +112,28 @@ final class Holdfast implements Runnable {
     /** The environment variable's value, or empty. */
     String environment(String name) {
         return environment.get(name);
+    }
+
+    /** A file that an option names. */
+    String text(Path file) {
+        try {
+            return SavedText.read(file);
+        } catch (NoSuchFileException missing) {
+            throw wrong("there is no file " + file);
+        } catch (AccessDeniedException closed) {
+            throw wrong("you may not read the file " + file);
+        } catch (IOException unreadable) {
+            throw wrong("the file " + file + " can't be read: " + unreadable.getMessage());
+        }
+    }
+
+    /** @param what the option or argument that has this size */
+    long size(String what, String text, ToLongFunction<String> parser) {
+        try {
+            return parser.applyAsLong(text);
+        } catch (IllegalArgumentException noSize) {
+            throw wrong(what + ": " + noSize.getMessage());
+        }
     }
 
     boolean json() {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {VsphereVmImport.class, VsphereImport.class},
         description =
                 "Takes over a virtual machine of another platform: an OVA file, or a disk (VMDK, VHDX, VHD, VDI, QCOW2, raw)",
-        footer = {"", "Example: import web1.ova --nic business --start"})
+        footer = {"", "Example: import web1.ova --nic vmbr0 --start"})
 final class ImportCommand implements Callable<Integer> {
     private final Holdfast root;
 
@@ -202,7 +202,9 @@ final class ImportCommand implements Callable<Integer> {
         ObjectNode body = Json.object()
                 .put("name", name != null ? name : described.name())
                 .put("cpuCores", cpuCores != null ? cpuCores : described.cpuCores())
-                .put("memoryBytes", memory != null ? Bytes.parse(memory) : described.memoryBytes());
+                .put(
+                        "memoryBytes",
+                        memory != null ? root.size("--memory", memory, Bytes::ofDevice) : described.memoryBytes());
         TreeSet<String> known = new TreeSet<>();
         session.api()
                 .read("/hosts")

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.protocol.text.SavedText;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class LoginCommand implements Callable<Integer> {
                     ? new String(Objects.requireNonNullElse(console.readPassword("%s ", question), new char[0]))
                     : Objects.requireNonNullElse(console.readLine("%s ", question), "");
         }
-        return Objects.requireNonNullElse(LINES.get().readLine(), "");
+        return SavedText.plain(Objects.requireNonNullElse(LINES.get().readLine(), ""));
     }
 
     private static final ThreadLocal<BufferedReader> LINES =

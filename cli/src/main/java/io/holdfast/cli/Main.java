@@ -55,6 +55,8 @@ public final class Main {
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
                 .setColorScheme(new ColorScheme.Builder(terminal.colour() ? Ansi.ON : Ansi.OFF).build())
                 .setUsageHelpAutoWidth(false)
+                // "@anna" is a note or a password, not the name of a file with arguments.
+                .setExpandAtFiles(false)
                 .setParameterExceptionHandler(failures::wrongUsage)
                 .setExecutionExceptionHandler((failure, command, parsed) -> failures.failed(failure))
                 .execute(arguments);

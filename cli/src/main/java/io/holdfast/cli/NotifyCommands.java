@@ -126,9 +126,14 @@ final class NotifyCommands implements Runnable {
                             description = "Sent as a bearer token. Better set HOLDFAST_WEBHOOK_TOKEN instead")
                     @Nullable
                     String token,
+            @Option(names = "--proxy", paramLabel = "URL", description = "http://HOST:PORT; \"\" for none") @Nullable
+                    String proxy,
             @Mixin Wanted wanted) {
         ObjectNode body = body(wanted);
         putSecret(body.putObject("webhook").put("url", url), "token", token, "HOLDFAST_WEBHOOK_TOKEN");
+        if (proxy != null) {
+            body.withObjectProperty("webhook").put("proxy", proxy);
+        }
         return put(name, body);
     }
 

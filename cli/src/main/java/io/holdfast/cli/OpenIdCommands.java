@@ -3,7 +3,6 @@ package io.holdfast.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +102,7 @@ final class OpenIdCommands implements Runnable {
         }
         DirectoryCommands.put(body, "nameClaim", nameClaim);
         DirectoryCommands.put(body, "groupsClaim", groupsClaim);
-        DirectoryCommands.put(body, "authority", authority == null ? null : Files.readString(authority));
+        DirectoryCommands.put(body, "authority", authority == null ? null : root.text(authority));
         DirectoryCommands.put(body, "clientSecret", root.environment(SECRET));
         Session session = root.session();
         return session.show(session.api().put("/openid", body), shown -> print(session, shown));

@@ -1,5 +1,8 @@
 package io.holdfast.cli;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** How a piece of text is meant, so that a terminal can colour it; says nothing where there is no colour. */
 public enum Style {
     PLAIN(""),
@@ -13,6 +16,13 @@ public enum Style {
 
     Style(String code) {
         this.code = code;
+    }
+
+    /** All that {@link #paint} writes, as a choice of a regular expression. */
+    static String codes() {
+        return Stream.of(values())
+                .map(style -> style == PLAIN ? "0" : style.code)
+                .collect(Collectors.joining("|"));
     }
 
     /** The text with the colour codes of ECMA-48 around it, or as it is when {@code colour} is off or it is plain. */

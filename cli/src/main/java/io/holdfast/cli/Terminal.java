@@ -34,9 +34,9 @@ public record Terminal(PrintStream out, boolean interactive, boolean colour, int
         return new Terminal(out, false, false, DEFAULT_COLUMNS);
     }
 
-    /** Prints one line. */
+    /** Prints one line. Everything but a VM's serial console leaves through here. */
     public void line(String text) {
-        out.println(text);
+        out.println(Printable.output(text, colour));
     }
 
     /** The text as this terminal shows that style. */

@@ -66,8 +66,8 @@ final class VmCommands implements Runnable {
             description = "Adds a VM with new disks, or with volumes that exist",
             footer = {
                 "",
-                "Example: vm create web1 --cpu 2 --memory 2GiB --disk store:20GiB --cdrom debian.iso --nic business",
-                "Example: vm create web2 --image debian-12 --disk store:20GiB --user admin --ssh-key ~/.ssh/id_ed25519.pub --nic business --start"
+                "Example: vm create web1 --cpu 2 --memory 2GiB --disk store:20GiB --cdrom debian.iso --nic vmbr0",
+                "Example: vm create web2 --image debian-12 --disk store:20GiB --user admin --ssh-key ~/.ssh/id_ed25519.pub --nic vmbr0 --start"
             })
     int create(
             @Parameters(paramLabel = "NAME") String name,
@@ -110,7 +110,11 @@ final class VmCommands implements Runnable {
         ObjectNode body = Json.object()
                 .put("name", name)
                 .put("cpuCores", cpuCores == null ? os.path("cpuCores").asInt() : cpuCores)
-                .put("memoryBytes", memory == null ? os.path("memoryBytes").asLong() : size("--memory", memory));
+                .put(
+                        "memoryBytes",
+                        memory == null
+                                ? os.path("memoryBytes").asLong()
+                                : root.size("--memory", memory, Bytes::ofDevice));
         if (!cluster.isEmpty()) {
             body.put("cluster", cluster);
         }
@@ -221,7 +225,7 @@ final class VmCommands implements Runnable {
             body.put("cpuCores", cpuCores);
         }
         if (memory != null) {
-            body.put("memoryBytes", size("--memory", memory));
+            body.put("memoryBytes", root.size("--memory", memory, Bytes::ofDevice));
         }
         if (tags != null) {
             ArrayNode all = body.putArray("tags");
@@ -249,11 +253,9 @@ final class VmCommands implements Runnable {
         return schedule.write(root, name);
     }
 
-    @Command(name = "delete", description = "Removes a stopped VM from the inventory; its volumes stay")
-    int delete(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
-        Session session = root.session();
-        session.api().delete(ApiClient.path("vms", name));
-        return session.removed("vm.deleted", name);
+    @Command(name = "delete", description = "Removes a stopped VM from the inventory; without --disks its volumes stay")
+    int delete(@Parameters(paramLabel = "NAME", description = "Name or id") String name, @Mixin VmDeletion deletion) {
+        return deletion.delete(root.session(), name);
     }
 
     @Command(name = "start", description = "Asks for VMs to run; Holdfast chooses the hosts")
@@ -415,7 +417,9 @@ final class VmCommands implements Runnable {
     private void putDisk(ArrayNode disks, String text) {
         String[] parts = text.split(":", -1);
         if (parts.length == 2) {
-            disks.addObject().put("datastore", parts[0]).put("sizeBytes", size("--disk", parts[1]));
+            disks.addObject()
+                    .put("datastore", parts[0])
+                    .put("sizeBytes", root.size("--disk", parts[1], Bytes::ofDevice));
             return;
         }
         boolean readOnly = parts.length == 4 && parts[3].equals("ro");
@@ -426,7 +430,7 @@ final class VmCommands implements Runnable {
         disks.addObject()
                 .put("datastore", parts[0])
                 .put("volume", parts[1])
-                .put("sizeBytes", size("--disk", parts[2]))
+                .put("sizeBytes", root.size("--disk", parts[2], Bytes::parse))
                 .put("readOnly", readOnly);
     }
 
@@ -435,14 +439,6 @@ final class VmCommands implements Runnable {
         ObjectNode nic = nics.addObject().put("network", equals < 0 ? text : text.substring(0, equals));
         if (equals >= 0) {
             nic.put("mac", text.substring(equals + 1));
-        }
-    }
-
-    private long size(String option, String text) {
-        try {
-            return Bytes.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw root.wrong(option + ": " + wrong.getMessage());
         }
     }
 

@@ -2,11 +2,13 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -75,7 +77,7 @@ final class VmGuest {
         }
         ObjectNode guest = body.putObject("cloudInit");
         if (userData != null) {
-            guest.put("userData", read(root, userData));
+            guest.put("userData", root.text(userData));
         } else {
             guest.put("user", user);
             ArrayNode lines = guest.putArray("sshKeys");
@@ -102,9 +104,13 @@ final class VmGuest {
 
     /** Of the private key's file, which never leaves this machine, the public one beside it is taken. */
     private static void publicKeys(Holdfast root, Path file, ArrayNode lines) {
-        String text = read(root, file);
-        if (text.startsWith("-----BEGIN")) {
-            text = read(root, Path.of(file + ".pub"));
+        String text = root.text(file).strip();
+        if (text.contains("PRIVATE KEY") || text.startsWith("PuTTY-User-Key-File")) {
+            text = root.text(Path.of(file + ".pub")).strip();
+        }
+        if (text.startsWith("---- BEGIN SSH2 PUBLIC KEY")) {
+            lines.add(inOneLine(root, file, text));
+            return;
         }
         text.lines()
                 .map(String::strip)
@@ -112,11 +118,19 @@ final class VmGuest {
                 .forEach(lines::add);
     }
 
-    private static String read(Holdfast root, Path file) {
+    /** A key as PuTTY saves it (RFC 4716). Its bytes begin with the name of its kind. */
+    private static String inOneLine(Holdfast root, Path file, String text) {
+        String base64 = text.replace("\\\n", "")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.startsWith("----") && !line.contains(":"))
+                .collect(Collectors.joining());
         try {
-            return Files.readString(file, StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw root.wrong("the file " + file + " can't be read");
+            byte[] key = Base64.getDecoder().decode(base64);
+            return new String(key, Integer.BYTES, ByteBuffer.wrap(key).getInt(), StandardCharsets.US_ASCII) + " "
+                    + base64;
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException damaged) {
+            throw root.wrong("the public key in " + file + " is damaged; save it again");
         }
     }
 }

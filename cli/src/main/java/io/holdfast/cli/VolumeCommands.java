@@ -46,7 +46,7 @@ final class VolumeCommands implements Runnable {
                     String format) {
         long bytes;
         try {
-            bytes = Bytes.parse(size);
+            bytes = Bytes.ofDevice(size);
         } catch (IllegalArgumentException wrong) {
             throw root.wrong("SIZE: " + wrong.getMessage());
         }
@@ -121,7 +121,7 @@ final class VolumeCommands implements Runnable {
             @Parameters(paramLabel = "SIZE", description = "For example 100GiB") String size) {
         long bytes;
         try {
-            bytes = Bytes.parse(size);
+            bytes = Bytes.ofDevice(size);
         } catch (IllegalArgumentException wrong) {
             throw root.wrong("SIZE: " + wrong.getMessage());
         }

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParentCommand;
         footer = {
             "",
             VsphereOptions.PASSWORD_HINT,
-            "Example: import vm web1 --vcenter vc.example.com --user mover@vsphere.local --nic business"
+            "Example: import vm web1 --vcenter vc.example.com --user mover@vsphere.local --nic vmbr0"
         })
 final class VsphereVmImport implements Callable<Integer> {
     @ParentCommand

@@ -71,7 +71,7 @@ public final class Words {
     /** A {@code Text} of the API in this language. */
     public String text(JsonNode text) {
         String own = Json.string(text, "text", language);
-        return own.isEmpty() ? Json.string(text, "text", "en") : own;
+        return Printable.value(own.isEmpty() ? Json.string(text, "text", "en") : own);
     }
 
     Properties all() {

@@ -17,6 +17,12 @@ class BytesTest {
         "96MiB, 100663296",
         "2GiB, 2147483648",
         "2G, 2147483648",
+        "2GB, 2147483648",
+        "2 gb, 2147483648",
+        "2g, 2147483648",
+        "1.5 GiB, 1610612736",
+        "'1,5GiB', 1610612736",
+        "0.3GiB, 322961408",
         "1 TiB, 1099511627776"
     })
     void readsWhatPeopleWrite(String text, long bytes) {
@@ -24,7 +30,7 @@ class BytesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-1", "2 gigs", "1.5GiB", "99999999999TiB"})
+    @ValueSource(strings = {"", "-1", "2 gigs", "1,500MiB", "1.5", "99999999999TiB"})
     void refusesWhatIsNoSize(String text) {
         assertThatThrownBy(() -> Bytes.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -45,6 +45,18 @@ class LauncherTest {
     }
 
     @Test
+    void helpListsEveryCommand() throws Exception {
+        String help = run(folder, Map.of(), ROOT.resolve("holdfast").toString(), "--help")
+                .out();
+
+        assertThat(help.split("[\\s,]+"))
+                .as("the words of print_help in packaging/launcher/run.sh")
+                .containsAll(Main.everyCommand().stream()
+                        .map(command -> command.split(" ", -1)[0])
+                        .toList());
+    }
+
+    @Test
     void neverUsesOlderJdkSilently() throws Exception {
         Path old = fakeJdk("old", "17.0.15");
 

@@ -158,6 +158,7 @@ class ArchitectureTest {
         Set<String> ofManager = Set.of(
                 "ALARM_DATABASE",
                 "ALARM_RECEIVER",
+                "ALARM_OPENID",
                 "ALARM_ROLE_GIVEN",
                 "ALARM_SYSLOG",
                 "ALARM_ROLE_GIVEN_TO_GROUP",

@@ -16,6 +16,7 @@ import io.holdfast.manager.store.SealedKeys;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLeadershipStore;
 import io.holdfast.manager.store.SqlLedger;
+import io.holdfast.protocol.text.SavedText;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -200,7 +201,7 @@ public final class ManagerMain {
             return null;
         }
         try {
-            return Files.readString(file).strip();
+            return SavedText.secret(file);
         } catch (IOException failure) {
             throw new IOException(
                     "The database's password can't be read from " + file + " (" + failure.getMessage()

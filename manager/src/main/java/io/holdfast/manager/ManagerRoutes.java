@@ -429,6 +429,7 @@ final class ManagerRoutes {
         List<Alarm> all = new ArrayList<>(parts.notifier().alarms());
         all.addAll(parts.people().accounts().alarms());
         all.addAll(parts.people().forwarder().alarms());
+        all.addAll(parts.people().openId().alarms());
         all.addAll(backups.alarms());
         all.addAll(parts.renewal().alarms());
         all.addAll(parts.performance().alarms());

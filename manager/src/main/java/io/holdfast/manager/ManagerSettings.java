@@ -1,6 +1,7 @@
 package io.holdfast.manager;
 
 import io.holdfast.core.leadership.LeadershipTerms;
+import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
@@ -151,9 +153,9 @@ public record ManagerSettings(
     }
 
     private static void load(Properties into, Path file) throws InvalidSettingException {
-        try (var reader = Files.newBufferedReader(file)) {
-            into.load(reader);
-        } catch (IOException | IllegalArgumentException failure) {
+        try {
+            into.putAll(SavedText.properties(file));
+        } catch (IOException failure) {
             throw new InvalidSettingException(
                     "The configuration " + file + " can't be read (" + failure.getMessage() + "): check path and form");
         }
@@ -196,7 +198,7 @@ public record ManagerSettings(
     /** Whether it has the word for on; {@code usual} when the setting is missing. */
     private static boolean switched(Properties properties, String name, String on, boolean usual)
             throws InvalidSettingException {
-        String text = properties.getProperty(name, usual ? on : "off").strip();
+        String text = properties.getProperty(name, usual ? on : "off").strip().toLowerCase(Locale.ROOT);
         if (!text.equals(on) && !text.equals("off")) {
             throw new InvalidSettingException(
                     "The setting " + name + " is \"" + text + "\", but must be " + on + " or off");
@@ -220,7 +222,7 @@ public record ManagerSettings(
     }
 
     private static DatabaseSettings database(Properties properties) throws InvalidSettingException {
-        String kind = properties.getProperty("database", "sqlite");
+        String kind = properties.getProperty("database", "sqlite").toLowerCase(Locale.ROOT);
         switch (kind) {
             case "sqlite" -> {
                 return new DatabaseSettings.Embedded();

@@ -138,7 +138,7 @@ final class OpenIdProvider implements AutoCloseable {
                     || !before.getRedirectionURI().equals(grant.getRedirectionURI())
                     || !CodeChallenge.compute(before.getCodeChallengeMethod(), grant.getCodeVerifier())
                             .equals(before.getCodeChallenge())) {
-                refuse(exchange, "invalid_grant");
+                refuse(exchange, client ? "invalid_grant" : "invalid_client");
                 return;
             }
             json(exchange, answer(before));

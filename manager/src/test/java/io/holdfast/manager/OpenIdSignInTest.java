@@ -71,6 +71,29 @@ class OpenIdSignInTest {
     }
 
     @Test
+    void anExpiredSecretIsAnAlarmAndGroupsMayComeInOtherWays() throws Exception {
+        try (OpenIdProvider provider = new OpenIdProvider();
+                TwinAgents agents = new TwinAgents();
+                TestManager root = TestManager.start(directory, agents, new TestManager.Panel());
+                RestClient browser = new RestClient(root.manager.restPort(), "")) {
+            String settings = """
+                    {"issuer": "%s", "clientId": "holdfast", "clientSecret": "%s", "roles": [{"group": "ops", "role": "operator"}]}""";
+            root.send("PUT", "/openid", settings.formatted(provider.issuer(), "expired"));
+            assertThat(arrive(browser, travel(browser)).code()).isEqualTo("provider-refuses-client");
+            assertThat(root.get("/alarms").body().toString()).contains("alarm-openid", "invalid_client");
+
+            root.send("PUT", "/openid", settings.formatted(provider.issuer(), OpenIdProvider.SECRET));
+            assertThat(root.get("/alarms").body().toString()).doesNotContain("alarm-openid");
+            provider.claims = person("li.na").andThen(claims -> claims.claim("groups", "ops"));
+            assertThat(arrive(browser, travel(browser)).body().path("roles")).hasToString("[\"operator\"]");
+
+            provider.claims =
+                    claims -> claims.claim("preferred_username", "bo").claim("_claim_names", Map.of("groups", "src1"));
+            assertThat(arrive(browser, travel(browser)).body().toString()).contains("no-role", "so many groups");
+        }
+    }
+
+    @Test
     void whoComesBackFromTheProviderHasTheRolesOfTheGroupsAndNobodyElseGetsIn() throws Exception {
         try (OpenIdProvider provider = new OpenIdProvider();
                 TwinAgents agents = new TwinAgents();

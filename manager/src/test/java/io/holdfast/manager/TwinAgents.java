@@ -35,6 +35,7 @@ final class TwinAgents implements AutoCloseable {
     /** Hosts can neither work on snapshots nor remove volumes. */
     volatile boolean storageFails;
 
+    volatile String accelerator = "KVM";
     volatile CephStatus ceph = CephStatus.getDefaultInstance();
     volatile ByteString supportReport = ByteString.EMPTY;
     volatile LunStatus lun = LunStatus.getDefaultInstance();

@@ -144,7 +144,7 @@ final class TwinHost {
                     .setHighestEpoch(highestEpoch)
                     .setCpuCores(8)
                     .setMemoryBytes(8L << 30)
-                    .setAccelerator("KVM")
+                    .setAccelerator(world.accelerator)
                     .setMachine(id)
                     .setKnowsHardware(true)
                     .setKnowsDiskWork(true)

@@ -132,8 +132,7 @@ final class VmTrials {
         trials.type("site-backup import $site", "shop");
         trials.type("vm stop web --force", "web");
         trials.awaitVm("web", "stopped");
-        trials.type("vm delete web", "web");
-        trials.type("volume delete web-disk0", "web-disk0");
+        trials.type("vm delete web --disks", "web-disk0");
         trials.type("recovery-plan recover shop --confirm shop");
         trials.type("recovery-plan remove shop", "shop");
 

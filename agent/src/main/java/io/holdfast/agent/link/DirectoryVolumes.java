@@ -9,15 +9,24 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Volumes as files in a directory. */
 record DirectoryVolumes(Path directory) implements VolumeStore {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryVolumes.class);
+
     @Override
     public boolean has(String name) {
         return Files.exists(directory.resolve(name));
@@ -60,12 +69,27 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
 
     @Override
     public void publish(String draft, String name) throws IOException {
+        // A disc holds no secret, and QEMU must read it also where libvirt can't hand it over.
+        if (!name.toLowerCase(Locale.ROOT).endsWith(".iso")) {
+            closeToOthers(directory.resolve(draft));
+        }
         try {
             Files.createLink(directory.resolve(name), directory.resolve(draft));
         } catch (FileAlreadyExistsException taken) {
             throw new IOException("there is a file " + directory.resolve(name) + " already", taken);
         }
         sync();
+    }
+
+    /** Where a file system keeps no modes, its mount options decide. */
+    private static void closeToOthers(Path file) throws IOException {
+        try {
+            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
+            mode.removeAll(PosixFilePermissions.fromString("------rwx"));
+            Files.setPosixFilePermissions(file, mode);
+        } catch (FileSystemException noModes) {
+            LOG.debug("{} keeps its mode", file, noModes);
+        }
     }
 
     @Override

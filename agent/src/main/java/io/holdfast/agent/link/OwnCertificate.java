@@ -9,10 +9,10 @@ import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.CertificateUtils;
 import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.system.GnuTls;
+import io.holdfast.protocol.text.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
@@ -55,15 +55,22 @@ public final class OwnCertificate {
         this.key = key;
     }
 
+    /** The bytes of a file of the enrolment, which somebody may have carried here through an editor. */
+    public static byte[] pem(Path file) throws IOException {
+        return SavedText.pem(file).getBytes(StandardCharsets.US_ASCII);
+    }
+
     private AdvancedTlsX509TrustManager load() throws IOException {
         try {
-            keys.updateIdentityCredentials(certificate.toFile(), key.toFile());
-            List<X509Certificate> trusted = readAll(Files.readAllBytes(authority));
+            keys.updateIdentityCredentials(
+                    readAll(pem(certificate)).toArray(X509Certificate[]::new),
+                    CertificateUtils.getPrivateKey(new ByteArrayInputStream(pem(key))));
+            List<X509Certificate> trusted = readAll(pem(authority));
             if (trust == null) {
                 trust = AdvancedTlsX509TrustManager.newBuilder().build();
             }
             trust.updateTrustCredentials(trusted.toArray(X509Certificate[]::new));
-            stamp = Stream.concat(trusted.stream(), signer(read(Files.readAllBytes(certificate)), trusted).stream())
+            stamp = Stream.concat(trusted.stream(), signer(read(pem(certificate)), trusted).stream())
                     .map(each -> each.getSerialNumber().toString(16))
                     .collect(Collectors.joining(","));
             return trust;
@@ -74,8 +81,8 @@ public final class OwnCertificate {
 
     /** Java writes an EC key without its curve and its public half, and GnuTLS needs both: see RFC 5915. */
     synchronized GnuTls.Keys forGnuTls() throws IOException {
-        String own = Files.readString(certificate);
-        String secret = Files.readString(key);
+        String own = SavedText.pem(certificate);
+        String secret = SavedText.pem(key);
         try {
             if (CertificateUtils.getPrivateKey(new ByteArrayInputStream(secret.getBytes(StandardCharsets.US_ASCII)))
                             instanceof ECPrivateKey ec
@@ -118,9 +125,9 @@ public final class OwnCertificate {
      */
     public synchronized OptionalLong renew(String pem) {
         try {
-            X509Certificate present = read(Files.readAllBytes(certificate));
+            X509Certificate present = read(pem(certificate));
             X509Certificate next = read(pem.getBytes(StandardCharsets.US_ASCII));
-            if (signer(next, readAll(Files.readAllBytes(authority))).isEmpty()
+            if (signer(next, readAll(pem(authority))).isEmpty()
                     || !sameHolder(next, present)
                     || next.getNotAfter().before(present.getNotAfter())) {
                 LOG.warn("a manager has sent a certificate that is not for this host, or is older: it is not used");
@@ -154,7 +161,7 @@ public final class OwnCertificate {
     public synchronized OptionalLong change(String trustedPem, String pem) {
         try {
             List<X509Certificate> trusted = readAll(trustedPem.getBytes(StandardCharsets.US_ASCII));
-            X509Certificate present = read(Files.readAllBytes(certificate));
+            X509Certificate present = read(pem(certificate));
             X509Certificate next = read(pem.getBytes(StandardCharsets.US_ASCII));
             next.checkValidity();
             if (signer(present, trusted).isEmpty() || signer(next, trusted).isEmpty() || !sameHolder(next, present)) {

@@ -1,14 +1,13 @@
 package io.holdfast.agent.system;
 
+import io.holdfast.protocol.host.Kvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /** Size, load and abilities of this host. */
 public final class HostFacts {
-    private static final Pattern VIRTUALIZATION = Pattern.compile("\\b(vmx|svm)\\b");
     private static final double TICKS_PER_SECOND = 100;
     /**
      * Load is looked at this often, not with each report: placement needs no fresher one, and reading it is most of a
@@ -30,20 +29,8 @@ public final class HostFacts {
     /** @param usedBytes memory that new processes can't have */
     public record Memory(long totalBytes, long usedBytes) {}
 
-    /**
-     * Whether guests can run by hardware: the device opens and the CPU shows vmx or svm; there are machines where only
-     * the first holds.
-     */
     public static boolean kvmUsable() {
-        try {
-            int device = LibC.open("/dev/kvm", LibC.O_RDWR);
-            LibC.close(device);
-            return VIRTUALIZATION
-                    .matcher(Files.readString(Path.of("/proc/cpuinfo")))
-                    .find();
-        } catch (IOException e) {
-            return false;
-        }
+        return Kvm.usable(Path.of("/"));
     }
 
     /** Logical CPUs, whatever this process itself may use. */

@@ -17,6 +17,7 @@ import io.holdfast.protocol.agent.SharedPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -97,6 +98,7 @@ class VolumeFilesTest {
                         .build());
         assertThat(made.getOutcome()).as(made.getMessage()).isEqualTo(Outcome.DONE);
         String image = folder.resolve("seed").toString();
+        assertThat(Files.getPosixFilePermissions(Path.of(image))).doesNotContain(PosixFilePermission.OTHERS_READ);
         assertThat(DiskInspection.run(List.of("mdir", "-i", image, "-b", "::"))).contains("user-data", "meta-data");
         assertThat(DiskInspection.run(List.of("mtype", "-i", image, "::user-data")))
                 .isEqualTo("#cloud-config\n{}");

@@ -1,7 +1,7 @@
 package io.holdfast.cli.backup;
 
+import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +18,7 @@ public record BackupPlan(Path folder, int keep) {
     public static final int MOST = 1000;
 
     static BackupPlan read(Path file) throws IOException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        }
+        Properties properties = SavedText.properties(file);
         try {
             return new BackupPlan(
                     Path.of(properties.getProperty("folder", "")),

@@ -1,6 +1,7 @@
 package io.holdfast.cli.backup;
 
 import io.holdfast.cli.setup.Server;
+import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.FileVisitResult;
@@ -76,7 +77,7 @@ public final class Backups {
     /** The key that opens the backups; empty: there is none yet. */
     public String key() throws IOException {
         Path file = server.file(KEY);
-        return Files.exists(file) ? Files.readString(file).strip() : "";
+        return Files.exists(file) ? SavedText.secret(file) : "";
     }
 
     /** The folder is on the disk that holds the manager's data, and would be lost with them. */

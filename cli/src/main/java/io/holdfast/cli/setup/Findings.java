@@ -1,5 +1,6 @@
 package io.holdfast.cli.setup;
 
+import io.holdfast.protocol.host.Kvm;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record Findings(
                 WatchdogChoice.of(server),
                 ClockChoice.of(server),
                 FirewallChoice.of(server),
-                server.opens("/dev/kvm"));
+                Kvm.usable(server.file("/")));
     }
 
     /** Opens these ports for the manager: they stay open when this server is a host no more. */

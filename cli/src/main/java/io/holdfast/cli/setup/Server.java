@@ -62,15 +62,6 @@ public final class Server {
         return Files.exists(file(name));
     }
 
-    /** Whether there is a device behind the file, too. */
-    boolean opens(String name) {
-        try (InputStream unused = Files.newInputStream(file(name))) {
-            return true;
-        } catch (IOException noDevice) {
-            return false;
-        }
-    }
-
     /** The file's text without blanks around it; empty when it can't be read. */
     String read(String name) {
         try {

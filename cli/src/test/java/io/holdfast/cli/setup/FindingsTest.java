@@ -122,6 +122,15 @@ class FindingsTest {
     }
 
     @Test
+    void aDeviceForKvmIsNotEnough() {
+        FakeServer server = new FakeServer(root).file("/dev/kvm", "").file("/proc/cpuinfo", "flags : fpu\n");
+        assertThat(Findings.of(server.server()).kvm()).isFalse();
+
+        server.file("/proc/cpuinfo", "flags : fpu svm\n");
+        assertThat(Findings.of(server.server()).kvm()).isTrue();
+    }
+
+    @Test
     void aBareServerHasNothingAndNothingIsChangedByLooking() {
         FakeServer server = new FakeServer(root).file("/proc/sys/kernel/hostname", "server1.example.com\n");
 

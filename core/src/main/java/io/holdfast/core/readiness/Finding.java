@@ -89,6 +89,9 @@ public enum Finding {
     HOST_SILENT(
             "The agent does not report. Look there at \"journalctl -u 'holdfast-agent*'\".",
             "代理没有上报。请在该主机上查看 \"journalctl -u 'holdfast-agent*'\"。"),
+    HOST_EMULATES(
+            "The host has no KVM, so its virtual machines are emulated, and slow. Turn virtualisation on in the server's setup (BIOS).",
+            "该主机没有 KVM，虚拟机只能模拟运行，速度很慢。请在服务器设置（BIOS）中开启虚拟化。"),
     LIBVIRT_SILENT(
             "The agent does not reach libvirt. Look there at \"systemctl status libvirtd\".",
             "代理无法连接 libvirt。请在该主机上查看 \"systemctl status libvirtd\"。"),

@@ -12,6 +12,7 @@ import static io.holdfast.core.text.Severity.WARNING;
 public enum Message implements Wording {
     // Detection
     HOST_CONNECTED("Host {0} is connected (boot {1}).", "主机 {0} 已连接（启动标识 {1}）。"),
+    HOST_AWAY("Host {0} is in maintenance, and has stopped reporting.", "主机 {0} 处于维护模式，已停止上报。"),
     HOST_REBOOTED(
             WARNING,
             "Host {0} came back with a new boot; everything of its former boot has ended.",
@@ -434,6 +435,7 @@ public enum Message implements Wording {
             WARNING,
             "{0} on host {1} is paused on an I/O error. It does not run until its disks work.",
             "主机 {1} 上的 {0} 因 I/O 错误而暂停，磁盘恢复之前无法运行。"),
+    ALARM_OPENID(WARNING, "The OpenID provider refuses Holdfast: {0}", "OpenID 身份提供方拒绝了 Holdfast：{0}"),
     ALARM_RECEIVER(WARNING, "Alarms do not reach {0}: {1}", "告警无法送达 {0}：{1}"),
     ALARM_SECOND_PERSON(
             WARNING,

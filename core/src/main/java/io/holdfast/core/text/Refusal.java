@@ -14,8 +14,8 @@ public enum Refusal implements Text {
             "There is no datastore {0} in this cluster. Add it first, or use another.",
             "本集群中没有数据存储 {0}。请先添加，或使用其他数据存储。"),
     REJECT_UNKNOWN_NETWORK(
-            "There is no network {0} in this cluster. Add it to the cluster's networks first, or use another.",
-            "本集群中没有网络 {0}。请先将其加入集群网络，或使用其他网络。"),
+            "There is no network {0} in this cluster. \"holdfast host show HOST\" lists those of a host. \"holdfast host set HOST --network\" or \"holdfast port-group add\" adds one.",
+            "本集群中没有网络 {0}。可用 \"holdfast host show HOST\" 查看主机的网络，用 \"holdfast host set HOST --network\" 或 \"holdfast port-group add\" 添加网络。"),
     REJECT_UNKNOWN_SWITCH("There is no distributed switch {0} in this cluster.", "本集群中没有分布式交换机 {0}。"),
     REJECT_SWITCH_CHANGED(
             "Switch {0} has changed meanwhile. Read it again, and repeat your change.", "交换机 {0} 已被修改。请重新读取后再提交更改。"),

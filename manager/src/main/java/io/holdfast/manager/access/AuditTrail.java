@@ -15,6 +15,7 @@ import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.PendingEntry;
 import io.holdfast.manager.store.RecordJson;
+import io.holdfast.manager.store.RequestJson;
 import io.holdfast.manager.store.StorageException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -239,7 +240,7 @@ public final class AuditTrail {
 
     private JsonNode withoutSecrets(byte[] body) {
         try {
-            JsonNode request = json.readTree(body);
+            JsonNode request = RequestJson.READER.readTree(body);
             hide(request);
             String text = request.toString();
             return text.length() <= LONGEST_TEXT * 4 ? request : TextNode.valueOf(cut(text));
@@ -271,6 +272,9 @@ public final class AuditTrail {
 
     private static JsonNode shown(JsonNode value) {
         hide(value);
+        if (value.isTextual() && value.asText().contains("PRIVATE KEY-----")) {
+            return TextNode.valueOf("…");
+        }
         // The cut comes last: it could take away the sign by which a login is known.
         return value.isTextual() ? TextNode.valueOf(cut(withoutLogin(value.asText()))) : value;
     }

@@ -15,6 +15,7 @@ import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -180,10 +182,33 @@ final class LdapDirectory {
                 return connection;
             } catch (LDAPException unusable) {
                 connection.close();
-                problem = new LDAPException(unusable.getResultCode(), server + ": " + unusable.getMessage(), unusable);
+                problem = new LDAPException(unusable.getResultCode(), server + ": " + plain(unusable), unusable);
             }
         }
         throw Objects.requireNonNull(problem, "settings name at least one server");
+    }
+
+    /** The library tells a failure of the network as a chain of its classes. */
+    private static String plain(LDAPException failure) {
+        Throwable last = failure;
+        boolean tls = false;
+        while (last.getCause() != null) {
+            last = last.getCause();
+            tls |= last instanceof SSLException;
+        }
+        if (tls) {
+            return "its certificate is not accepted (" + last.getMessage()
+                    + "); check the server's name and the authority";
+        }
+        if (last instanceof UnknownHostException) {
+            return "there is no machine of that name";
+        }
+        if (failure.getResultCode().equals(ResultCode.INVALID_CREDENTIALS)) {
+            return "it refuses the name or the password for searching (" + failure.getMessage() + ")";
+        }
+        boolean silent = List.of(ResultCode.CONNECT_ERROR, ResultCode.SERVER_DOWN, ResultCode.TIMEOUT)
+                .contains(failure.getResultCode());
+        return silent ? "no LDAP server answers at that address and port" : String.valueOf(last.getMessage());
     }
 
     private static LDAPConnectionOptions options() {

@@ -10,7 +10,9 @@ import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.OAuth2Error;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
@@ -30,6 +32,7 @@ import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.holdfast.core.Alarm;
+import io.holdfast.core.text.Message;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.SecretBox;
 import java.io.IOException;
@@ -40,11 +43,14 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * People sign in at an OpenID provider and come back with a code (OpenID Connect Core 1.0, 3.1, with PKCE, RFC 7636).
@@ -56,6 +62,7 @@ public final class OpenIdSignIn {
     /** So long somebody may take to sign in there. */
     public static final Duration PATIENCE = Duration.ofMinutes(10);
 
+    private static final Logger LOG = LoggerFactory.getLogger(OpenIdSignIn.class);
     private static final int CONNECT_MILLIS = 3_000;
     private static final int ANSWER_MILLIS = 5_000;
     private static final int MOST_BYTES = 1 << 20;
@@ -66,6 +73,7 @@ public final class OpenIdSignIn {
     private record Known(OpenIdSettings settings, OIDCProviderMetadata metadata, long untilWallMillis) {}
 
     private volatile @Nullable Known known;
+    private volatile @Nullable Alarm clientRefused;
 
     private final CompanyTrust trust = new CompanyTrust();
     private final Accounts accounts;
@@ -90,7 +98,14 @@ public final class OpenIdSignIn {
     public record Journey(String address, String memory) {}
 
     /** Who came back. @param subject how the provider knows the person: it gives a name to somebody else one day */
-    record Person(String subject, String name, List<Grant> roles) {}
+    record Person(String subject, String name, List<Grant> roles, boolean groupsLeftOut) {}
+
+    /** The provider refuses Holdfast's own id or secret. */
+    public static final class ClientRefusedException extends UnusableException {
+        ClientRefusedException(String said) {
+            super(new IOException(said));
+        }
+    }
 
     /** Its settings; empty: there is no provider. */
     public Optional<OpenIdSettings> settings() {
@@ -116,12 +131,14 @@ public final class OpenIdSignIn {
                 .map(OpenIdSettings::clientSecret)
                 .orElse("");
         accounts.set(settings.withSecret(clientSecret.isEmpty() ? kept : box.seal(clientSecret)));
+        clientRefused = null;
         return accounts.remindOfGroups(by, settings.roles());
     }
 
     /** Forgets the provider. The sessions of its people end. */
     public void remove() throws DeposedException {
         accounts.removeSetting(OpenIdSettings.class, Source.OPENID);
+        clientRefused = null;
     }
 
     /** Sends somebody to the provider. @param back where the provider sends the browser afterwards */
@@ -189,8 +206,9 @@ public final class OpenIdSignIn {
             configure(http, trust.sockets(settings.authority()));
             var answer = OIDCTokenResponseParser.parse(http.send());
             if (!(answer instanceof OIDCTokenResponse tokens)) {
-                return Optional.empty();
+                return refused(answer.toErrorResponse().getErrorObject());
             }
+            clientRefused = null;
             JWKSet keys = JWKSet.parse(new DefaultResourceRetriever(
                             CONNECT_MILLIS, ANSWER_MILLIS, MOST_BYTES, true, trust.sockets(settings.authority()))
                     .retrieveResource(provider.getJWKSetURI().toURL())
@@ -208,8 +226,41 @@ public final class OpenIdSignIn {
         }
     }
 
+    /**
+     * Anybody can bring a wrong code. A refusal of Holdfast itself keeps everybody out, until an administrator acts.
+     */
+    private Optional<Person> refused(ErrorObject error) throws UnusableException {
+        String said = (Objects.requireNonNullElse(error.getCode(), "HTTP status " + error.getHTTPStatusCode()) + " "
+                        + Objects.requireNonNullElse(error.getDescription(), ""))
+                .replaceAll("\\s+", " ")
+                .strip();
+        if (!OAuth2Error.INVALID_CLIENT.equals(error)
+                && !OAuth2Error.UNAUTHORIZED_CLIENT.equals(error)
+                && error.getHTTPStatusCode() != 401) {
+            LOG.warn("The OpenID provider has refused a code: {}", said);
+            return Optional.empty();
+        }
+        Alarm before = clientRefused;
+        clientRefused = before != null
+                ? before
+                : new Alarm(Message.ALARM_OPENID, "manager", List.of(said), wallMillis.getAsLong());
+        throw new ClientRefusedException(said);
+    }
+
+    /** Stands from a refusal of the client until the next sign-in, or until the settings are changed. */
+    public List<Alarm> alarms() {
+        Alarm alarm = clientRefused;
+        return alarm == null ? List.of() : List.of(alarm);
+    }
+
     private static Person person(OpenIdSettings settings, IDTokenClaimsSet claims) {
-        List<String> groups = Objects.requireNonNullElse(claims.getStringListClaim(settings.groupsClaim()), List.of());
+        // AD FS and others send a single group as a string.
+        List<String> groups = claims.getClaim(settings.groupsClaim()) instanceof String only
+                ? List.of(only)
+                : Objects.requireNonNullElse(claims.getStringListClaim(settings.groupsClaim()), List.of());
+        // Entra ID sends a pointer to its own interface in the place of too many groups.
+        boolean leftOut = claims.getClaim("_claim_names") instanceof Map<?, ?> elsewhere
+                && elsewhere.containsKey(settings.groupsClaim());
         String name = Objects.requireNonNullElse(claims.getStringClaim(settings.nameClaim()), "");
         return new Person(
                 claims.getSubject().getValue(),
@@ -219,7 +270,8 @@ public final class OpenIdSignIn {
                         .map(GroupRole::role)
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                leftOut);
     }
 
     /** What the provider says of itself. The library checks that it is the issuer that was asked for. */

@@ -92,8 +92,20 @@ public final class SignIn {
      * The password was right, and yet nobody is let in: none of the person's groups has a role, or the name is taken.
      */
     public static final class NoRoleException extends Exception {
+        private final boolean groupsLeftOut;
+
         NoRoleException(String name) {
+            this(name, false);
+        }
+
+        NoRoleException(String name, boolean groupsLeftOut) {
             super(name);
+            this.groupsLeftOut = groupsLeftOut;
+        }
+
+        /** The provider has not told the groups, because they are too many. */
+        public boolean groupsLeftOut() {
+            return groupsLeftOut;
         }
     }
 
@@ -154,14 +166,15 @@ public final class SignIn {
     public Optional<Session> byOpenId(OpenIdSignIn provider, String memory, String state, String code, URI back)
             throws DeposedException, NoRoleException, UnusableException {
         Optional<OpenIdSignIn.Person> person = provider.finish(memory, state, code, back);
-        return person.isEmpty()
-                ? Optional.empty()
-                : taken(
-                                Source.OPENID,
-                                person.get().subject(),
-                                person.get().name(),
-                                person.get().roles())
-                        .map(this::begin);
+        if (person.isEmpty()) {
+            return Optional.empty();
+        }
+        OpenIdSignIn.Person who = person.get();
+        try {
+            return taken(Source.OPENID, who.subject(), who.name(), who.roles()).map(this::begin);
+        } catch (NoRoleException nothing) {
+            throw new NoRoleException(who.name(), who.groupsLeftOut());
+        }
     }
 
     /** By name and password. Empty: one of them is wrong, or the account is locked or off; nobody is told which. */

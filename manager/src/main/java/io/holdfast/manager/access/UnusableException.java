@@ -1,7 +1,7 @@
 package io.holdfast.manager.access;
 
 /** The company's directory or provider can't be asked. The message says why, for those who look after it. */
-public final class UnusableException extends Exception {
+public class UnusableException extends Exception {
     UnusableException(Exception cause) {
         super(cause.getMessage(), cause);
     }

@@ -164,7 +164,10 @@ public final class WebCertificate implements AutoCloseable {
      *
      * @throws GeneralSecurityException it can't be used; nothing was changed
      */
-    public void install(String chain, String key) throws GeneralSecurityException, DeposedException {
+    public void install(String certificates, String keyText) throws GeneralSecurityException, DeposedException {
+        // One file may hold both, and only the key is sealed.
+        String chain = PemKeyStore.onlyCertificates(certificates);
+        String key = PemKeyStore.onlyKey(keyText);
         PemKeyStore.of(chain, key);
         X509Certificate first = PemKeyStore.certificates(chain).getFirst();
         first.checkValidity();

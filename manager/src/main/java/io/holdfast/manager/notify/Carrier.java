@@ -1,8 +1,11 @@
 package io.holdfast.manager.notify;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.holdfast.manager.notify.Receiver.Mail;
 import io.holdfast.manager.notify.Receiver.Webhook;
 import io.holdfast.manager.pki.SystemTrust;
+import io.holdfast.manager.store.RequestJson;
 import jakarta.mail.Address;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
@@ -14,6 +17,8 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -28,14 +33,24 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Brings a letter to its receiver, or says why it could not. Waits for the network, for a minute or two at most. */
 final class Carrier {
     private static final int FIRST_REFUSAL = 300;
     private static final Duration LIMIT = Duration.ofSeconds(15);
+    /** So long the body of an answer is waited for, where its status would do. */
+    private static final Duration GLANCE = Duration.ofSeconds(2);
+
+    private static final int ANSWER_BYTES = 4096;
 
     private final Path authorities;
 
@@ -169,27 +184,40 @@ final class Carrier {
         };
     }
 
-    private String post(Webhook webhook, String token, Letter letter) throws UndeliveredException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(webhook.url()))
-                .timeout(LIMIT)
-                .header("Content-Type", "application/json")
-                .header("Idempotency-Key", letter.id())
-                .POST(HttpRequest.BodyPublishers.ofString(letter.json().toString()));
-        if (!token.isEmpty()) {
-            request.header("Authorization", "Bearer " + token);
-        }
-        try (HttpClient client = HttpClient.newBuilder()
-                .connectTimeout(LIMIT)
-                .sslContext(SystemTrust.context(authorities))
-                .build()) {
+    private String post(Webhook webhook, String storedToken, Letter letter) throws UndeliveredException {
+        URI address = URI.create(webhook.url());
+        Optional<Chat> chat = Chat.at(address);
+        // Earlier releases have stored a token with whatever it came with.
+        String token = storedToken.strip();
+        try (HttpClient client = client(webhook)) {
+            if (!Webhook.isToken(token)) {
+                throw new IOException("the token has a character that HTTP can't carry; give it again");
+            }
+            Chat.Post post = chat.isPresent()
+                    ? chat.get().post(address, token, letter, System.currentTimeMillis())
+                    : new Chat.Post(address, letter.json());
+            HttpRequest.Builder request = HttpRequest.newBuilder(post.address())
+                    .timeout(LIMIT)
+                    .header("Content-Type", "application/json")
+                    .header("Idempotency-Key", letter.id())
+                    .POST(HttpRequest.BodyPublishers.ofString(post.body().toString()));
+            if (!token.isEmpty() && chat.isEmpty()) {
+                request.header("Authorization", "Bearer " + token);
+            }
             HttpResponse<InputStream> response =
                     client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-            // The time limit ends with the headers. A body that never ends would hold back all further alarms.
-            response.body().close();
+            JsonNode answer = beginning(response.body(), chat.isPresent() ? LIMIT : GLANCE);
             client.shutdownNow();
             if (response.statusCode() >= FIRST_REFUSAL) {
-                throw new UndeliveredException(
-                        "HTTP status " + response.statusCode(), new IOException(webhook.url() + " refused"));
+                throw new IOException(
+                        ("HTTP status " + response.statusCode() + " " + (chat.isPresent() ? said(answer) : ""))
+                                .strip());
+            }
+            if (chat.isPresent()
+                    ? !chat.get().took(answer)
+                    : answer.path("errcode").asInt() != 0) {
+                throw new IOException(
+                        said(answer).isEmpty() ? "the answer is not that of the chat" : "it refuses: " + said(answer));
             }
             return "";
         } catch (IOException | GeneralSecurityException failure) {
@@ -198,5 +226,35 @@ final class Carrier {
             Thread.currentThread().interrupt();
             throw new UndeliveredException("interrupted", stop);
         }
+    }
+
+    private HttpClient client(Webhook webhook) throws GeneralSecurityException, IOException {
+        HttpClient.Builder client =
+                HttpClient.newBuilder().connectTimeout(LIMIT).sslContext(SystemTrust.context(authorities));
+        if (!webhook.proxy().isEmpty()) {
+            URI proxy = URI.create(webhook.proxy());
+            client.proxy(ProxySelector.of(new InetSocketAddress(proxy.getHost(), proxy.getPort())));
+        }
+        return client.build();
+    }
+
+    /** The request's time limit ends with the headers. A body that never ends would hold back all further alarms. */
+    private static JsonNode beginning(InputStream body, Duration limit) throws IOException, InterruptedException {
+        FutureTask<JsonNode> reading =
+                new FutureTask<>(() -> RequestJson.READER.readTree(body.readNBytes(ANSWER_BYTES)));
+        Thread thread = Thread.ofVirtual().name("webhook").start(reading);
+        try (body) {
+            return reading.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException noJson) {
+            thread.interrupt();
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static String said(JsonNode answer) {
+        return Stream.of("errcode", "code", "errmsg", "msg")
+                .map(field -> answer.path(field).asText(""))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 }

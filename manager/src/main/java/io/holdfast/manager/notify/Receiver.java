@@ -1,7 +1,10 @@
 package io.holdfast.manager.notify;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.net.URI;
 import java.util.List;
 
@@ -57,8 +60,25 @@ public record Receiver(String name, Severity severity, String language, Channel 
         NONE
     }
 
-    /** A POST with JSON to this address, http or https. */
-    public record Webhook(String url) implements Channel {
+    /**
+     * A POST with JSON to this address, http or https.
+     *
+     * @param proxy {@code http://HOST:PORT}; empty: none
+     */
+    public record Webhook(
+            String url,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String proxy) implements Channel {
+        public Webhook(String url) {
+            this(url, "");
+        }
+
+        /** Whether a header can carry it. */
+        public static boolean isToken(String text) {
+            return text.matches("[ -~]*");
+        }
+
         @Override
         public String server() {
             return URI.create(url).resolve("/").toString();

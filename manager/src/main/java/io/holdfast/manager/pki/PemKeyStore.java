@@ -2,6 +2,7 @@ package io.holdfast.manager.pki;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -14,17 +15,49 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
 
 /** Certificates and a key from their PEM texts, as the JDK's TLS wants them. */
 public final class PemKeyStore {
     private static final byte[] SAMPLE = "sample".getBytes(StandardCharsets.US_ASCII);
 
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)-----END CERTIFICATE-----");
+    /** An encrypted key has another name, or a head with dashes. */
+    private static final Pattern KEY =
+            Pattern.compile("-----BEGIN ((?:RSA |EC |)PRIVATE KEY)-----([^-]*)-----END \\1-----");
+
     private PemKeyStore() {}
+
+    /** Without the key and the remarks that {@code openssl pkcs12} writes into the same file. */
+    public static String onlyCertificates(String pem) {
+        return CERTIFICATE
+                .matcher(pem)
+                .results()
+                .map(found -> block("CERTIFICATE", found.group(1)))
+                .collect(Collectors.joining());
+    }
+
+    /** The key of a text as PKCS #8, which every release reads. */
+    public static String onlyKey(String pem) throws GeneralSecurityException {
+        return block("PRIVATE KEY", Base64.getEncoder().encodeToString(bytes(pem)));
+    }
+
+    private static String block(String name, String base64) {
+        String lines = base64.replaceAll("[\\h\\v]", "").replaceAll(".{1,64}", "$0\n");
+        return "-----BEGIN " + name + "-----\n" + lines + "-----END " + name + "-----\n";
+    }
 
     /** The certificates of a text, the server's own first. */
     public static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {
+        String blocks = onlyCertificates(pem);
         return CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))
+                .generateCertificates(
+                        new ByteArrayInputStream((blocks.isEmpty() ? pem : blocks).getBytes(StandardCharsets.US_ASCII)))
                 .stream()
                 .map(X509Certificate.class::cast)
                 .toList();
@@ -34,7 +67,7 @@ public final class PemKeyStore {
      * A key store without a password, in memory.
      *
      * @param chain PEM, the server's own certificate first
-     * @param key PEM, PKCS #8, not encrypted
+     * @param key PEM, not encrypted
      * @throws GeneralSecurityException one of them can't be read, or they don't belong together
      */
     public static KeyStore of(String chain, String key) throws GeneralSecurityException {
@@ -58,15 +91,21 @@ public final class PemKeyStore {
     }
 
     private static byte[] bytes(String pem) throws GeneralSecurityException {
-        String begin = "-----BEGIN PRIVATE KEY-----";
-        int from = pem.indexOf(begin);
-        int to = pem.indexOf("-----END PRIVATE KEY-----");
-        if (from < 0 || to < from) {
-            throw new GeneralSecurityException("the key is not in PKCS #8 form (BEGIN PRIVATE KEY), or is encrypted");
+        Matcher key = KEY.matcher(pem);
+        if (!key.find()) {
+            throw new GeneralSecurityException(
+                    pem.contains("ENCRYPTED")
+                            ? "the key is encrypted; open it with: openssl pkey -in FILE -out NEW"
+                            : "the text holds no private key in PEM form");
         }
         try {
-            return Base64.getMimeDecoder().decode(pem.substring(from + begin.length(), to));
-        } catch (IllegalArgumentException broken) {
+            if (key.group(1).equals("PRIVATE KEY")) {
+                return Base64.getMimeDecoder().decode(key.group(2));
+            }
+            try (PEMParser parser = new PEMParser(new StringReader(block(key.group(1), key.group(2))))) {
+                return ((PEMKeyPair) parser.readObject()).getPrivateKeyInfo().getEncoded();
+            }
+        } catch (IOException | IllegalArgumentException | IllegalStateException broken) {
             throw new GeneralSecurityException("the key is damaged", broken);
         }
     }

@@ -90,7 +90,7 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                         fields.text("location"),
                         LOCATION,
                         "/mnt/backup, s3:https://HOST/BUCKET, rest:https://HOST:8000/NAME"),
-                box.seal(formed("password", fields.text("password"), "\\P{Cntrl}{8,500}", "******** (8–500)")),
+                box.seal(password(fields.text("password"))),
                 formed("login", fields.text("login", ""), TEXT, "holdfast"),
                 box.seal(formed("loginSecret", fields.text("loginSecret", ""), TEXT, "******** (0–500)")),
                 fields.flag("appendOnly", false));
@@ -248,6 +248,18 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                 .put("keepYearly", policy.keep().yearly())
                 .put("bytesPerSecond", policy.bytesPerSecond())
                 .put("testEveryDays", policy.testEveryDays());
+    }
+
+    private static String password(String text) {
+        if (!text.matches("\\P{Cntrl}{8,500}")) {
+            throw ProblemException.said(
+                    400,
+                    "field-form",
+                    "password",
+                    "A repository's password needs 8 to 500 characters, in one line. Choose another one.",
+                    "备份仓库的密码须为 8 到 500 个字符，且不能换行。请另选一个密码。");
+        }
+        return text;
     }
 
     /** The refusal does not repeat the value, which may be a secret. */

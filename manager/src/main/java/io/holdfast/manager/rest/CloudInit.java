@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.ProblemException;
 import io.holdfast.manager.view.ProblemText;
+import io.holdfast.protocol.text.SavedText;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,11 @@ final class CloudInit {
                 object().put("instance-id", id.value())
                         .put("local-hostname", hostName)
                         .toString());
-        result.put("user-data", fields.has("userData") ? fields.text("userData") : userData(fields));
+        result.put(
+                "user-data",
+                fields.has("userData")
+                        ? UserData.checked(fields.path("userData"), fields.text("userData"))
+                        : userData(fields));
         Fields address = fields.object("network");
         if (address != null) {
             result.put("network-config", network(address, nics));
@@ -63,12 +68,13 @@ final class CloudInit {
                 .put("sudo", "ALL=(ALL) NOPASSWD:ALL")
                 .put("lock_passwd", true);
         var keys = account.putArray("ssh_authorized_keys");
-        for (String key : fields.texts("sshKeys")) {
+        for (String pasted : fields.texts("sshKeys")) {
+            String key = SavedText.plain(pasted).replaceAll("\\h+", " ").strip();
             // Never shown again: it may be the private one, by mistake.
-            if (!key.strip().matches(PUBLIC_KEY)) {
+            if (!key.matches(PUBLIC_KEY)) {
                 throw ProblemException.about(fields.path("sshKeys"), ProblemText.PUBLIC_KEY);
             }
-            keys.add(key.strip());
+            keys.add(key);
         }
         if (keys.isEmpty()) {
             throw ProblemException.about(fields.path("sshKeys"), ProblemText.PUBLIC_KEY);

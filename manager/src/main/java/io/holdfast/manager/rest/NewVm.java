@@ -238,7 +238,23 @@ final class NewVm {
                 .toString();
         DiskFormat there =
                 Objects.requireNonNull(state.datastores().get(datastore)).formatFor(format);
-        return VolumeWorks.volume(unique, datastore, name + "-" + disk, image, there, sizeBytes);
+        return VolumeWorks.volume(unique, datastore, freeName(name + "-" + disk, unique), image, there, sizeBytes);
+    }
+
+    /** A VM that was deleted or renamed has left its volumes. A repeated request finds its own one, by the id. */
+    private String freeName(String wanted, String volumeId) {
+        Set<String> taken = new HashSet<>();
+        for (Volume volume : state.volumes().values()) {
+            if (volume.id().value().equals(volumeId)) {
+                return volume.name();
+            }
+            taken.add(volume.name());
+        }
+        String free = wanted;
+        for (int number = 2; taken.contains(free); number++) {
+            free = wanted + "-" + number;
+        }
+        return free;
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.readiness.Readiness;
@@ -41,7 +42,10 @@ public final class ReadinessRoutes {
             Readiness readiness = desk.look(state);
             worst = readiness.worst().compareTo(worst) > 0 ? readiness.worst() : worst;
             readiness.checks().forEach(check -> checks.add(ReadinessView.check(state, check)));
-            vms += readiness.vms().size();
+            // One that was stopped on purpose needs no protection.
+            vms += (int) state.vms().values().stream()
+                    .filter(vm -> vm.requested() != RequestedState.STOPPED && vm.requested() != RequestedState.DISABLED)
+                    .count();
             protectedVms += (int)
                     readiness.vms().values().stream().filter(Protection::holds).count();
         }

@@ -17,6 +17,7 @@ import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.ProblemException;
 import io.holdfast.manager.view.ProblemText;
 import io.holdfast.manager.view.Texts;
+import io.holdfast.protocol.text.SavedText;
 import io.javalin.http.Context;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -89,8 +90,8 @@ public final class ReceiverRoutes {
         if ((mail == null) == (webhook == null)) {
             throw ProblemException.of(ProblemText.RECEIVER_KIND);
         }
-        Receiver.Channel channel = mail != null ? mail(mail) : webhook(webhook);
-        String password = mail != null ? secret(mail, "password") : secret(webhook, "token");
+        Receiver.Channel channel = mail != null ? mail(mail) : webhook(name, webhook);
+        String password = mail != null ? secret(mail, "password") : token(webhook);
         if (mail != null) {
             mail.end();
         } else if (webhook != null) {
@@ -143,7 +144,48 @@ public final class ReceiverRoutes {
         return value;
     }
 
-    private static Webhook webhook(@Nullable Fields fields) {
+    private static @Nullable String token(@Nullable Fields webhook) {
+        String given = secret(webhook, "token");
+        String token = given == null ? null : SavedText.plain(given).strip();
+        if (token != null && !Webhook.isToken(token)) {
+            throw ProblemException.said(
+                    400,
+                    "field-form",
+                    "webhook.token",
+                    "The token has a line end inside, or a character beyond ASCII. Copy it again.",
+                    "令牌中间含有换行或非 ASCII 字符。请重新复制。");
+        }
+        return token;
+    }
+
+    /** Without the field it stays as it is, as the token does. */
+    private String proxy(String name, Fields fields) {
+        if (!fields.has("proxy")) {
+            return notifier.receivers().stream()
+                    .map(Notifier.Sight::receiver)
+                    .filter(receiver -> receiver.name().equals(name))
+                    .map(receiver -> receiver.channel() instanceof Webhook before ? before.proxy() : "")
+                    .findFirst()
+                    .orElse("");
+        }
+        String proxy = fields.text("proxy").strip();
+        try {
+            URI address = new URI(proxy);
+            if (proxy.isEmpty()
+                    || ("http".equals(address.getScheme())
+                            && address.getUserInfo() == null
+                            && address.getPort() > 0
+                            && address.getPort() <= HIGHEST_PORT)) {
+                return proxy;
+            }
+        } catch (URISyntaxException noAddress) {
+            // Refused below, without being quoted: it may hold a password.
+        }
+        throw ProblemException.about(
+                fields.path("proxy"), ProblemText.FIELD_FORM, fields.path("proxy"), "http://proxy.example.com:3128");
+    }
+
+    private Webhook webhook(String name, @Nullable Fields fields) {
         if (fields == null) {
             throw ProblemException.of(ProblemText.RECEIVER_KIND);
         }
@@ -152,7 +194,7 @@ public final class ReceiverRoutes {
             URI address = new URI(url);
             String scheme = String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT);
             if ((scheme.equals("http") || scheme.equals("https")) && address.getHost() != null) {
-                return new Webhook(url);
+                return new Webhook(url, proxy(name, fields));
             }
         } catch (URISyntaxException noAddress) {
             throw ProblemException.about(fields.path("url"), ProblemText.WEB_ADDRESS, fields.path("url"), url);
@@ -205,7 +247,9 @@ public final class ReceiverRoutes {
                 mail.to().forEach(to::add);
             }
             case Webhook webhook ->
-                result.putObject("webhook").put("url", all ? webhook.url() : webhook.server() + "…");
+                result.putObject("webhook")
+                        .put("url", all ? webhook.url() : webhook.server() + "…")
+                        .put("proxy", webhook.proxy());
         }
         Outbox outbox = sight.outbox();
         result.putObject("delivery")

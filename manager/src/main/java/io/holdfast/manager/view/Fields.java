@@ -2,8 +2,10 @@ package io.holdfast.manager.view;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.holdfast.manager.store.RequestJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -17,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #end} must be called when everything known has been read.
  */
 public final class Fields {
-    private static final JsonMapper MAPPER = new JsonMapper();
-
     private final JsonNode object;
     private final String path;
     private final Set<String> known = new TreeSet<>();
@@ -31,15 +31,23 @@ public final class Fields {
     /** Reads a body; an empty one is an empty object. */
     public static Fields of(String body) {
         if (body.isBlank()) {
-            return new Fields(MAPPER.createObjectNode(), "");
+            return new Fields(JsonNodeFactory.instance.objectNode(), "");
         }
         try {
-            JsonNode node = MAPPER.readTree(body);
+            JsonNode node = RequestJson.READER.readTree(body);
             if (!node.isObject()) {
                 throw ProblemException.of(ProblemText.BODY_NO_OBJECT, kind(node));
             }
             requireStorable("", node);
             return new Fields(node, "");
+        } catch (StreamConstraintsException beyond) {
+            throw ProblemException.said(
+                    400,
+                    "body-too-deep",
+                    null,
+                    "The body is nested more than " + RequestJson.DEEPEST
+                            + " levels deep, or has an endless number or name. Send one object, as openapi.yaml describes.",
+                    "请求体嵌套超过 " + RequestJson.DEEPEST + " 层，或含有过长的数字或名称。请按 openapi.yaml 的说明发送一个对象。");
         } catch (JsonProcessingException failure) {
             // The parser's own words would quote the body, which may hold a password.
             JsonLocation place = failure.getLocation();

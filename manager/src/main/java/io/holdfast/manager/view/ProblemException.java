@@ -49,7 +49,13 @@ public final class ProblemException extends RuntimeException {
 
     /** A refusal with sentences of its own, in conflict with the present state. */
     public static ProblemException refused(String code, String english, String chinese) {
-        return new ProblemException(409, code, null, language -> Texts.isChinese(language) ? chinese : english);
+        return said(409, code, null, english, chinese);
+    }
+
+    /** A refusal with sentences of its own. */
+    public static ProblemException said(
+            int status, String code, @Nullable String field, String english, String chinese) {
+        return new ProblemException(status, code, field, language -> Texts.isChinese(language) ? chinese : english);
     }
 
     /** A refusal of the core. */

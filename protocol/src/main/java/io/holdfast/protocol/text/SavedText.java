@@ -52,6 +52,11 @@ public final class SavedText {
         return trimmed(read(file));
     }
 
+    /** Certificates and keys, without the blanks around their lines at which readers of PEM stop. */
+    public static String pem(Path file) throws IOException {
+        return read(file).replaceAll("(?m)^\\h+|\\h+$", "");
+    }
+
     /** Settings, with their names in small letters, and without blanks around names and values. */
     public static Properties properties(Path file) throws IOException {
         String text = read(file);

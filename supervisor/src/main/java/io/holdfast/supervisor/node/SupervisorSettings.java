@@ -1,12 +1,10 @@
 package io.holdfast.supervisor.node;
 
+import io.holdfast.protocol.text.SavedText;
 import io.holdfast.supervisor.rule.GaleraRecovery;
 import java.io.IOException;
-import java.io.Reader;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,10 +151,7 @@ public record SupervisorSettings(
 
     /** Reads and checks the file; the error names every wrong entry. */
     public static SupervisorSettings read(Path file) throws IOException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            properties.load(reader);
-        }
+        Properties properties = SavedText.properties(file);
         Set<String> unknown = new TreeSet<>(properties.stringPropertyNames());
         unknown.removeAll(KEYS);
         if (!unknown.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.text.SavedText;
 import io.holdfast.supervisor.node.NodePlan;
 import io.holdfast.supervisor.node.Programs;
 import io.holdfast.supervisor.node.ServiceControl;
@@ -84,7 +85,7 @@ final class Configuration {
     }
 
     private static String text(Path file) throws IOException {
-        return Files.exists(file) ? Files.readString(file) : "";
+        return Files.exists(file) ? SavedText.read(file) : "";
     }
 
     /** As it was given to this node when the pair was made. */

@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.text.SavedText;
 import io.holdfast.supervisor.loop.StatusDocument;
 import io.holdfast.supervisor.node.Addresses;
 import io.holdfast.supervisor.node.NodePlan;
@@ -11,7 +12,6 @@ import io.holdfast.supervisor.node.VirtualAddress;
 import io.holdfast.supervisor.setup.SetupProblem.Refusal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -226,16 +226,16 @@ final class Healing {
         journal.write(
                 SetupFile.MANAGER,
                 manager,
-                Files.readString(manager).replaceFirst("(?m)^advertise\\s*=.*$", advertise));
+                SavedText.read(manager).replaceFirst("(?mi)^\\h*advertise\\s*=.*$", advertise));
         configuration.follow(plan.among(after.subList(1, after.size()), arbiter(plan)));
         flush(node.keepalivedConfiguration());
         // Last, because nobody repeats this step once the supervisor has the new list.
         Path file = node.supervisorConfiguration();
         int port = SupervisorSettings.read(file).peers().getFirst().getPort();
         String peers = after.stream().skip(1).map(peer -> peer + ":" + port).collect(Collectors.joining(","));
-        String text = Files.readString(file)
-                .replaceFirst("(?m)^peer\\s*=.*$", "peer=" + peers)
-                .replaceFirst("(?m)^arbiter\\s*=\\s*[^:\\s]+", "arbiter=" + arbiter(plan));
+        String text = SavedText.read(file)
+                .replaceFirst("(?mi)^\\h*peer\\s*=.*$", "peer=" + peers)
+                .replaceFirst("(?mi)^\\h*arbiter\\s*=\\s*[^:\\s]+", "arbiter=" + arbiter(plan));
         journal.write(SetupFile.SUPERVISOR, file, text);
         flush(file);
         if (!NodeWord.of(own).hasNodes(after)) {

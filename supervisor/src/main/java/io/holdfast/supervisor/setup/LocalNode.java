@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.text.SavedText;
 import io.holdfast.supervisor.node.CommandControl;
 import io.holdfast.supervisor.node.DatabaseConnection;
 import io.holdfast.supervisor.node.GaleraFiles;
@@ -300,7 +301,7 @@ final class LocalNode implements NodeOperations {
         Files.writeString(
                 single,
                 former.isPresent()
-                        ? Files.readString(former.get())
+                        ? SavedText.read(former.get())
                         : ManagerFile.read(node.managerConfiguration()).single());
         Path state = Path.of(
                 ManagerFile.read(single).text("state", node.managerState().toString()));

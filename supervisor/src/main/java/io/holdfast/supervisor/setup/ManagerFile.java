@@ -1,9 +1,8 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.text.SavedText;
 import io.holdfast.supervisor.node.OwnManager;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,19 +36,12 @@ final class ManagerFile {
 
     /** A file that isn't there says nothing. */
     static ManagerFile read(Path file) throws IOException {
-        Properties entries = new Properties();
-        if (Files.exists(file)) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                entries.load(reader);
-            }
-        }
+        Properties entries = Files.exists(file) ? SavedText.properties(file) : new Properties();
         return new ManagerFile(entries);
     }
 
     static ManagerFile parse(String text) throws IOException {
-        Properties entries = new Properties();
-        entries.load(new StringReader(text));
-        return new ManagerFile(entries);
+        return new ManagerFile(SavedText.properties(text));
     }
 
     /** The file with which root of this machine shows its manager who it is. */

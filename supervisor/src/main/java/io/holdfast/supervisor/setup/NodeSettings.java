@@ -1,12 +1,12 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.text.SavedText;
 import io.holdfast.supervisor.node.Addresses;
 import io.holdfast.supervisor.node.NodePlan;
 import io.holdfast.supervisor.node.PeerTls;
 import io.holdfast.supervisor.node.SupervisorSettings;
 import io.holdfast.supervisor.node.SupervisorSettings.Control;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,12 +104,7 @@ record NodeSettings(
      *     there is an empty one
      */
     static NodeSettings read(Path file) throws IOException {
-        Properties entries = new Properties();
-        if (Files.exists(file)) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                entries.load(reader);
-            }
-        }
+        Properties entries = Files.exists(file) ? SavedText.properties(file) : new Properties();
         Set<String> unknown = new TreeSet<>(entries.stringPropertyNames());
         unknown.removeAll(OWN);
         unknown.removeIf(key -> SupervisorSettings.KEYS.contains(key) && !DECIDED.contains(key));

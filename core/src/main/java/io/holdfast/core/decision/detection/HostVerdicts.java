@@ -153,7 +153,9 @@ final class HostVerdicts {
     }
 
     private static void warn(StepDraft turn, HostId host, Message message, String... arguments) {
-        turn.tell(message, About.of(host), arguments);
+        if (!FailoverStory.mayBeAway(turn, host)) {
+            turn.tell(message, About.of(host), arguments);
+        }
     }
 
     private static String whyDead(StepDraft turn, HostId host) {

@@ -73,6 +73,9 @@ final class HostChecks {
         if (report != null) {
             clock();
             version(health.hello());
+            if (health.hello() != null && health.hello().accelerator().equals("tcg")) {
+                add(Topic.CPU, Mark.WARNING, Finding.HOST_EMULATES);
+            }
         }
         return lines;
     }

@@ -7,6 +7,7 @@ import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
+import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
@@ -274,11 +275,21 @@ public final class FailoverStory {
         }
         turn.put(host, suspicion.announce());
         turn.raise(Message.ALARM_HOST_DOWN, host.value(), List.of(turn.name(host)));
+        if (mayBeAway(turn, host)) {
+            turn.tell(Message.HOST_AWAY, About.of(host), turn.name(host));
+            return;
+        }
         turn.tell(
                 Message.HOST_SUSPECT,
                 About.of(host),
                 turn.name(host),
                 suspicion.cause().asArgument(suspicion.causeArguments()));
+    }
+
+    /** An empty host in maintenance is there to be switched off. Its alarm tells that it is; events warn of nothing. */
+    public static boolean mayBeAway(StepDraft turn, HostId host) {
+        return turn.host(host).admin() == AdminState.MAINTENANCE
+                && turn.liveOn(host).isEmpty();
     }
 
     /** What was seen of the leases at this instant becomes part of the story. */

@@ -91,7 +91,9 @@ public final class HostReports {
         }
         HostFacts before = turn.facts().get(host);
         if (before != null && !before.bootId().equals(hello.bootId())) {
-            turn.tell(Message.HOST_REBOOTED, About.of(host), turn.name(host));
+            if (!FailoverStory.mayBeAway(turn, host)) {
+                turn.tell(Message.HOST_REBOOTED, About.of(host), turn.name(host));
+            }
             if (turn.goingDown(host)) {
                 Suspicions.explain(turn, host, Verdict.REBOOTED);
             }

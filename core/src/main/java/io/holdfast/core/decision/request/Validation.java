@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Whether what an operator wrote can be. Each check gives the refusal, with the field and the remedy, or null. */
 public final class Validation {
     private static final long LARGEST_MEMORY_BYTES = 1L << 46;
+    private static final int MOST_DISKS = 256;
+    private static final int MOST_NICS = 32;
     private static final long SMALLEST_MEMORY_BYTES = 1L << 20;
 
     private Validation() {}
@@ -259,6 +261,16 @@ public final class Validation {
                 range("ha.heartbeatWaitMillis", vm.ha().heartbeatWaitMillis(), 0, 3_600_000),
                 range("ha.shutdownGraceMillis", vm.ha().shutdownGraceMillis(), 1000, Shutdown.LONGEST_GRACE_MILLIS),
                 range("ha.hungAfterMillis", vm.ha().hungAfterMillis(), 10_000, 3_600_000),
+                range(
+                        "disks",
+                        vm.disks().size(),
+                        0,
+                        Math.max(MOST_DISKS, before == null ? 0 : before.disks().size())),
+                range(
+                        "nics",
+                        vm.nics().size(),
+                        0,
+                        Math.max(MOST_NICS, before == null ? 0 : before.nics().size())),
                 policy(vm.ha().policy()),
                 words(vm),
                 vm.disks().isEmpty()

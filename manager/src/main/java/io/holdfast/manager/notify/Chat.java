@@ -1,0 +1,91 @@
+package io.holdfast.manager.notify;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Chats whose group robots take only a body of their own, and refuse with status 200. Each is known by the path of its
+ * address, which is the same in a company's own installation and behind a relay.
+ */
+enum Chat {
+    DINGTALK("/robot/send", "errcode", 16_000),
+    WECOM("/cgi-bin/webhook/send", "errcode", 2_048),
+    FEISHU("/open-apis/bot/v2/hook/", "code", 16_000);
+
+    private static final String MORE = "…\nholdfast alarm list";
+
+    private final String path;
+    private final String codeField;
+    private final int mostBytes;
+
+    Chat(String path, String codeField, int mostBytes) {
+        this.path = path;
+        this.codeField = codeField;
+        this.mostBytes = mostBytes;
+    }
+
+    record Post(URI address, ObjectNode body) {}
+
+    static Optional<Chat> at(URI address) {
+        return Stream.of(values())
+                .filter(chat -> String.valueOf(address.getPath()).contains(chat.path))
+                .findFirst();
+    }
+
+    /** @param secret with which the robot wants messages signed; empty: it doesn't */
+    Post post(URI address, String secret, Letter letter, long wallMillis) throws GeneralSecurityException {
+        String text = fitted(letter.subject() + "\n\n" + letter.text());
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        if (this == FEISHU) {
+            body.put("msg_type", "text").putObject("content").put("text", text);
+            if (!secret.isEmpty()) {
+                String seconds = Long.toString(wallMillis / 1000);
+                body.put("timestamp", seconds).put("sign", signature(seconds + "\n" + secret, ""));
+            }
+            return new Post(address, body);
+        }
+        body.put("msgtype", "text").putObject("text").put("content", text);
+        if (this == WECOM || secret.isEmpty()) {
+            return new Post(address, body);
+        }
+        String sign = URLEncoder.encode(signature(secret, wallMillis + "\n" + secret), StandardCharsets.UTF_8);
+        return new Post(
+                URI.create(address + (address.getRawQuery() == null ? "?" : "&") + "timestamp=" + wallMillis + "&sign="
+                        + sign),
+                body);
+    }
+
+    /** Only the code 0 says that the message has arrived; a proxy's page does not. */
+    boolean took(JsonNode answer) {
+        return answer.path(codeField).asInt(-1) == 0;
+    }
+
+    /** The worst alarms come first, so the end is what can be missed. */
+    private String fitted(String text) {
+        if (text.getBytes(StandardCharsets.UTF_8).length <= mostBytes) {
+            return text;
+        }
+        CharBuffer rest = CharBuffer.wrap(text);
+        ByteBuffer room = ByteBuffer.allocate(mostBytes - MORE.getBytes(StandardCharsets.UTF_8).length);
+        StandardCharsets.UTF_8.newEncoder().encode(rest, room, true);
+        return text.substring(0, rest.position()) + MORE;
+    }
+
+    private static String signature(String key, String text) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
+        return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+    }
+}
