@@ -167,8 +167,8 @@ print_help() {
   cat <<'HELP'
 Holdfast: virtual machines that survive any single failure and never have two writers.
 
-  ./holdfast demo              three hosts and six virtual machines on this machine (root); cuts one host's power,
-                               shows the failover as it happens; --once ends after the summary
+  ./holdfast demo              three hosts and six virtual machines on this machine (root); a storage pause, then
+                               a power cut with its failover; --once ends after the summary
   ./holdfast test              installs what is missing and runs the tests (root); --all with the long stories,
                                --fast without the lab
   ./holdfast lab …             the lab: faults, benchmarks; ./holdfast lab --help

@@ -1,13 +1,9 @@
 package io.holdfast.lab;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.holdfast.cli.Cell;
 import io.holdfast.cli.Style;
 import io.holdfast.cli.Table;
 import io.holdfast.cli.Terminal;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,8 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The demonstration: a cluster, a fault, the timeline as it happens, a summary. */
+/** The demonstration: a cluster, a pause of its storage, a fault, the timeline as it happens, a summary. */
 final class Demo {
+    private static final int PAUSE_SECONDS = 10;
 
     private final LabOptions options;
     private final Fault.Call call;
@@ -33,22 +30,63 @@ final class Demo {
         this.terminal = terminal;
     }
 
-    /** @return 0 when every VM is back, no disk had two writers and no acknowledged write is lost; else 1 */
-    int run() {
+    /**
+     * @param withPause the storage pauses before the fault
+     * @return 0 when the pause has harmed nobody, every VM is back, no disk had two writers and no acknowledged write
+     *     is lost; else 1
+     */
+    int run(boolean withPause) {
         Session session = Session.begin(options.forPeople(), terminal);
         showPlaces(session.cluster());
         terminal.line("Console " + session.signInAddress() + "  (this link signs you in once)");
         terminal.line("");
+        Optional<PauseTrial.Result> pause = withPause ? Optional.of(pause(session)) : Optional.empty();
         terminal.line(terminal.paint(
                 Style.STRONG, "Now: " + call + " (" + call.fault().meaning() + ")"));
         TrialResult result = new Trial(session.lab(), session.cluster(), terminal::line).run(call);
         summarize(result);
-        report.ifPresent(file -> write(file, result));
+        if (withPause) {
+            nameTheCases();
+        }
+        report.ifPresent(file -> write(file, result, pause));
         if (!once) {
             session.invite(terminal);
             session.awaitDown();
         }
-        return result.allWell() ? 0 : 1;
+        return result.allWell() && pause.map(PauseTrial.Result::harmless).orElse(true) ? 0 : 1;
+    }
+
+    private PauseTrial.Result pause(Session session) {
+        terminal.line(terminal.paint(
+                Style.STRONG, "First: the storage switch is away for " + PAUSE_SECONDS + " s. No host has failed."));
+        PausedLab lab = new PausedLab(session);
+        PauseTrial.Result result = new PauseTrial(lab)
+                .run(
+                        () -> Outage.ofSwitches(session.lab(), lab.storageNetworks()),
+                        PAUSE_SECONDS * 1000L,
+                        () -> session.lab()
+                                .client()
+                                .items("/alarms")
+                                .forEach(alarm -> terminal.line(
+                                        "  Alarm: " + alarm.at("/text/en").asText())));
+        terminal.line(terminal.paint(
+                result.harmless() ? Style.GOOD : Style.BAD,
+                result.harmless()
+                        ? "The switch is back. Every guest has waited for its disk, and writes on. None was restarted."
+                        : "NOT WELL: " + result.harm()));
+        terminal.line("");
+        return result;
+    }
+
+    private void nameTheCases() {
+        terminal.line("");
+        terminal.line("A host fails in one of three ways. The first is the quickest, and the rarest:");
+        terminal.line("");
+        Table table = Table.of("THE HOST", "ITS BMC", "ITS VMS START WHEN", "TRY");
+        table.row("is switched off", "says off", "the BMC has said so", "--fault power-cut");
+        table.row("hangs", "says on", "the BMC has switched it off", "--fault hang");
+        table.row("has lost power", "is dead too", "its lease has expired", "--fault power-loss");
+        table.print(terminal, "");
     }
 
     private void showPlaces(Cluster cluster) {
@@ -105,16 +143,10 @@ final class Demo {
                 .orElse("-");
     }
 
-    private static void write(Path file, TrialResult result) {
-        try {
-            Files.writeString(
-                    file,
-                    new ObjectMapper()
-                                    .enable(SerializationFeature.INDENT_OUTPUT)
-                                    .writeValueAsString(json(result)) + "\n");
-        } catch (IOException e) {
-            throw new LabException("the report " + file + " can't be written: " + e.getMessage(), e);
-        }
+    private static void write(Path file, TrialResult result, Optional<PauseTrial.Result> pause) {
+        Map<String, Object> json = json(result);
+        pause.ifPresent(one -> json.put("storagePause", PausesBench.figures(List.of(one))));
+        MigrationBench.write(file, json);
     }
 
     /**

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "Builds a cluster, cuts one host's power, and shows how its virtual machines come back.")
+        description = "Builds a cluster. Shows a storage pause that harms nobody, then a host that is switched off.")
 final class DemoCommand implements Callable<Integer> {
     @Mixin
     LabLauncher.Size size = new LabLauncher.Size();
@@ -29,10 +29,10 @@ final class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--fault",
-            defaultValue = "power-cut",
             paramLabel = "NAME",
-            description = "another fault (see ./holdfast lab fault help); done to host1 unless it names a host")
-    String fault = "power-cut";
+            description = "only this fault (see ./holdfast lab fault help); done to host1 unless it names a host")
+    @Nullable
+    String fault;
 
     @Option(names = "--no-bmc", description = "no BMCs: the lease is the only proof")
     boolean noBmc;
@@ -40,12 +40,12 @@ final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         LabOptions options = size.options(!noBmc);
-        Fault.Call call = Fault.Call.parse(List.of(fault), Optional.of("host1"));
+        Fault.Call call = Fault.Call.parse(List.of(fault == null ? "power-cut" : fault), Optional.of("host1"));
         checkHost(call, options);
         Optional<Path> file = Optional.ofNullable(report).map(Path::toAbsolutePath);
         file.ifPresent(DemoCommand::checkWritable);
         return LabLauncher.inside()
-                ? new Demo(options, call, once, file, Terminal.standard()).run()
+                ? new Demo(options, call, once, file, Terminal.standard()).run(fault == null)
                 : Instance.launch(size.keep, options.pair());
     }
 

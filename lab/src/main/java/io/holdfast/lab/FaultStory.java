@@ -29,14 +29,8 @@ record FaultStory(boolean restarts, long watchMillis, Optional<Fault.Call> repai
             case AGENT_STOP -> new FaultStory(false, QUIET_MILLIS, repair(call, Fault.AGENT_KILL));
             case AGENT_KILL, KEEPER_KILL, LIBVIRTD_KILL, BMC_DEAD ->
                 new FaultStory(false, SHORT_MILLIS, Optional.empty());
-            case STORAGE_STOP -> new FaultStory(true, QUIET_MILLIS, repair(call, Fault.STORAGE_START));
-            case SWITCH_DOWN ->
-                new FaultStory(
-                        call.network()
-                                .filter(network -> network == Network.STORAGE)
-                                .isPresent(),
-                        QUIET_MILLIS,
-                        repair(call, Fault.SWITCH_UP));
+            case STORAGE_STOP -> new FaultStory(false, QUIET_MILLIS, repair(call, Fault.STORAGE_START));
+            case SWITCH_DOWN -> new FaultStory(false, QUIET_MILLIS, repair(call, Fault.SWITCH_UP));
             case MANAGER_KILL -> new FaultStory(false, MANAGER_AWAY_MILLIS, repair(call, Fault.MANAGER_START));
             case POWER_ON, BMC_BACK, CABLE_IN, STORAGE_START, SWITCH_UP, MANAGER_START ->
                 throw new LabException(call.fault().word() + " repairs something; name a fault that breaks something");

@@ -18,6 +18,7 @@ public final class Lab {
     private static final List<String> SCRIPTS = List.of(
             "host-init.sh",
             "host-boot.sh",
+            "own-cgroup.sh",
             "keep-alive.sh",
             "storage-init.sh",
             "bmc-init.sh",

@@ -103,7 +103,7 @@ public final class LabLauncher {
         @Option(
                 names = "--profile",
                 defaultValue = LabOptions.DEFAULT_PROFILE,
-                description = "lease profile: standard (expiry 15 s) or fast (8 s)")
+                description = "lease profile: fast (default; expiry 8 s) or standard (15 s)")
         String profile = LabOptions.DEFAULT_PROFILE;
 
         @Option(

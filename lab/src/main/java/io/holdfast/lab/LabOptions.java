@@ -23,7 +23,7 @@ public record LabOptions(
     }
 
     /** The lease profile that a new cluster has by itself. */
-    static final String DEFAULT_PROFILE = "standard";
+    static final String DEFAULT_PROFILE = "fast";
 
     static final String SINGLE = "single";
     static final String PAIR = "pair";

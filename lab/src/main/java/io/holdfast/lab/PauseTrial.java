@@ -34,6 +34,11 @@ final class PauseTrial {
         boolean harmless() {
             return guestsEnded.isEmpty() && hostsReset.isEmpty() && check.clean();
         }
+
+        String harm() {
+            return "guests ended " + guestsEnded + ", hosts reset " + hostsReset + ", two writers " + check.twoWriters()
+                    + ", lost writes " + check.lostWrites();
+        }
     }
 
     PauseTrial(PausedCluster cluster) {

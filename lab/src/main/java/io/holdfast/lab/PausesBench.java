@@ -132,26 +132,28 @@ final class PausesBench implements Callable<Integer> {
     }
 
     private static String describe(PauseTrial.Result result) {
-        String harm = result.harmless()
-                ? "nobody harmed"
-                : "GUESTS ENDED " + result.guestsEnded() + ", HOSTS RESET " + result.hostsReset() + ", "
-                        + result.check();
         return String.format(
                 Locale.ROOT,
                 "%s (%s; %d writes in its second half; all wrote %.1f s after its end)",
-                harm,
+                result.harmless() ? "nobody harmed" : "NOT WELL: " + result.harm(),
                 result.how(),
                 result.writesMeanwhile(),
                 result.backMillis() / 1000.0);
     }
 
-    private void note(PauseCase one, List<PauseTrial.Result> results) {
+    /** The sums of these trials, as in the JSON. */
+    static Map<String, Object> figures(List<PauseTrial.Result> results) {
         Map<String, Object> figure = new LinkedHashMap<>();
         figure.put("trials", results.size());
         figure.put("guestsEnded", count(results, PauseTrial.Result::guestsEnded));
         figure.put("hostsReset", count(results, PauseTrial.Result::hostsReset));
         figure.put("twoWriters", count(results, result -> result.check().twoWriters()));
         figure.put("lostWrites", count(results, result -> result.check().lostWrites()));
+        return figure;
+    }
+
+    private void note(PauseCase one, List<PauseTrial.Result> results) {
+        Map<String, Object> figure = figures(results);
         if (atMost < one.seconds()) {
             figure.put("shortenedToSeconds", atMost);
         }

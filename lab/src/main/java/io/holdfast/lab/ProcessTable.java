@@ -77,6 +77,23 @@ final class ProcessTable {
         }
     }
 
+    /** Whether the cgroup freezer holds it, in a group directly below its host's own. */
+    static boolean frozen(long pid) {
+        Path process = Path.of("/proc/" + pid);
+        try {
+            for (String line : Files.readAllLines(process.resolve("cgroup"))) {
+                if (line.startsWith("0::")) {
+                    String group = line.substring(line.lastIndexOf('/') + 1);
+                    return Files.readString(process.resolve("root/sys/fs/cgroup/" + group + "/cgroup.freeze"))
+                            .startsWith("1");
+                }
+            }
+            return false;
+        } catch (IOException noSuchGroup) {
+            return false;
+        }
+    }
+
     /** The live processes of that namespace whose command line begins with or holds the text. */
     static List<Entry> find(String pidNamespace, String text) {
         return live().stream()

@@ -101,10 +101,11 @@ final class QemuWatch {
 
     /**
      * Both must be alive at one instant: the list was read over some milliseconds, in which one may have followed the
-     * other.
+     * other. A parked one runs no code; that none of its writes lands later is what the disk's journal shows.
      */
     private void confirmOverlap(String vm, List<Start> processes) {
         List<Start> still = processes.stream()
+                .filter(start -> !ProcessTable.frozen(start.pid()))
                 .filter(start -> ProcessTable.entry(start.pid())
                         .filter(entry -> entry.startNanos() == start.startNanos())
                         .isPresent())

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 
 /** The trials of {@link StorageBench}; docs/lab.md says what each one measures. */
 final class StorageTrials {
-    /** In this order: the last ones change the lease profile and Ceph's settings for good. */
+    /** In this order: the last one changes Ceph's settings for good. */
     static final List<String> CASES = List.of(
             "move",
             "move-power-cut",
@@ -46,7 +46,6 @@ final class StorageTrials {
     private final Path store;
     private final Map<String, DiskJournal> journals = new LinkedHashMap<>();
     private int moves;
-    private boolean longLease;
 
     /** A figure, and what it is. */
     record Result(long millis, String what) {}
@@ -233,7 +232,6 @@ final class StorageTrials {
     }
 
     private Result failover(boolean power) {
-        leaseOfARealCeph();
         LabHost host = host(ON_CEPH);
         if (power) {
             lab.bmc(host).die();
@@ -245,20 +243,10 @@ final class StorageTrials {
         return new Result(TimeUnit.NANOSECONDS.toMillis(start - cut), "until QEMU starts elsewhere");
     }
 
-    private void leaseOfARealCeph() {
-        if (!longLease) {
-            longLease = true;
-            api.patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", Map.of("profile", "array")));
-            // Until every keeper counts by it.
-            Waiting.pause(3000);
-        }
-    }
-
     /** The OSD is frozen, so that it closes no connection, as after a power cut. */
     private Result storageHost(boolean first) {
         CephServer ceph = lab.ceph();
         if (first) {
-            leaseOfARealCeph();
             // A short grace, so that the pause shows what comes on top of it.
             String times = "--osd_heartbeat_interval=1 --osd_heartbeat_grace=2 --mon_osd_adjust_heartbeat_grace=false";
             // An OSD gives up when it has been marked down five times within ten minutes.

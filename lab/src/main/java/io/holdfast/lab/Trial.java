@@ -79,7 +79,6 @@ final class Trial {
         }
         return switch (call.fault()) {
             case QEMU_KILL -> List.of(lab.victim(lab.host(call.host().orElseThrow())));
-            case STORAGE_STOP -> cluster.vmNames();
             default ->
                 before.entrySet().stream()
                         .filter(place -> Optional.of(place.getValue()).equals(call.host()))

@@ -63,10 +63,6 @@ final class CephFailoverTest {
                         () -> manager.patch("/datastores/fast", Map.of("ceph", Map.of("username", "weak", "key", KEY))))
                 .hasMessageContaining("lacks the right");
         awaitLeases();
-        assertThatThrownBy(
-                        () -> manager.patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", Map.of("profile", "fast"))))
-                .as("a lease that Ceph's pause outlasts")
-                .hasMessageContaining("Nothing was changed");
         done("image", "upload", RESOURCES.resolve("guest.bin").toString(), "--name=counter", "--datastore=fast");
         manager.post(
                 "/vms",
@@ -98,8 +94,7 @@ final class CephFailoverTest {
         assertThat(awaitRun(2)).isSameAs(second);
         assertThat(second.run("cat", "/var/log/libvirt/qemu/" + VM + ".log")).contains("-incoming");
 
-        SharedLab.lab().apply(SharedLab.call(Fault.BMC_DEAD, second));
-        SharedLab.lab().apply(SharedLab.call(Fault.POWER_CUT, second));
+        SharedLab.lab().apply(SharedLab.call(Fault.POWER_LOSS, second));
         assertThat(awaitRun(3)).isNotSameAs(second);
         assertThat(text("/events?limit=200")).contains("Ceph blocklist " + second.address(Network.STORAGE));
         SharedLab.lab().restore();

@@ -16,7 +16,7 @@ final class NetworkFaultTest {
     private static final long LEFT_LIMIT_MILLIS = 90_000;
 
     @Test
-    void hostThatLosesItsStorageFencesItselfAndItsVmsRunElsewhere() {
+    void hostThatAloneLosesItsStorageEndsItsVmsAndTheyRunElsewhere() {
         LabHost host = SharedLab.busiest();
         int resets = host.watchdog().fired();
         TrialResult result = SharedLab.after(SharedLab.call(Fault.CABLE_OUT, host, Network.STORAGE));
@@ -54,11 +54,10 @@ final class NetworkFaultTest {
     }
 
     @Test
-    void nobodyIsStartedAnewWhileTheStorageIsAwayAndAllComeBackAfterwards() {
+    void guestsOutliveARestartOfTheStorageServer() {
         TrialResult result = SharedLab.after(new Fault.Call(Fault.STORAGE_STOP, Optional.empty(), Optional.empty()));
 
-        Expect.allWell(result);
-        assertThat(result.hit()).hasSize(SharedLab.lab().options().vms()).allMatch(vm -> vm.starts() == 1);
+        Expect.nothingStopped(result);
     }
 
     @Test

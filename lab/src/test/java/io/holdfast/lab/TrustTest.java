@@ -18,32 +18,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What people and machines do on ordinary days: storage pauses, settings change, disks fill up, daemons hang. */
+/** What people and machines do on ordinary days: settings change, disks fill up, daemons hang. */
 @ExtendWith(SharedLab.class)
 final class TrustTest {
     private static final long LIMIT_MILLIS = 90_000;
 
     @AfterEach
     void neverTwoWriters() {
-        profile("standard");
+        profile(LabOptions.DEFAULT_PROFILE);
         assertThat(SharedLab.lab().check().twoWriters()).isEmpty();
         assertThat(SharedLab.lab().check().lostWrites()).isEmpty();
-    }
-
-    @Test
-    void withTheArrayProfileVmsSurviveStorageThatStandsStill() throws InterruptedException {
-        Lab lab = SharedLab.lab();
-        List<Integer> boots = SharedLab.boots();
-        profile("array");
-        for (int seconds : List.of(8, 25)) {
-            awaitWriting();
-            lab.storage().stop();
-            Thread.sleep(Duration.ofSeconds(seconds));
-            lab.storage().start();
-            awaitRenewals();
-        }
-        awaitWriting();
-        assertThat(SharedLab.boots()).isEqualTo(boots);
     }
 
     @Test
@@ -54,10 +38,10 @@ final class TrustTest {
         profile("array");
         awaitRenewals();
         host.pull(Network.MANAGEMENT);
-        profile("standard");
+        profile(LabOptions.DEFAULT_PROFILE);
 
         host.pull(Network.STORAGE);
-        Thread.sleep(Duration.ofSeconds(18)); // Longer than the standard expiry.
+        Thread.sleep(Duration.ofSeconds(12)); // Longer than the default expiry.
         host.insert(Network.STORAGE);
 
         awaitRenewals();

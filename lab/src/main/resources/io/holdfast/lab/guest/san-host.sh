@@ -7,6 +7,8 @@ n=$1
 tar -C "$2" -c . | tar -C / -x --keep-directory-symlink
 mkdir -p /dev/{pts,shm} /run/lock/iscsi /etc/{holdfast,libvirt} /var/lib/{holdfast,libvirt} /var/log/libvirt/qemu /run/tmp
 mount -t devpts devpts /dev/pts
+# The lease keeper parks guests with its freezer.
+mount -t cgroup2 none /sys/fs/cgroup
 # An upload waits here, and wants much free room.
 mount -t tmpfs -o size=4g tmpfs /var/lib/holdfast
 # So does the scratch space of a backup.

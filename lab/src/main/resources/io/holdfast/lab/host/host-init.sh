@@ -4,9 +4,12 @@
 # folders by empty ones (no domain of the machine may show up here), /run, /dev and /tmp by fresh ones.
 set -e
 n=$1 H=/run/lab/hosts/host$1
+[ "${2:-}" = inside ] || exec bash /run/lab/bin/own-cgroup.sh "$H/groups" bash "$0" "$n" inside
 mount --make-rprivate /
 mount -t proc proc /proc
 mount -t sysfs sysfs /sys
+# The lease keeper parks guests with its freezer. This group has no controllers, so libvirt leaves it alone.
+mount -t cgroup2 none /sys/fs/cgroup
 mkdir -p "$H"/{etc,etc.work,var,var.work,libvirt/{etc,lib,cache,log/qemu},fresh}
 if ! mount -t overlay overlay -o "lowerdir=/etc,upperdir=$H/etc,workdir=$H/etc.work" /etc 2>/dev/null; then
   # The lab's folder lies on a file system that can't carry an overlay (a container's own): memory does, and the host forgets at power-off what it wrote.
