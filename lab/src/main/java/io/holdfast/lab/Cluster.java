@@ -243,9 +243,9 @@ public final class Cluster {
                 lab.paths().guest().resolve("vmlinux").toString(),
                 "initrd",
                 lab.paths().guest().resolve("initrd").toString(),
-                // The kernel's self-tests take a sixth of an emulated boot.
+                // The kernel's self-tests take a sixth of an emulated boot. Its test of the timer panics under load.
                 "commandLine",
-                "console=ttyS0 quiet cryptomgr.notests holdfast.vm=" + vm + more);
+                "console=ttyS0 quiet cryptomgr.notests no_timer_check holdfast.vm=" + vm + more);
     }
 
     /** Puts right what faults have broken, and waits until every host may take VMs again. */

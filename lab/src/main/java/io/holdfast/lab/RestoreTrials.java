@@ -196,7 +196,7 @@ final class RestoreTrials {
                         Map.of(
                                 "kernel", guest.resolve("vmlinux").toString(),
                                 "initrd", guest.resolve(initrd).toString(),
-                                "commandLine", "console=ttyS0 quiet cryptomgr.notests")));
+                                "commandLine", "console=ttyS0 quiet cryptomgr.notests no_timer_check")));
         api.post("/vms/" + name + "/actions/start", Map.of());
     }
 

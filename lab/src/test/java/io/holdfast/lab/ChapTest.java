@@ -61,7 +61,7 @@ final class ChapTest {
                 "--disk=vault:2:64MiB",
                 "--kernel=" + guest.resolve("vmlinux"),
                 "--initrd=" + guest.resolve("initrd"),
-                "--command-line=console=ttyS0 quiet");
+                "--command-line=console=ttyS0 quiet no_timer_check");
         assertThat(created.code()).as(created.all()).isZero();
         Waiting.until(
                 () -> manager.get("/datastores/vault")

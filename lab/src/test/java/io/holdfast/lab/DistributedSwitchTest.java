@@ -39,7 +39,7 @@ final class DistributedSwitchTest {
                 "kernel",
                 SharedLab.lab().paths().guest().resolve("vmlinux").toString(),
                 "commandLine",
-                "quiet cryptomgr.notests root=/dev/vda rootwait");
+                "quiet cryptomgr.notests no_timer_check root=/dev/vda rootwait");
         String id = client.post(
                         "/vms",
                         Map.of(

@@ -74,7 +74,7 @@ final class RunningVmTest {
                 "--nic=business",
                 "--kernel=" + guest.resolve("vmlinux"),
                 "--initrd=" + guest.resolve("initrd"),
-                "--command-line=console=ttyS0 quiet",
+                "--command-line=console=ttyS0 quiet no_timer_check",
                 "--start");
         assertThat(heard("ACK ")).as("its serial console").contains("ACK ");
 

@@ -11,7 +11,7 @@ printf 'label: dos\n2048 96256 6 *\n98304 - 83\n' | sfdisk -q disk
 dd if=/usr/lib/syslinux/mbr/mbr.bin of=disk bs=440 count=1 conv=notrunc status=none
 truncate -s $((96256 * 512)) system
 mformat -i system -h 16 -s 63 -H 2048 ::
-printf 'DEFAULT guest\nLABEL guest\n KERNEL vmlinuz\n INITRD initrd\n APPEND console=ttyS0 quiet holdfast.vm=web1 holdfast.disk=/dev/vda2\n' >syslinux.cfg
+printf 'DEFAULT guest\nLABEL guest\n KERNEL vmlinuz\n INITRD initrd\n APPEND console=ttyS0 quiet no_timer_check holdfast.vm=web1 holdfast.disk=/dev/vda2\n' >syslinux.cfg
 mcopy -i system "$guest/vmlinuz" "$guest/initrd" syslinux.cfg ::
 syslinux --install system
 dd if=system of=disk bs=512 seek=2048 conv=notrunc status=none
