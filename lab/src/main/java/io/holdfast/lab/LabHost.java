@@ -36,7 +36,7 @@ public final class LabHost {
         this.paths = paths;
         this.fabric = fabric;
         writePower(false);
-        this.watchdog = new WatchdogTimer(folder().resolve("watchdog"), watchdogMillis, this::reset);
+        this.watchdog = new WatchdogTimer(folder().resolve("watchdog"), watchdogMillis, this::resetIfOn);
     }
 
     /** Its name, {@code host<N>}. */
@@ -139,6 +139,13 @@ public final class LabHost {
     public synchronized void reset() {
         powerCut();
         powerOn();
+    }
+
+    /** A watchdog that runs out just as the BMC switches off must not switch on again. */
+    private synchronized void resetIfOn() {
+        if (poweredOn()) {
+            reset();
+        }
     }
 
     /** Pulls these cables. @return CLOCK_BOOTTIME just before, in nanoseconds */
