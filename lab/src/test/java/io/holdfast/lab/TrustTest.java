@@ -36,6 +36,8 @@ final class TrustTest {
         List<String> there = SharedLab.cluster().vmsOn(host.name());
         List<Integer> boots = SharedLab.boots();
         profile("array");
+        // Else the silent host would be switched off, whatever its lease says.
+        SharedLab.lab().apply(SharedLab.call(Fault.BMC_DEAD, host));
         awaitRenewals();
         host.pull(Network.MANAGEMENT);
         profile(LabOptions.DEFAULT_PROFILE);
