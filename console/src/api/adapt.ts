@@ -152,7 +152,7 @@ export function adaptHost(source: Schemas["Host"]): Host {
       used: isHeard ? (capacity.cpuLoadCores ?? null) : null,
     },
     memory: {
-      total: capacity.memoryBytes,
+      total: capacity.memoryBytes - (capacity.memoryKeptBytes ?? 0),
       allocated: capacity.memoryPlacedBytes ?? 0,
       used: isHeard ? (capacity.memoryUsedBytes ?? null) : null,
     },

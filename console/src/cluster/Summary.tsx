@@ -29,7 +29,7 @@ export function Summary({ hosts, vms, counted, page, lastFailover }: SummaryProp
       cpuAllocated: page.sums.cpuPlacedCores,
       cpuTotal: page.sums.cpuCores,
       memoryAllocated: page.sums.memoryPlacedBytes,
-      memoryTotal: page.sums.memoryBytes,
+      memoryTotal: page.sums.memoryBytes - (page.sums.memoryKeptBytes ?? 0),
     }),
   };
   const share = (part: number, whole: number) => (whole > 0 ? formats.percent(part / whole) : "–");

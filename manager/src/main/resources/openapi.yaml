@@ -3369,6 +3369,7 @@ components:
         cpuCores: {type: integer}
         cpuPlacedCores: {type: integer}
         memoryBytes: {type: integer}
+        memoryKeptBytes: {type: integer, description: 'The part of memoryBytes that guests cannot have, with the overhead of the VMs there'}
         memoryPlacedBytes: {type: integer}
     Cluster:
       type: object
@@ -3389,6 +3390,7 @@ components:
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
+        hostMemory: {$ref: '#/components/schemas/HostMemory'}
         placementScore: {$ref: '#/components/schemas/PlacementScore'}
         brake: {$ref: '#/components/schemas/Brake'}
         reserve: {$ref: '#/components/schemas/ReservePolicy'}
@@ -3410,6 +3412,7 @@ components:
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
+        hostMemory: {$ref: '#/components/schemas/HostMemory'}
         placementScore: {$ref: '#/components/schemas/PlacementScore'}
         brake: {$ref: '#/components/schemas/Brake'}
         reserve: {$ref: '#/components/schemas/ReservePolicy'}
@@ -3455,6 +3458,7 @@ components:
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
+        hostMemory: {$ref: '#/components/schemas/HostMemory'}
         placementScore: {$ref: '#/components/schemas/PlacementScore'}
         brake: {$ref: '#/components/schemas/Brake'}
         reserve: {$ref: '#/components/schemas/ReservePolicy'}
@@ -3731,6 +3735,7 @@ components:
             cpuCores: {type: integer}
             memoryBytes: {type: integer}
             cpuPlacedCores: {type: integer}
+            memoryKeptBytes: {type: integer, description: 'The part of memoryBytes that guests cannot have, with the overhead of the VMs there'}
             memoryPlacedBytes: {type: integer}
             cpuLoadCores: {type: number}
             memoryUsedBytes: {type: integer}
@@ -4298,6 +4303,14 @@ components:
           properties:
             totalBytes: {type: integer, format: int64}
             remainingBytes: {type: integer, format: int64, description: Left of the present pass}
+    HostMemory:
+      type: object
+      description: The memory that guests cannot have. A host keeps at most half of its memory, and nothing of a declared one.
+      properties:
+        fixedBytes: {type: integer, minimum: 0, maximum: 1099511627776}
+        sharePercent: {type: integer, minimum: 0, maximum: 50}
+        perVmBytes: {type: integer, minimum: 0, maximum: 17179869184, description: 'Added to each VM, up to a quarter of its memory'}
+        services: {type: boolean, description: Also keep memory for a manager and for Ceph where they are set up}
     HostWork:
       type: object
       required: [kind, policy, returning, vmsLeft, empty, vmsAway, vmsFrozen, moves]

@@ -138,7 +138,7 @@ final class ClusterCommands implements Runnable {
     }
 
     /** Options that change a cluster; those not given are not sent. */
-    static final class Settings {
+    static final class Settings extends HostMemoryOptions {
         @Option(
                 names = "--lease-profile",
                 paramLabel = "standard|fast|array|custom",
@@ -302,6 +302,7 @@ final class ClusterCommands implements Runnable {
             put(body, "storageWaitMillis", storageWaitMillis);
             put(body, "cpuOvercommit", cpuOvercommit);
             put(body, "memoryOvercommit", memoryOvercommit);
+            putHostMemory(body);
             put(body, "placementScore", placementScore);
             ObjectNode brake = Json.object();
             put(brake, "sharePercent", brakeSharePercent);
@@ -375,6 +376,7 @@ final class ClusterCommands implements Runnable {
                 .add("storageWait", milliseconds(Json.string(cluster, "storageWaitMillis")))
                 .add("cpuOvercommit", Json.string(cluster, "cpuOvercommit"))
                 .add("memoryOvercommit", Json.string(cluster, "memoryOvercommit"))
+                .add("hostMemory", HostMemoryOptions.shown(session, cluster.path("hostMemory")))
                 .add("placementScore", View.code(session, cluster, "placementScore"))
                 .add("brake", brake(cluster.path("brake")))
                 .print();

@@ -179,6 +179,7 @@ final class HostView {
     private static String memory(JsonNode host) {
         JsonNode capacity = host.path("capacity");
         return Bytes.text(capacity.path("memoryPlacedBytes").asLong()) + " / "
-                + Bytes.text(capacity.path("memoryBytes").asLong());
+                + Bytes.text(capacity.path("memoryBytes").asLong()
+                        - capacity.path("memoryKeptBytes").asLong());
     }
 }

@@ -166,6 +166,16 @@ class ChangeTest {
     }
 
     @Test
+    void setsTheMemoryThatHostsKeep() {
+        server.text("PATCH /clusters/default", 200, "{}");
+
+        Run.of(server, "cluster set default --host-memory 3GiB --host-memory-per-vm 0");
+
+        assertThat(server.onlyRequest().body())
+                .isEqualTo("{\"hostMemory\":{\"fixedBytes\":3221225472,\"perVmBytes\":0}}");
+    }
+
+    @Test
     void stopsWithoutAKillAndRefusesToForceThat() {
         server.text("POST /vms/web1/actions/stop", 202, "{}");
 

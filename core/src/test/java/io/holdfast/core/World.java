@@ -3,7 +3,6 @@ package io.holdfast.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.Core;
-import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.PeerAnswer;
@@ -18,6 +17,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Nic;
@@ -152,7 +152,8 @@ final class World {
 
     static Cluster cluster(LeaseProfile lease) {
         Cluster cluster = Cluster.of(new ClusterId("c1"), "cluster");
-        return cluster.withSettings(cluster.settings().withLease(lease));
+        // So tests can count a host's room in whole VMs.
+        return cluster.withSettings(cluster.settings().withLease(lease).withHostMemory(HostMemory.NONE));
     }
 
     /** A new cluster with hosts of today, whose leader has led for a while. */
@@ -442,7 +443,7 @@ final class World {
             case Command.StopVm stop ->
                 after(30, () -> {
                     if (reaches(host) && !host.stuck && stop.epoch() >= host.highestEpoch) {
-                        stop(host, stop);
+                        FakeStops.carryOut(this, host, stop);
                     }
                 });
             case Command.ProbePeer probe -> probe(host, probe);
@@ -509,32 +510,6 @@ final class World {
         if (!resultsLost) {
             feed(answer);
         }
-    }
-
-    private void stop(FakeHost host, Command.StopVm stop) {
-        boolean here = host.running.getOrDefault(stop.vm(), 0L) == stop.run();
-        if (here && deaf && !stop.force()) {
-            ignore(host, stop);
-            return;
-        }
-        if (here) {
-            host.end(stop.vm(), host.incoming.contains(stop.vm()) ? EndCause.START_FAILED : EndCause.COMMANDED);
-        } else if (!host.running.containsKey(stop.vm())) {
-            host.highestEnded.merge(stop.vm(), stop.run(), Math::max);
-        }
-        feed(new Event.CommandResult(now(), host.id, stop.operation(), Event.Outcome.DONE, "", true));
-    }
-
-    private void ignore(FakeHost host, Command.StopVm stop) {
-        if (stop.graceMillis() == Command.StopVm.NEVER_KILLS) {
-            feed(new Event.CommandResult(now(), host.id, stop.operation(), Event.Outcome.DONE, "", false));
-            return;
-        }
-        host.stopping.add(stop.vm());
-        after(stop.graceMillis(), () -> {
-            host.end(stop.vm(), EndCause.COMMANDED);
-            feed(new Event.CommandResult(now(), host.id, stop.operation(), Event.Outcome.DONE, Shutdowns.KILLED, true));
-        });
     }
 
     private void probe(FakeHost prober, Command.ProbePeer probe) {

@@ -135,6 +135,8 @@ final class ClusterTrials {
     private static void secondCluster(Trials trials) {
         trials.type("cluster add branch --reserve-hosts 0", "branch");
         trials.type("cluster set branch --starts-per-host 3", "branch");
+        trials.type("cluster set branch --host-memory 3GiB --host-memory-per-vm 0", "branch");
+        trials.type("cluster show branch", "+ 2 %");
         trials.type("cluster list", "default", "branch");
         trials.type("cluster show branch", "branch");
         trials.type("host add far --address 10.0.1.1 --cluster branch --network business=vmbr0:b0", "far");

@@ -96,7 +96,7 @@ class ReadinessRoutesTest {
             await().atMost(Duration.ofSeconds(30))
                     .until(() ->
                             line(manager, "", "reserve").path("state").asText().equals("ok"));
-            // A host has 8 GiB: one of these fits beside the reserve, and two do not.
+            // A host has 8 GiB, and keeps 2.2: one of these fits beside the reserve, and two do not.
             List<String> names = List.of("big1", "big2");
             names.forEach(name -> manager.post("/vms", """
                     {"name": "%s", "cpuCores": 1, "memoryBytes": 5368709120,
@@ -115,7 +115,7 @@ class ReadinessRoutesTest {
                             .path("reserveWarning")
                             .toString())
                     .contains("would stay down");
-            assertThat(line(manager, "", "reserve").path("details").toString()).contains("big1", "big2", "add 3 GiB");
+            assertThat(line(manager, "", "reserve").path("details").toString()).contains("big1", "big2", "add 5 GiB");
             anOperatorOfAGroupLearnsNoNames(manager);
         }
     }

@@ -129,6 +129,16 @@ class SettingsTest {
             assertThat(cluster.path("brake").path("sharePercent").asInt())
                     .as("stays")
                     .isEqualTo(33);
+            JsonNode kept = changed(manager, path, "{\"hostMemory\": {\"sharePercent\": 5}}")
+                    .path("hostMemory");
+            assertThat(kept.path("sharePercent").asInt()).isEqualTo(5);
+            assertThat(kept.path("fixedBytes").asLong()).as("stays").isEqualTo(2L << 30);
+            refused(
+                    manager,
+                    path,
+                    "{\"hostMemory\": {\"sharePercent\": 90}}",
+                    "reject-out-of-range",
+                    "hostMemory.sharePercent");
             assertThat(changed(manager, path, "{\"haMode\": \"active\"}")
                             .path("haMode")
                             .asText())

@@ -41,6 +41,7 @@ public final class ReportContent {
         try {
             HostFacts.Load load = facts.load();
             report.setCpuLoadCores(load.cpuCores()).setMemoryUsedBytes(load.memoryUsedBytes());
+            report.setServiceMemoryBytes(load.serviceMemoryBytes());
         } catch (IOException e) {
             LOG.debug("/proc can't be read", e);
         }

@@ -17,14 +17,14 @@ public final class HostFacts {
 
     private long lastBusyTicks = -1;
     private long lastNanos;
-    private Load load = new Load(0, 0);
+    private Load load = new Load(0, 0, 0);
 
     /**
      * Load of the whole host.
      *
      * @param cpuCores busy cores since the sample before, 0 at first
      */
-    public record Load(double cpuCores, long memoryUsedBytes) {}
+    public record Load(double cpuCores, long memoryUsedBytes, long serviceMemoryBytes) {}
 
     /** @param usedBytes memory that new processes can't have */
     public record Memory(long totalBytes, long usedBytes) {}
@@ -65,7 +65,7 @@ public final class HostFacts {
                     lastBusyTicks < 0 ? 0 : (busy - lastBusyTicks) / TICKS_PER_SECOND / ((now - lastNanos) / 1e9);
             lastBusyTicks = busy;
             lastNanos = now;
-            load = new Load(cores, memory().usedBytes());
+            load = new Load(cores, memory().usedBytes(), ServiceMemory.bytes(Path.of("/")));
         }
         return load;
     }

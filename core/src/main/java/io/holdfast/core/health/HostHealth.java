@@ -1,7 +1,9 @@
 package io.holdfast.core.health;
 
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import java.util.function.Predicate;
@@ -307,5 +309,13 @@ public record HostHealth(
             }
         }
         return false;
+    }
+
+    /** Memory for VMs: as declared, or else what the agent has reported and the host does not keep. 0: unknown. */
+    public long memoryForVms(Host declared, @Nullable HostFacts facts, HostMemory keeps) {
+        if (declared.memoryBytes() > 0 || facts == null) {
+            return declared.memoryBytes();
+        }
+        return facts.memoryBytes() - keeps.kept(facts.memoryBytes(), report == null ? 0 : report.serviceMemoryBytes());
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param highestCommit latest commit of which a manager of its highest epoch has told the agent; 0: none
  * @param leaseProfile the times by which the agent keeps all its leases; null: not told
  * @param sentNanos the host's own clock before it sent this, for a grant to echo; 0: the agent knows no grants
+ * @param serviceMemoryBytes what a manager and Ceph need that are set up on the host
  */
 public record Report(
         long sequence,
@@ -33,7 +34,44 @@ public record Report(
         List<UplinkStatus> managementUplinks,
         long highestCommit,
         @Nullable LeaseProfile leaseProfile,
-        long sentNanos) {
+        long sentNanos,
+        long serviceMemoryBytes) {
+    /** A report of a host without a manager or Ceph. */
+    public Report(
+            long sequence,
+            List<LeaseStatus> leases,
+            List<VmStatus> vms,
+            List<UplinkStatus> uplinks,
+            List<LeaseObservation> observations,
+            boolean libvirtConnected,
+            Watchdog watchdog,
+            long highestEpoch,
+            double cpuLoadCores,
+            long memoryUsedBytes,
+            boolean inventoryComplete,
+            List<UplinkStatus> managementUplinks,
+            long highestCommit,
+            @Nullable LeaseProfile leaseProfile,
+            long sentNanos) {
+        this(
+                sequence,
+                leases,
+                vms,
+                uplinks,
+                observations,
+                libvirtConnected,
+                watchdog,
+                highestEpoch,
+                cpuLoadCores,
+                memoryUsedBytes,
+                inventoryComplete,
+                managementUplinks,
+                highestCommit,
+                leaseProfile,
+                sentNanos,
+                0);
+    }
+
     /** A report of an agent that knows no grants. */
     public Report(
             long sequence,
@@ -65,6 +103,7 @@ public record Report(
                 managementUplinks,
                 highestCommit,
                 leaseProfile,
+                0,
                 0);
     }
 
@@ -147,7 +186,8 @@ public record Report(
                 managementUplinks,
                 commit,
                 profile,
-                sent);
+                sent,
+                serviceMemoryBytes);
     }
 
     /** The agent has read the slots of this datastore, and may have left out hosts that renew their leases. */

@@ -26,6 +26,7 @@ import io.holdfast.core.policy.PolicyTable;
  * @param balancing who applies the recommendations of load balancing
  * @param storageWaitMillis how long guests wait on a host that alone is silent on a datastore, and how long hosts are
  *     waited for that come back from a common outage
+ * @param hostMemory what hosts keep for themselves
  */
 public record ClusterSettings(
         LeaseProfile lease,
@@ -45,7 +46,8 @@ public record ClusterSettings(
         DegradedAction degradedAction,
         ReservePolicy reserve,
         BalancingMode balancing,
-        int storageWaitMillis) {
+        int storageWaitMillis,
+        HostMemory hostMemory) {
     /** Each host that comes back begins {@link #storageWaitMillis} anew, but no more than so many waits are made. */
     public static final int MOST_STORAGE_WAITS = 10;
 
@@ -83,7 +85,8 @@ public record ClusterSettings(
                 DegradedAction.ALARM,
                 ReservePolicy.DEFAULT,
                 BalancingMode.MANUAL,
-                30_000);
+                30_000,
+                HostMemory.DEFAULT);
     }
 
     /** What a new cluster gets. */
@@ -123,7 +126,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another policy table. */
@@ -146,7 +150,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another HA mode. */
@@ -169,7 +174,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with or without the weaker bound for hosts without a watchdog. */
@@ -192,7 +198,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another shutdown policy. */
@@ -215,7 +222,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another limit of starts per host. */
@@ -238,7 +246,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another placement score. */
@@ -261,7 +270,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with something else done about degraded planes. */
@@ -284,7 +294,8 @@ public record ClusterSettings(
                 other,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another number of missed reports before silence counts. */
@@ -307,7 +318,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another reserve. */
@@ -330,7 +342,8 @@ public record ClusterSettings(
                 degradedAction,
                 other,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another mode of load balancing. */
@@ -353,7 +366,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 other,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another brake on mass failures. */
@@ -376,7 +390,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with other overcommit ratios. */
@@ -399,7 +414,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another time after which a start is sent again. */
@@ -422,7 +438,8 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                storageWaitMillis);
+                storageWaitMillis,
+                hostMemory);
     }
 
     /** These settings with another time for which storage is waited. */
@@ -445,11 +462,36 @@ public record ClusterSettings(
                 degradedAction,
                 reserve,
                 balancing,
-                other);
+                other,
+                hostMemory);
     }
 
     /** How long a host or an uplink must be silent before that counts: the set number of reports. */
     public long silenceNanos() {
         return 1_000_000L * missedReports * reportIntervalMillis;
+    }
+
+    /** These settings with other memory kept by hosts. */
+    public ClusterSettings withHostMemory(HostMemory other) {
+        return new ClusterSettings(
+                lease,
+                policy,
+                brake,
+                reportIntervalMillis,
+                missedReports,
+                connectGraceMillis,
+                cpuOvercommit,
+                memoryOvercommit,
+                startsPerHost,
+                startTimeoutMillis,
+                acceptLeaseWithoutWatchdog,
+                score,
+                shutdownPolicy,
+                haMode,
+                degradedAction,
+                reserve,
+                balancing,
+                storageWaitMillis,
+                other);
     }
 }

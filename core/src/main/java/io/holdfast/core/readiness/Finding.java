@@ -154,6 +154,9 @@ public enum Finding {
             "If the host fails, {0} of its {1} virtual machines have no place elsewhere. {2}: {3}. Make room, or add a host.",
             "主机故障时，其 {1} 台虚拟机中有 {0} 台无处可去。{2}：{3}。请腾出资源或增加主机。"),
     DISK_ROOM("The disk with Holdfast's data has room: {0} MiB are free.", "存放 Holdfast 数据的磁盘空间充足：剩余 {0} MiB。"),
+    HOST_OVERFULL(
+            "Its virtual machines take {0} MiB more than it has for them, so one that ends may not start here again. Move one away, or let hosts keep less memory.",
+            "其虚拟机占用的内存比可用的多 {0} MiB，某台停止后可能无法在此重新启动。请迁走一台，或减少主机保留的内存。"),
     DISK_FULL(
             "The disk with Holdfast's data is nearly full: {0} MiB are free. Make room, or enlarge it.",
             "存放 Holdfast 数据的磁盘即将写满：仅剩 {0} MiB。请清理或扩容。"),

@@ -82,7 +82,8 @@ public final class AgentReports {
                         .toList(),
                 report.getHighestCommit(),
                 report.hasLeaseProfile() ? profile(report.getLeaseProfile()) : null,
-                report.getSentNanos());
+                report.getSentNanos(),
+                Math.clamp(report.getServiceMemoryBytes(), 0, 1L << 50));
     }
 
     private static LeaseProfile profile(io.holdfast.protocol.agent.LeaseProfile told) {

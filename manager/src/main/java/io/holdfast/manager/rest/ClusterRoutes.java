@@ -13,6 +13,7 @@ import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.DegradedAction;
 import io.holdfast.core.inventory.HaMode;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.PlacementScore;
 import io.holdfast.core.inventory.ReservePolicy;
@@ -31,6 +32,7 @@ import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -280,6 +282,10 @@ public final class ClusterRoutes {
                 BalancingMode mode = fields.constant("balancing", BalancingMode.values());
                 all.add(settings -> settings.withBalancing(mode));
             }
+            Fields memory = fields.object("hostMemory");
+            if (memory != null) {
+                all.add(hostMemory(memory));
+            }
             Fields reserve = fields.object("reserve");
             if (reserve != null) {
                 all.add(reserve(reserve));
@@ -310,6 +316,18 @@ public final class ClusterRoutes {
                 int millis = fields.integer("startTimeoutMillis");
                 all.add(settings -> settings.withStartTimeoutMillis(millis));
             }
+        }
+
+        private static UnaryOperator<ClusterSettings> hostMemory(Fields fields) {
+            Function<HostMemory, HostMemory> changed = present -> new HostMemory(
+                    fields.number("fixedBytes", present.fixedBytes()),
+                    fields.integer("sharePercent", present.sharePercent()),
+                    fields.number("perVmBytes", present.perVmBytes()),
+                    fields.flag("services", present.services()));
+            // Read once here, so that a wrong field is refused before the request is queued.
+            HostMemory _ = changed.apply(HostMemory.DEFAULT);
+            fields.end();
+            return settings -> settings.withHostMemory(changed.apply(settings.hostMemory()));
         }
 
         private static UnaryOperator<ClusterSettings> reserve(Fields fields) {

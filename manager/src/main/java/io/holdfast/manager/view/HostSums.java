@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The figures of many hosts together, for a client that loads only a page of them. */
 public final class HostSums {
     private static final List<String> SUMMED =
-            List.of("cpuCores", "cpuPlacedCores", "memoryBytes", "memoryPlacedBytes");
+            List.of("cpuCores", "cpuPlacedCores", "memoryBytes", "memoryKeptBytes", "memoryPlacedBytes");
 
     private final ObjectNode sums = JsonNodeFactory.instance.objectNode();
     private int healthy;

@@ -21,6 +21,7 @@ import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -74,6 +75,11 @@ public final class InventoryView {
         result.put("storageWaitMillis", settings.storageWaitMillis());
         result.put("cpuOvercommit", settings.cpuOvercommit());
         result.put("memoryOvercommit", settings.memoryOvercommit());
+        result.putObject("hostMemory")
+                .put("fixedBytes", settings.hostMemory().fixedBytes())
+                .put("sharePercent", settings.hostMemory().sharePercent())
+                .put("perVmBytes", settings.hostMemory().perVmBytes())
+                .put("services", settings.hostMemory().services());
         result.put("placementScore", Texts.code(settings.score()));
         result.put("balancing", Texts.code(settings.balancing()));
         result.putObject("reserve")
@@ -283,6 +289,8 @@ public final class InventoryView {
     }
 
     static ObjectNode capacity(State state, Host host, HostHealth health, @Nullable HostFacts facts) {
+        HostMemory keeps = state.cluster().settings().hostMemory();
+        long overheadBytes = 0;
         int placedCores = 0;
         long placedBytes = 0;
         for (VmId id : state.liveOn(host.id())) {
@@ -290,12 +298,14 @@ public final class InventoryView {
             if (vm != null) {
                 placedCores += vm.cpuCores();
                 placedBytes += vm.memoryBytes();
+                overheadBytes += keeps.demand(vm) - vm.memoryBytes();
             }
         }
         ObjectNode result = JSON.objectNode();
         result.put("cpuCores", host.cpuCores() > 0 ? host.cpuCores() : facts == null ? 0 : facts.cpuCores());
-        result.put(
-                "memoryBytes", host.memoryBytes() > 0 ? host.memoryBytes() : facts == null ? 0 : facts.memoryBytes());
+        long memory = host.memoryBytes() > 0 ? host.memoryBytes() : facts == null ? 0 : facts.memoryBytes();
+        result.put("memoryBytes", memory)
+                .put("memoryKeptBytes", memory - health.memoryForVms(host, facts, keeps) + overheadBytes);
         result.put("cpuPlacedCores", placedCores).put("memoryPlacedBytes", placedBytes);
         Report report = health.report();
         if (report != null) {

@@ -91,7 +91,7 @@ class MigrationTest {
         execute(
                 database,
                 "update clusters set content = json_remove(content, '$.settings.degradedAction', '$.settings.reserve')",
-                "update clusters set content = json_remove(content, '$.settings.balancing', '$.switches')",
+                "update clusters set content = json_remove(content, '$.settings.balancing', '$.switches', '$.settings.hostMemory')",
                 "update hosts set content = json_remove(content, '$.rack')",
                 "update vms set content = replace(content, ',\"format\":\"RAW\"', '')",
                 "update vms set content = json_remove(content, '$.ha.heartbeatWaitMillis', '$.ha.hungAfterMillis', '$.ha.hungAction')",

@@ -15,6 +15,7 @@ import io.holdfast.core.inventory.HaMode;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Nic;
@@ -183,19 +184,21 @@ final class ScenarioInventory {
     private ClusterSettings settings() {
         ClusterSettings base = ClusterSettings.DEFAULT;
         return new ClusterSettings(
-                LeaseProfile.STANDARD,
-                base.policy(),
-                base.brake(),
-                base.reportIntervalMillis(),
-                base.missedReports(),
-                base.connectGraceMillis(),
-                UNLIMITED,
-                UNLIMITED,
-                base.startsPerHost(),
-                base.startTimeoutMillis(),
-                false,
-                PlacementScore.valueOf(scenario.score().toUpperCase(Locale.ROOT).replace('-', '_')),
-                ShutdownPolicy.valueOf(scenario.shutdownPolicy().toUpperCase(Locale.ROOT)),
-                HaMode.ACTIVE);
+                        LeaseProfile.STANDARD,
+                        base.policy(),
+                        base.brake(),
+                        base.reportIntervalMillis(),
+                        base.missedReports(),
+                        base.connectGraceMillis(),
+                        UNLIMITED,
+                        UNLIMITED,
+                        base.startsPerHost(),
+                        base.startTimeoutMillis(),
+                        false,
+                        PlacementScore.valueOf(
+                                scenario.score().toUpperCase(Locale.ROOT).replace('-', '_')),
+                        ShutdownPolicy.valueOf(scenario.shutdownPolicy().toUpperCase(Locale.ROOT)),
+                        HaMode.ACTIVE)
+                .withHostMemory(HostMemory.NONE);
     }
 }

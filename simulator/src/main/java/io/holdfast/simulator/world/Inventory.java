@@ -14,6 +14,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.Nic;
@@ -97,7 +98,7 @@ public final class Inventory {
     public static StoredState stored(
             ClusterSettings settings, List<Host> hosts, List<Datastore> datastores, List<Vm> vms, List<Rule> rules) {
         Cluster cluster = Cluster.of(new ClusterId("c1"), "simulated")
-                .withSettings(settings)
+                .withSettings(settings.withHostMemory(HostMemory.NONE))
                 .withNetworks(List.of(World.NETWORK))
                 .withNextLeaseSlot(hosts.size());
         List<Change> changes = new ArrayList<>();

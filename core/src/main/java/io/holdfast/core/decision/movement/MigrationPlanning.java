@@ -297,7 +297,7 @@ public final class MigrationPlanning {
             vms.add(new PlanVm(
                     vm.id(),
                     vm.cpuCores(),
-                    vm.memoryBytes(),
+                    HostCapacity.demand(turn, vm),
                     vm.datastores(),
                     vm.nics().stream().map(Nic::network).toList(),
                     vm.priority(),
@@ -359,7 +359,7 @@ public final class MigrationPlanning {
             Vm vm = turn.vms().get(id);
             if (vm != null && ready.containsKey(id)) {
                 cpu -= vm.cpuCores();
-                memory -= vm.memoryBytes();
+                memory -= HostCapacity.demand(turn, vm);
                 count--;
             }
         }
@@ -367,7 +367,7 @@ public final class MigrationPlanning {
             Vm vm = turn.vms().get(recovery.vm());
             if (vm != null && recovery.stage() == Stage.PLACED && host.id().equals(recovery.plannedHost())) {
                 cpu += vm.cpuCores();
-                memory += vm.memoryBytes();
+                memory += HostCapacity.demand(turn, vm);
                 count++;
             }
         }
@@ -410,7 +410,7 @@ public final class MigrationPlanning {
         Rule forbids = VmGroups.forbids(turn, id, to);
         PlanHost room = room(turn, HostCapacity.capacity(turn, host), new TreeMap<>());
         boolean fits = room.cpuUsed() + vm.cpuCores() <= room.cpuCapacity()
-                && room.memoryUsed() + vm.memoryBytes() <= room.memoryCapacity();
+                && room.memoryUsed() + HostCapacity.demand(turn, vm) <= room.memoryCapacity();
         if (busy.getOrDefault(from, 0) >= PER_HOST || busy.getOrDefault(to, 0) >= PER_HOST) {
             wait(turn, move, new Waiting(Waiting.Reason.MOVES_AT_A_TIME, List.of()));
         } else if (forbids != null) {

@@ -84,7 +84,7 @@ public final class HostCapacity {
             Vm vm = turn.vms().get(id);
             if (vm != null) {
                 cpuUsed += vm.cpuCores();
-                memoryUsed += vm.memoryBytes();
+                memoryUsed += demand(turn, vm);
                 count++;
             }
         }
@@ -119,10 +119,15 @@ public final class HostCapacity {
         return host.cpuCores() > 0 ? host.cpuCores() : facts == null ? 0 : facts.cpuCores();
     }
 
-    /** Memory as declared, or else as the agent reported. */
+    /** Memory for VMs. */
     public static long memory(StepDraft turn, Host host) {
         HostFacts facts = turn.facts().get(host.id());
-        return host.memoryBytes() > 0 ? host.memoryBytes() : facts == null ? 0 : facts.memoryBytes();
+        return turn.health(host.id()).memoryForVms(host, facts, turn.settings().hostMemory());
+    }
+
+    /** Memory that a VM takes of its host. */
+    public static long demand(StepDraft turn, Vm vm) {
+        return turn.settings().hostMemory().demand(vm);
     }
 
     /**

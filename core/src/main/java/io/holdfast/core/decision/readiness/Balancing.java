@@ -172,7 +172,7 @@ public final class Balancing {
         return new PlanVm(
                 vm.id(),
                 vm.cpuCores(),
-                vm.memoryBytes(),
+                HostCapacity.demand(turn, vm),
                 vm.datastores(),
                 vm.nics().stream().map(Nic::network).toList(),
                 vm.priority(),

@@ -4,6 +4,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
@@ -18,6 +19,7 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.placement.Plan;
+import io.holdfast.core.placement.PlanHost;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
@@ -66,6 +68,9 @@ final class HostChecks {
             uplinks(report.uplinks());
         }
         room();
+        if (report != null) {
+            overfull();
+        }
         if (report != null) {
             lines.add(ClusterChecks.disk(host.id(), facts.of(host.id()).disk()));
         }
@@ -255,6 +260,15 @@ final class HostChecks {
                     Integer.toString(all),
                     names + (refused > NAMES ? ", …" : ""),
                     why.reason().message().asArgument(why.arguments()));
+        }
+    }
+
+    /** As after an upgrade from a version that kept no memory. Its VMs run on, but one that ends may find no room. */
+    private void overfull() {
+        PlanHost room = HostCapacity.capacity(turn, host);
+        long over = (long) Math.ceil((room.memoryUsed() - room.memoryCapacity()) / (1 << 20));
+        if (over > 0) {
+            add(Topic.ROOM, Mark.PROBLEM, Finding.HOST_OVERFULL, Long.toString(over));
         }
     }
 

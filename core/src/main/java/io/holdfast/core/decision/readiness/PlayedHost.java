@@ -179,6 +179,7 @@ final class PlayedHost {
                 last.managementUplinks(),
                 last.highestCommit(),
                 last.leaseProfile(),
-                last.sentNanos());
+                last.sentNanos(),
+                last.serviceMemoryBytes());
     }
 }

@@ -306,7 +306,7 @@ public final class RestartPlanning {
         return new PlanVm(
                 vm.id(),
                 vm.cpuCores(),
-                vm.memoryBytes(),
+                HostCapacity.demand(turn, vm),
                 vm.datastores(),
                 vm.nics().stream().map(Nic::network).toList(),
                 vm.priority(),

@@ -77,6 +77,9 @@ public final class Validation {
                 range("missedReports", settings.missedReports(), 3, 100),
                 range("connectGraceMillis", settings.connectGraceMillis(), 5000, 600_000),
                 range("cpuOvercommit", settings.cpuOvercommit(), 0.1, 100),
+                range("hostMemory.fixedBytes", settings.hostMemory().fixedBytes(), 0, 1L << 40),
+                range("hostMemory.sharePercent", settings.hostMemory().sharePercent(), 0, 50),
+                range("hostMemory.perVmBytes", settings.hostMemory().perVmBytes(), 0, 1L << 34),
                 range("memoryOvercommit", settings.memoryOvercommit(), 0.1, 10),
                 range("startsPerHost", settings.startsPerHost(), 1, 1000),
                 range("startTimeoutMillis", settings.startTimeoutMillis(), 1000, 600_000),
@@ -329,7 +332,7 @@ public final class Validation {
             reachable |= reaches;
             if (reaches
                     && vm.cpuCores() <= its * turn.settings().cpuOvercommit()
-                    && vm.memoryBytes() <= bytes * turn.settings().memoryOvercommit()) {
+                    && HostCapacity.demand(turn, vm) <= bytes * turn.settings().memoryOvercommit()) {
                 return null;
             }
         }
@@ -340,10 +343,10 @@ public final class Validation {
                 ? Rejected.reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_HOST)
                 : Rejected.reject(
                         Rejected.Code.INVALID,
-                        vm.memoryBytes() > memory ? "memoryBytes" : "cpuCores",
+                        HostCapacity.demand(turn, vm) > memory ? "memoryBytes" : "cpuCores",
                         Refusal.REJECT_VM_TOO_LARGE,
                         String.valueOf(vm.cpuCores()),
-                        String.valueOf(vm.memoryBytes() >> 20),
+                        String.valueOf(HostCapacity.demand(turn, vm) >> 20),
                         String.valueOf((long) cores),
                         String.valueOf((long) memory >> 20));
     }

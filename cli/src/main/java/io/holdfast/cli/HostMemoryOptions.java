@@ -1,0 +1,78 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The memory that the hosts of a cluster keep for themselves. */
+class HostMemoryOptions {
+    @Option(
+            names = "--host-memory",
+            paramLabel = "SIZE",
+            converter = Size.class,
+            description = "Memory that each host keeps for itself (default 2GiB)")
+    @Nullable
+    Long fixedBytes;
+
+    @Option(names = "--host-memory-percent", paramLabel = "N", description = "And this share of its memory (default 2)")
+    @Nullable
+    Integer sharePercent;
+
+    @Option(
+            names = "--host-memory-per-vm",
+            paramLabel = "SIZE",
+            converter = Size.class,
+            description = "And this for each VM (default 128MiB)")
+    @Nullable
+    Long perVmBytes;
+
+    @Option(
+            names = "--host-memory-services",
+            paramLabel = "true|false",
+            arity = "1",
+            description = "And what a manager and Ceph need, where they are set up (default true)")
+    @Nullable
+    Boolean services;
+
+    /** A size, or 0. */
+    static final class Size implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            try {
+                return text.equals("0") ? 0 : Bytes.parse(text);
+            } catch (IllegalArgumentException wrong) {
+                throw new TypeConversionException(wrong.getMessage());
+            }
+        }
+    }
+
+    void putHostMemory(ObjectNode body) {
+        if (fixedBytes != null) {
+            body.withObjectProperty("hostMemory").put("fixedBytes", fixedBytes);
+        }
+        if (sharePercent != null) {
+            body.withObjectProperty("hostMemory").put("sharePercent", sharePercent);
+        }
+        if (perVmBytes != null) {
+            body.withObjectProperty("hostMemory").put("perVmBytes", perVmBytes);
+        }
+        if (services != null) {
+            body.withObjectProperty("hostMemory").put("services", services);
+        }
+    }
+
+    static String shown(Session session, JsonNode memory) {
+        if (!memory.isObject()) {
+            return "";
+        }
+        return session.words()
+                .of(
+                        memory.path("services").asBoolean() ? "cluster.hostMemoryWithServices" : "cluster.hostMemory",
+                        Bytes.text(memory.path("fixedBytes").asLong()),
+                        Json.string(memory, "sharePercent"),
+                        Bytes.text(memory.path("perVmBytes").asLong()));
+    }
+}
