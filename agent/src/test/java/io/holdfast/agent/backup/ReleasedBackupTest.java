@@ -62,7 +62,7 @@ class ReleasedBackupTest {
         assertThat(entry.layersOf("disk0")).hasSize(2);
         assertThat(Sha256.of(new ByteArrayInputStream(disk)))
                 .isEqualTo(Files.readString(folder.resolve("disk.sha256")).strip());
-        assertThat(catalogue.manifest(entry).get("memoryBytes").getAsLong()).isEqualTo(64 << 20);
+        assertThat(catalogue.manifest(entry).get("definition").toString()).contains("\"memoryBytes\":67108864");
     }
 
     @Test
