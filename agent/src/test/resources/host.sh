@@ -69,6 +69,11 @@ while read -r command; do
   case $command in
     cut) nsenter -t "$storage" -n ip link set t0 down ;;
     join) nsenter -t "$storage" -n ip link set t0 up ;;
+    end-sessions) # As a restart of the storage server does.
+      for session in $(tgtadm --lld iscsi --mode conn --op show --tid 1 | sed -n 's/^Session: //p'); do
+        tgtadm --lld iscsi --mode conn --op delete --tid 1 --sid "$session" --cid 0 || true
+      done
+      ;;
     libvirtd-stop) kill -KILL $libvirtd ;;
     libvirtd-start) libvirtd_start ;;
     freezer) # Libvirtd must not see the control groups: the guests of several hosts would get the same one.

@@ -315,6 +315,14 @@ class ParkingTest {
     }
 
     @Test
+    @Order(-1)
+    void theFirstStartAfterARestartOfTheStorageSucceeds() throws Exception {
+        done(Command.newBuilder().setStopVm(StopVm.newBuilder().setVmId(VM).setRun(run).setForce(true)));
+        host.command("end-sessions");
+        startRun();
+    }
+
+    @Test
     @Order(6)
     void aShutdownOfAParkedRunKillsItAtOnce() throws Exception {
         startRun();

@@ -21,6 +21,8 @@ public final class IscsiLeaseArea implements LeaseArea {
     private static final int CHUNK = 1 << 16;
     private static final int SYN_RETRIES = 1;
     private static final long IOVEC_BYTES = 16;
+    /** A request that fails sooner was refused, and did not time out. */
+    private static final long RESET_NANOS = 500_000_000;
     /** The additional sense code of a thin LUN without room, as libiscsi prints it. */
     private static final String SPACE_ALLOCATION_FAILED = "(0x2707)";
 
@@ -55,9 +57,17 @@ public final class IscsiLeaseArea implements LeaseArea {
         byte[] bytes = new byte[length];
         for (int done = 0; done < length; done += CHUNK) {
             int part = Math.min(CHUNK, length - done);
+            boolean connected = context.address() != 0;
+            long begun = System.nanoTime();
             try {
                 readChunk(offset + done, part);
             } catch (CheckCondition told) {
+                readChunk(offset + done, part);
+            } catch (IOException e) {
+                // An idle session learns only now that its server has restarted.
+                if (!connected || System.nanoTime() - begun > RESET_NANOS) {
+                    throw e;
+                }
                 readChunk(offset + done, part);
             }
             MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, done, part);
