@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.inventory.LeaseProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.inventory.Datastore;
@@ -58,6 +59,16 @@ class SecondLegTest {
         assertThat(world.until(20_000, () -> !world.sent(Command.PowerOff.class).isEmpty()))
                 .isBetween(2000L, 2900L);
         world.until(2000, this::runsElsewhere);
+    }
+
+    @Test
+    void aLongLeaseKeepsItsPatience() {
+        world.request(new Request.ChangeSettings(world.state.cluster().settings().withLease(LeaseProfile.ARRAY)));
+        world.hosts.values().forEach(each -> each.lease = LeaseProfile.ARRAY);
+        world.run(2000);
+        host.managementCut = true;
+        host.storageCut = true;
+        assertThat(world.until(60_000, () -> !world.sent(Command.PowerOff.class).isEmpty())).isGreaterThan(39_000);
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class SuddenSilence {
     /** A pause that is forgiven would be over by now, and the peers have not asked since. */
     public static boolean lastProbeDue(StepDraft turn, HostId host, PeerSurvey peers) {
         long over = forgivenUntil(turn, host);
-        return applies(turn, host) && turn.nanos() >= over && peers.askedNanos() < over;
+        return hurries(turn, host) && turn.nanos() >= over && peers.askedNanos() < over;
     }
 
     /**
@@ -39,7 +39,7 @@ public final class SuddenSilence {
     public static boolean shown(StepDraft turn, HostId host, LeaseView leases) {
         HostHealth health = turn.health(host);
         Suspicion suspicion = health.suspicion();
-        if (suspicion == null || !applies(turn, host)) {
+        if (suspicion == null || !hurries(turn, host)) {
             return false;
         }
         PeerSurvey peers = suspicion.peers();
@@ -81,6 +81,11 @@ public final class SuddenSilence {
     private static boolean hasJustRenewed(StepDraft turn, LeaseView.Seen seen, LeaseProfile lease) {
         LeaseStatus own = turn.health(seen.observer()).lease(seen.observation().datastore());
         return own != null && own.ageMillis() < lease.pausedMillis();
+    }
+
+    /** Whoever has chosen a longer F than the short profiles have wants that patience. */
+    private static boolean hurries(StepDraft turn, HostId host) {
+        return applies(turn, host) && LeaseInForce.of(turn, host).lossMillis() <= LeaseProfile.STANDARD.lossMillis();
     }
 
     /** A host with one leg keeps the patience that its F was chosen for. */
