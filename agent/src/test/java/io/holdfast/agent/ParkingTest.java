@@ -317,7 +317,8 @@ class ParkingTest {
     @Test
     @Order(-1)
     void theFirstStartAfterARestartOfTheStorageSucceeds() throws Exception {
-        done(Command.newBuilder().setStopVm(StopVm.newBuilder().setVmId(VM).setRun(run).setForce(true)));
+        done(Command.newBuilder()
+                .setStopVm(StopVm.newBuilder().setVmId(VM).setRun(run).setForce(true)));
         host.command("end-sessions");
         startRun();
     }

@@ -308,7 +308,7 @@ public final class StepDraft {
      */
     public void put(Placement value) {
         Placement before = placements().get(value.vm());
-        if (before != null && !ends(before, value) && !next(before, value) && !begins(before, value)) {
+        if (before != null && !before.mayBecome(value)) {
             throw new IllegalStateException("placement " + before + " must not be replaced by " + value);
         }
         write(before, value);
@@ -329,26 +329,6 @@ public final class StepDraft {
         Placement after = before.under(later);
         write(before, after);
         return after;
-    }
-
-    private static boolean ends(Placement before, Placement value) {
-        return !before.migrating() && !value.live() && value.equals(before.endedBy(value.ended()));
-    }
-
-    private static boolean next(Placement before, Placement value) {
-        return !before.live() && !value.migrating() && newRun(before, value);
-    }
-
-    private static boolean begins(Placement before, Placement value) {
-        return before.live()
-                && !before.migrating()
-                && newRun(before, value)
-                && !value.host().equals(before.host())
-                && value.equals(before.migratingTo(value.host(), value.hostBootId(), value.generations()));
-    }
-
-    private static boolean newRun(Placement before, Placement value) {
-        return value.live() && value.run() == before.highestRun() + 1 && value.highestRun() == value.run();
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.holdfast.core;
 
-import io.holdfast.core.inventory.LeaseProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.VmId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,12 +63,14 @@ class SecondLegTest {
 
     @Test
     void aLongLeaseKeepsItsPatience() {
-        world.request(new Request.ChangeSettings(world.state.cluster().settings().withLease(LeaseProfile.ARRAY)));
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withLease(LeaseProfile.ARRAY)));
         world.hosts.values().forEach(each -> each.lease = LeaseProfile.ARRAY);
         world.run(2000);
         host.managementCut = true;
         host.storageCut = true;
-        assertThat(world.until(60_000, () -> !world.sent(Command.PowerOff.class).isEmpty())).isGreaterThan(39_000);
+        assertThat(world.until(60_000, () -> !world.sent(Command.PowerOff.class).isEmpty()))
+                .isGreaterThan(39_000);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.health.LunPath;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import java.util.List;
@@ -67,6 +68,15 @@ class StorageLossTest {
         assertThat(world.until(40_000, () -> host.running.isEmpty())).isBetween(29_000L, 31_000L);
         world.until(3000, () -> there.stream().allMatch(vm -> world.runningOn(vm) != null));
         assertThat(world.state.alarms()).containsOnlyKeys("ALARM_STORAGE/host1/store");
+    }
+
+    @Test
+    void oneLostCommandOnASanEndsNoGuest() {
+        host.paths = List.of(new LunPath("fabric-a", "port-1", true), new LunPath("fabric-b", "port-2", true));
+        host.storageCut = true;
+        world.run(45_000);
+        host.storageCut = false;
+        nobodyWasHarmed();
     }
 
     @Test

@@ -143,4 +143,29 @@ public record Placement(
         }
         return true;
     }
+
+    /** The other one is this one with its proofs, the next run after its end, or this one as the source of a move. */
+    public boolean mayBecome(Placement other) {
+        return ends(this, other) || next(this, other) || begins(this, other);
+    }
+
+    private static boolean ends(Placement before, Placement value) {
+        return !before.migrating() && !value.live() && value.equals(before.endedBy(value.ended()));
+    }
+
+    private static boolean next(Placement before, Placement value) {
+        return !before.live() && !value.migrating() && newRun(before, value);
+    }
+
+    private static boolean begins(Placement before, Placement value) {
+        return before.live()
+                && !before.migrating()
+                && newRun(before, value)
+                && !value.host().equals(before.host())
+                && value.equals(before.migratingTo(value.host(), value.hostBootId(), value.generations()));
+    }
+
+    private static boolean newRun(Placement before, Placement value) {
+        return value.live() && value.run() == before.highestRun() + 1 && value.highestRun() == value.run();
+    }
 }

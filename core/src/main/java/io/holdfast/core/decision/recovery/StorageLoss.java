@@ -6,6 +6,7 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
@@ -35,6 +36,8 @@ public final class StorageLoss {
      * A host with one leg kills its guests at F anyway. Later than this, a switch's ports may be coming up one by one.
      */
     private static final int ONE_LEG_UNTIL_MILLIS = 5000;
+
+    private static final int SLOTS_PER_CEPH_OBJECT = 16;
 
     private StorageLoss() {}
 
@@ -83,10 +86,21 @@ public final class StorageLoss {
             leave(turn, host, lease.datastore(), Message.SEEN_NO_CARRIER);
         } else if (renewing > 0
                 && lease.legs().two()
-                && silentMillis >= waitMillis
+                && silentMillis >= (mayHangAlone(turn, lease) ? 2 * waitMillis : waitMillis)
                 && (calmMillis >= waitMillis || waitedLongEnough(turn, lease, waitMillis))) {
             leave(turn, host, lease.datastore(), Message.SEEN_STORAGE_SILENT);
         }
+    }
+
+    /**
+     * One request may hang for longer than the default wait while the storage is well: a lost Fibre Channel frame waits
+     * for the SCSI time-out, and a hanging disk of Ceph holds up only the hosts whose lease object lies there.
+     */
+    private static boolean mayHangAlone(StepDraft turn, LeaseStatus lease) {
+        Datastore datastore = turn.datastores().get(lease.datastore());
+        boolean ceph = datastore != null && datastore.location() instanceof Datastore.Location.Ceph;
+        return lease.pathsUp() > 0
+                || (ceph && turn.hosts().values().stream().anyMatch(host -> host.leaseSlot() >= SLOTS_PER_CEPH_OBJECT));
     }
 
     /** The host has positive evidence, and no other host has come back since: so no switch is restarting. */
