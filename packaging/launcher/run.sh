@@ -181,7 +181,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
       machines     vm, snapshot, volume, image, import, rule, policy
       cluster      cluster, host, datastore, switch, port-group
       backups      repository, vm-backup, vm-backup-policy, site-backup, recovery-plan
-      management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, notify
+      management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, notify, support
       people       login, logout, account, token, directory, openid, audit
       the manual   help TOPIC
 

@@ -74,7 +74,7 @@ public final class SavedText {
         Properties lines = new Properties() {
             @Override
             public synchronized Object put(Object name, Object value) {
-                return settings.put(trimmed(name.toString()).toLowerCase(Locale.ROOT), trimmed(value.toString()));
+                return settings.put(trimmed(name.toString()).toLowerCase(Locale.ROOT), unquoted(trimmed(value.toString())));
             }
         };
         try {
@@ -85,6 +85,11 @@ public final class SavedText {
             throw new IOException(escape.getMessage() + "; write \\\\ for one backslash", escape);
         }
         return settings;
+    }
+
+    /** People quote a value as in a shell. The quotes would become part of a folder's name. */
+    private static String unquoted(String value) {
+        return value.matches("\"[^\"]*\"|'[^']*'") ? value.substring(1, value.length() - 1) : value;
     }
 
     /** Also without the blank that doesn't break, which web pages and word processors leave behind. */

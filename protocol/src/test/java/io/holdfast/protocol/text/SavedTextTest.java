@@ -45,6 +45,12 @@ class SavedTextTest {
     }
 
     @Test
+    void quotesAroundAValueAreNoPartOfIt() throws IOException {
+        assertThat(SavedText.properties("a=\"/var/x\"\nb='on'\nc=\"x\" \"y\"\n"))
+                .isEqualTo(Map.of("a", "/var/x", "b", "on", "c", "\"x\" \"y\""));
+    }
+
+    @Test
     void whatWouldBeMisreadIsRefusedByItsName() {
         assertThatThrownBy(() -> SavedText.read(saved("name=北京", "GBK"))).hasMessageContainingAll("saved", "UTF-8");
         assertThatThrownBy(() -> SavedText.read(saved("a=b", "UTF-32LE"))).hasMessageContaining("UTF-8");
