@@ -35,6 +35,9 @@ final class TwinAgents implements AutoCloseable {
     /** Hosts can neither work on snapshots nor remove volumes. */
     volatile boolean storageFails;
 
+    /** False: no guest heeds its power button. */
+    volatile boolean guestsShutDown;
+
     volatile String accelerator = "KVM";
     volatile CephStatus ceph = CephStatus.getDefaultInstance();
     volatile ByteString supportReport = ByteString.EMPTY;

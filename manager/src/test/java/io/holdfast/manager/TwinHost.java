@@ -272,6 +272,14 @@ final class TwinHost {
                     end(vm, EndCause.END_CAUSE_COMMANDED);
                 }
             }
+            case SHUT_DOWN_VM -> {
+                String vm = command.getShutDownVm().getVmId();
+                if (world.guestsShutDown
+                        && running.getOrDefault(vm, 0L)
+                                == command.getShutDownVm().getRun()) {
+                    end(vm, EndCause.END_CAUSE_COMMANDED);
+                }
+            }
             case MIGRATE_VM -> {
                 if (world.movesEnd) {
                     end(command.getMigrateVm().getVmId(), EndCause.END_CAUSE_MIGRATED);

@@ -69,6 +69,7 @@ final class Typist implements AutoCloseable {
         this.json = json;
         this.transcript = Files.writeString(transcript, "");
         agents.movesEnd = true;
+        agents.guestsShutDown = true;
         agents.mirrorsCatchUp = true;
         agents.transfers.unattended = true;
         manager = TestManager.start(state(), agents, panel);

@@ -74,7 +74,8 @@ public final class SavedText {
         Properties lines = new Properties() {
             @Override
             public synchronized Object put(Object name, Object value) {
-                return settings.put(trimmed(name.toString()).toLowerCase(Locale.ROOT), unquoted(trimmed(value.toString())));
+                return settings.put(
+                        trimmed(name.toString()).toLowerCase(Locale.ROOT), unquoted(trimmed(value.toString())));
             }
         };
         try {
