@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.LeaseProfile;
 import io.holdfast.core.inventory.VmId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -127,6 +128,19 @@ class SecondLegTest {
         world.run(40_000);
         assertThat(world.database.proofs).isEmpty();
         assertThat(world.runningOn(vm)).isEqualTo(host.id);
+    }
+
+    @Test
+    void aCopyThatTakesTheSilentSlotEndsNoRunThatGrantsCarry() {
+        host.bmcDead = true;
+        host.storageCut = true;
+        world.run(20_000);
+        for (FakeHost observer : List.of(world.at(2), world.at(3))) {
+            observer.readsHang = true;
+            observer.seen.put(host.id, new FakeHost.Seen(2, 1, world.nanos, world.nanos, true, List.of(), false));
+        }
+        host.managementCut = true;
+        assertThat(world.until(20_000, this::runsElsewhere)).isGreaterThan(7400);
     }
 
     @Test

@@ -161,7 +161,9 @@ public final class IsolationProofs {
                     listedAlive = true;
                 }
             }
-            if (seen.observation().generation() > generation && (!listedAlive || parkedOutOfReach(turn, placement))) {
+            if (seen.observation().generation() > generation
+                    && !Grants.mayWrite(turn, placement.host())
+                    && (!listedAlive || parkedOutOfReach(turn, placement))) {
                 return ended(turn, placement, Proof.ProcessEnded.How.NEW_GENERATION);
             }
         }

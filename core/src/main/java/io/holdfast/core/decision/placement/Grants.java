@@ -146,6 +146,14 @@ public final class Grants {
     }
 
     /**
+     * The host may still write by a grant. A later generation in its slot says nothing then: while the slot stands
+     * still under grants, a copy of the machine can take it.
+     */
+    public static boolean mayWrite(StepDraft turn, HostId host) {
+        return within(turn, host, LeaseInForce.of(turn, host).expiryMillis() + graceMillis(turn, host));
+    }
+
+    /**
      * Both legs were still for E at the same time. That each was still for E is not enough: a slot may stand still
      * under grants and then be renewed again, and the observation may be of before that.
      */
