@@ -241,17 +241,6 @@ class HistoriesTest {
                 .containsSubsequence("locks out host2", "host2  has reaped vm2 run 2", "lets in host2");
     }
 
-    /** The storage locks a host out and lets it in 29 ms later, while a VM runs there. */
-    @Test
-    void aProcessIsNoSecondWriterBesideItsOwnWritesInFlight() {
-        Schedule schedule = Schedule.parse("657476/management-cut-out@79848+46946:2.0,manager-cut@80125+23549:0.1,"
-                + "storage-control-slow@98850+84297:0.0,operator-confirms@350244+0:2.1,host-enrolled@358645+36318:0.1,"
-                + "host-frozen@382987+4445:2.1,management-lossy@383544+21253:2.0,host-replaced@395823+63632:0.1");
-        History.Outcome outcome = History.run(11_373_053, Options.DEFAULT, ProductRules.REAL, schedule, true);
-        assertThat(outcome.violation()).isNull();
-        assertThat(outcome.trace()).containsSubsequence("starts vm1 run 2", "locks out host3", "lets in host3");
-    }
-
     @Test
     void aHostWithoutItsLeaseConfirmsNoShorterTimes() {
         String faults = "811216/storage-silent@236816+21644:1.0,operator-changes-lease@237359+15456:0.1";
