@@ -241,6 +241,16 @@ class HistoriesTest {
                 .containsSubsequence("locks out host2", "host2  has reaped vm2 run 2", "lets in host2");
     }
 
+    /** One host loses its carrier in the instant in which the storage stops for all. */
+    @Test
+    void noGuestLeavesForHostsThatHaveStoppedRenewingToo() {
+        Options options = new Options(3, 5, Options.DEFAULT.faults(), History.PATIENT);
+        Schedule schedule = Schedule.parse("100000/storage-unplugged@40000+20000:1.0,storage-stalled@40000+20000:0.0");
+        History.Outcome outcome = History.run(90, options, ProductRules.REAL, schedule, true);
+        assertThat(outcome.violation()).isNull();
+        assertThat(outcome.trace()).contains("host2  starts").doesNotContain("commands StopVm");
+    }
+
     @Test
     void aHostWithoutItsLeaseConfirmsNoShorterTimes() {
         String faults = "811216/storage-silent@236816+21644:1.0,operator-changes-lease@237359+15456:0.1";

@@ -243,7 +243,7 @@ public final class Failures {
             if (other == host) {
                 continue;
             }
-            another |= path.renewed > since + pause() / 2
+            another |= path.renewed > since + pause() / 4
                     && world.now() - path.renewed <= world.profile().lossNanos() + SimAgent.REPORT;
             boolean justBack = path.cameBack > since + pause() && world.now() - path.cameBack < earliest(storageWait());
             if (justBack && remembers(other, path.cameBack - pause()) && record.unheard < path.cameBack + DIALLING) {

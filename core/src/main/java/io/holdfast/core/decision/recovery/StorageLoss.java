@@ -82,7 +82,7 @@ public final class StorageLoss {
                 : turn.now.millisSince(turn.health(host).steadySinceNanos());
         long calmMillis = (turn.nanos() - turn.leases.returnedNanos(lease.datastore())) / MILLI;
         long waitMillis = turn.settings().storageWaitMillis();
-        if (renewing >= failing && cutOff(lease, calmMillis)) {
+        if (renewing >= failing && cutOff(lease, calmMillis) && anotherWentOn(turn, lease)) {
             leave(turn, host, lease.datastore(), Message.SEEN_NO_CARRIER);
         } else if (renewing > 0
                 && lease.legs().two()
@@ -101,6 +101,17 @@ public final class StorageLoss {
         boolean ceph = datastore != null && datastore.location() instanceof Datastore.Location.Ceph;
         return lease.pathsUp() > 0
                 || (ceph && turn.hosts().values().stream().anyMatch(host -> host.leaseSlot() >= SLOTS_PER_CEPH_OBJECT));
+    }
+
+    /** Another host has renewed well after this one's last renewal: the storage has not stopped for all of them. */
+    private static boolean anotherWentOn(StepDraft turn, LeaseStatus lease) {
+        long youngerThan = lease.ageMillis() - 2L * turn.settings().lease().renewMillis();
+        return turn.health.values().stream().anyMatch(other -> {
+            LeaseStatus its = other.reporting() ? other.lease(lease.datastore()) : null;
+            return its != null
+                    && its.renews()
+                    && its.ageMillis() + turn.now.millisSince(other.heardNanos()) < youngerThan;
+        });
     }
 
     /** The host has positive evidence, and no other host has come back since: so no switch is restarting. */
