@@ -122,6 +122,8 @@ function api(path, query, request, response) {
   if (path === "/management") return json(response, management.answer());
   if (path === "/management/switch-over") return json(response, management.change("planned", 400), 202);
   if (path === "/readiness") return json(response, cluster.readiness());
+  if (/^\/clusters\/[^/]+\/shutdown$/.test(path))
+    return json(response, { hostsAwaited: [], vmsRunning: [], vmsToStart: 0 });
   if (path === "/status") return json(response, cluster.status());
   if (path === "/events/stream") return stream(request, query, response);
   if (path === "/vms") return json(response, cluster.vmPage(query));

@@ -1,5 +1,14 @@
 export const readinessEn = {
+  clusterPower: {
+    shutDown: "Shut the cluster down",
+    start: "Start the cluster",
+    effect: "Every virtual machine of {{name}} is shut down. Each starts again when its host has booted.",
+    confirm: "Name of the cluster",
+    stopping: "These virtual machines are still shutting down: {{names}}",
+    down: "No virtual machine runs on these hosts, so you can switch them off: {{names}}",
+  },
   readiness: {
+    supportBundle: "Support bundle",
     show: "Lines",
     open: "Not green",
     allGreen: "Every line is green.",

@@ -1,5 +1,14 @@
 export const readinessZh = {
+  clusterPower: {
+    shutDown: "关闭集群",
+    start: "启动集群",
+    effect: "将关闭 {{name}} 的所有虚拟机。每台虚拟机会在其主机开机后重新启动。",
+    confirm: "集群名称",
+    stopping: "以下虚拟机仍在关机：{{names}}",
+    down: "以下主机上已没有虚拟机在运行，可以关机：{{names}}",
+  },
   readiness: {
+    supportBundle: "支持包",
     show: "检查项",
     open: "未通过",
     allGreen: "全部正常。",

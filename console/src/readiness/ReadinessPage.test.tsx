@@ -1,9 +1,12 @@
 import { fireEvent, screen, within } from "@testing-library/react";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { Schemas } from "../api/client";
 import { show } from "../testing/render";
 import { reference, text } from "../testing/samples";
 import { ReadinessView } from "./ReadinessPage";
+
+// It asks the manager by itself, and has a trial against a real one.
+vi.mock("./ClusterPower", () => ({ ClusterPower: () => null }));
 
 const check = (
   topic: Schemas["ReadinessCheck"]["topic"],

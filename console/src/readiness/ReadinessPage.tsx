@@ -1,14 +1,16 @@
 import { useQuery } from "@tanstack/react-query";
-import { Segmented, Skeleton } from "antd";
+import { Button, Segmented, Skeleton } from "antd";
 import { useState } from "react";
 import "./readiness.css";
-import { client, type Schemas, unwrap } from "../api/client";
+import { Allowed } from "../access/Allowed";
+import { apiBase, client, type Schemas, unwrap } from "../api/client";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Light } from "../model/types";
+import { ClusterPower } from "./ClusterPower";
 import { ReserveButton } from "./ReserveForm";
 
 type Readiness = Schemas["Readiness"];
@@ -66,6 +68,11 @@ export function ReadinessView({ readiness }: { readiness: Readiness }) {
     <div className="page">
       <div className="page-head">
         <h1>{words.t("page.readiness")}</h1>
+        <Allowed to="administrator">
+          <Button download href={`${apiBase}/support-bundle/content`}>
+            {words.t("readiness.supportBundle")}
+          </Button>
+        </Allowed>
         <Segmented
           aria-label={words.t("readiness.show")}
           value={shown}
@@ -121,6 +128,7 @@ function SubjectCard({ subject }: { subject: Subject }) {
           </li>
         ))}
       </ul>
+      {subject.isHost ? null : <ClusterPower cluster={subject.id} name={subject.name} />}
     </section>
   );
 }

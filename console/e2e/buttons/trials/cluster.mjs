@@ -100,3 +100,17 @@ export async function notifications({ person, manager, scene }) {
   await person.press("NotificationsPage DELETE /receivers/{receiver}", remove);
   assert.deepEqual((await manager.get("/receivers")).items, []);
 }
+
+export async function wholeCluster({ person, manager }) {
+  await person.open("/readiness");
+  const link = person.page.locator("a[download]", { hasText: person.text("readiness.supportBundle") });
+  const bundle = await person.page.request.get(await link.evaluate(({ href }) => href), { timeout: 0 });
+  assert.ok((await bundle.body()).includes("default/hosts/host1.txt"), "the bundle has the part of host1");
+
+  await person.button("clusterPower.shutDown").click();
+  await person.fill({ "clusterPower.confirm": "default" });
+  await person.submit("ClusterPower POST /clusters/{cluster}/actions/shutdown");
+  assert.ok((await manager.get(`${cluster}/shutdown`)).hostsAwaited.includes("host1"));
+  await person.press("ClusterPower POST /clusters/{cluster}/actions/start", person.button("clusterPower.start"));
+  assert.deepEqual((await manager.get(`${cluster}/shutdown`)).hostsAwaited, []);
+}
