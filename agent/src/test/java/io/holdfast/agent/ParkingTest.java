@@ -7,6 +7,7 @@ import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
@@ -319,6 +320,8 @@ class ParkingTest {
     void theFirstStartAfterARestartOfTheStorageSucceeds() throws Exception {
         done(Command.newBuilder()
                 .setStopVm(StopVm.newBuilder().setVmId(VM).setRun(run).setForce(true)));
+        done(Command.newBuilder()
+                .setAcknowledgeEnded(AcknowledgeEnded.newBuilder().setVmId(VM).setRun(run)));
         host.command("end-sessions");
         startRun();
     }

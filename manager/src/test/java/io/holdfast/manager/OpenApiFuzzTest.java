@@ -160,8 +160,10 @@ class OpenApiFuzzTest {
             if (answer.status() == 503) {
                 unknown.add(operation.name());
             }
+            // Downloads are audited like changes.
             boolean changes =
-                    !operation.method().equals("GET") && !operation.path().endsWith("/preview");
+                    (!operation.method().equals("GET") || operation.path().endsWith("/content"))
+                            && !operation.path().endsWith("/preview");
             if (answer.status() < 300 && changes) {
                 done.merge(operation.name(), 1, Integer::sum);
             }

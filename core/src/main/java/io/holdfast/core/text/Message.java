@@ -435,7 +435,7 @@ public enum Message implements Wording {
             WARNING,
             "{0} on host {1} is paused on an I/O error. It does not run until its disks work.",
             "主机 {1} 上的 {0} 因 I/O 错误而暂停，磁盘恢复之前无法运行。"),
-    ALARM_OPENID(WARNING, "The OpenID provider refuses Holdfast: {0}", "OpenID 身份提供方拒绝了 Holdfast：{0}"),
+    ALARM_OPENID(WARNING, "The identity provider refuses Holdfast: {0}", "身份提供方拒绝了 Holdfast：{0}"),
     ALARM_RECEIVER(WARNING, "Alarms do not reach {0}: {1}", "告警无法送达 {0}：{1}"),
     ALARM_SECOND_PERSON(
             WARNING,

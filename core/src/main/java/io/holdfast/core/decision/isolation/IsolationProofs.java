@@ -202,15 +202,7 @@ public final class IsolationProofs {
     private static @Nullable Proof leaseExpired(
             StepDraft turn, Placement placement, DatastoreId datastore, LeaseView leases) {
         LeaseProfile lease = LeaseInForce.of(turn, placement.host());
-        long generation = placement.generationOn(datastore);
-        LeaseView.Seen seen = leases.newest().stream()
-                .filter(each -> each.observation().datastore().equals(datastore)
-                        && generation != 0
-                        && each.observation().generation() >= generation
-                        && !each.observer().equals(placement.host())
-                        && Grants.expired(turn, placement.host(), each))
-                .max(Comparator.comparingLong(each -> each.observation().unchangedMillis()))
-                .orElse(null);
+        LeaseView.Seen seen = expiredSlot(turn, placement, datastore, leases);
         boolean watchdog = watchdogCounts(turn, placement.host());
         if (seen == null
                 || !(watchdog || turn.settings().acceptLeaseWithoutWatchdog())
@@ -226,6 +218,19 @@ public final class IsolationProofs {
                 seen.observation().unchangedMillis(),
                 lease.expiryMillis(),
                 watchdog);
+    }
+
+    private static LeaseView.@Nullable Seen expiredSlot(
+            StepDraft turn, Placement placement, DatastoreId datastore, LeaseView leases) {
+        long generation = placement.generationOn(datastore);
+        return leases.newest().stream()
+                .filter(each -> each.observation().datastore().equals(datastore)
+                        && generation != 0
+                        && each.observation().generation() >= generation
+                        && !each.observer().equals(placement.host())
+                        && Grants.expired(turn, placement.host(), each))
+                .max(Comparator.comparingLong(each -> each.observation().unchangedMillis()))
+                .orElse(null);
     }
 
     /** The host's watchdog was armed in its last report, and resets it within W. */

@@ -62,6 +62,12 @@ public final class RunEnds {
         turn.startsSent = turn.startsSent.minus(vm);
         turn.missing = turn.missing.minus(vm);
         turn.planDue = true;
+        tellProven(turn, placement, proofs);
+        follow(turn, placement, cause);
+    }
+
+    private static void tellProven(StepDraft turn, Placement placement, List<Proof> proofs) {
+        VmId vm = placement.vm();
         Recovery recovery = turn.recoveries.get(vm);
         FailoverId failover = recovery == null ? null : recovery.failover();
         FailoverStory.outcome(turn, failover, vm, outcome -> outcome.proven(proofs, turn.wall()));
@@ -74,7 +80,6 @@ public final class RunEnds {
                     String.valueOf(placement.run()),
                     ProofText.of(turn, proofs.getFirst()).asArgument());
         }
-        follow(turn, placement, cause);
     }
 
     private static void follow(StepDraft turn, Placement placement, @Nullable EndCause cause) {
