@@ -49,6 +49,17 @@ class ParkingTest {
     }
 
     @Test
+    void lateHostsAreWaitedForAlsoWhenTheFirstHasAnOlderKeeper() {
+        world.at(2).olderKeeper = true;
+        everythingAwayForAMinute();
+        networks(world.at(2), true);
+        world.run(20_000);
+        networks(host, true);
+        world.run(2000);
+        assertThat(world.runningOn(vm)).isEqualTo(host.id);
+    }
+
+    @Test
     void aHostThatStaysAwayIsNotWaitedForEver() {
         everythingAwayForAMinute();
         host.bmcDead = true;

@@ -69,7 +69,7 @@ public final class CephLockOutTiming {
         Verdict verdict = suspicion(turn, host).verdict();
         LeaseProfile lease = LeaseInForce.of(turn, host);
         return (verdict == Verdict.PARTITIONED || verdict == Verdict.AGENT_DOWN)
-                && leases.stale(Grants.given(turn, host) ? lease.expiryMillis() : lease.lossMillis())
+                && leases.stale(Grants.parks(turn, host) ? lease.expiryMillis() : lease.lossMillis())
                 && !Grants.within(turn, host, lease.expiryMillis())
                 && !Homecoming.awaits(turn, host)
                 && silentAlone(turn, host, leases);

@@ -5,6 +5,7 @@ import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.HostId;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.List;
 public final class Homecoming {
     private static final long MILLI = 1_000_000L;
 
+    private static final long REPORT_AFTER_HELLO_MILLIS = 1000;
+
     private Homecoming() {}
 
     /**
@@ -24,10 +27,17 @@ public final class Homecoming {
      * back.
      */
     public static boolean awaits(StepDraft turn, HostId suspect) {
-        if (!Grants.given(turn, suspect)) {
+        if (!Grants.parks(turn, suspect)) {
             return false;
         }
-        long lastWord = turn.health(suspect).heardNanos();
+        HostHealth health = turn.health(suspect);
+        Suspicion suspicion = health.suspicion();
+        // A Hello during the suspicion is no word of the host's runs, but its report is about to come.
+        long lastWord = suspicion == null ? health.heardNanos() : Math.min(health.heardNanos(), suspicion.sinceNanos());
+        if (health.heardNanos() > lastWord
+                && turn.now.millisSince(health.steadySinceNanos()) < REPORT_AFTER_HELLO_MILLIS) {
+            return true;
+        }
         long first = Long.MAX_VALUE;
         long latest = Long.MIN_VALUE;
         for (HostHealth witness : turn.health.values()) {
@@ -36,7 +46,9 @@ public final class Homecoming {
                 continue;
             }
             long storageBack = storageBack(witness, shared);
-            if ((storageBack <= lastWord && shared.stream().allMatch(LeaseStatus::renews))
+            // An older keeper tells of no pause, so only the gap in its host's reports counts.
+            if ((storageBack <= lastWord
+                            && shared.stream().allMatch(lease -> lease.legs().two() && lease.renews()))
                     || witness.steadySinceNanos() <= lastWord) {
                 return false;
             }
@@ -50,14 +62,13 @@ public final class Homecoming {
                 && turn.nanos() - first < ClusterSettings.MOST_STORAGE_WAITS * waitNanos;
     }
 
-    /** The witness's leases on the suspect's datastores. An older keeper tells of no pause, so it is left out. */
+    /** The witness's leases on the suspect's datastores. */
     private static List<LeaseStatus> shared(StepDraft turn, HostHealth witness, HostId suspect) {
         Report report = witness.reporting() ? witness.report() : null;
         return report == null
                 ? List.of()
                 : report.leases().stream()
-                        .filter(lease -> lease.legs().two()
-                                && turn.host(suspect).datastores().contains(lease.datastore()))
+                        .filter(lease -> turn.host(suspect).datastores().contains(lease.datastore()))
                         .toList();
     }
 

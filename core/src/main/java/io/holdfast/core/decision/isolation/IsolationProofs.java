@@ -181,7 +181,7 @@ public final class IsolationProofs {
         Vm vm = turn.vms().get(placement.vm());
         return vm != null
                 && suspicion != null
-                && Grants.given(turn, host)
+                && Grants.parks(turn, host)
                 && !turn.haPaused()
                 && turn.now.millisSince(suspicion.sinceNanos())
                         >= turn.settings().storageWaitMillis()

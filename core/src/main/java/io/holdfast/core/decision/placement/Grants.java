@@ -110,10 +110,19 @@ public final class Grants {
         return false;
     }
 
-    /** The host gets grants. Its keeper then parks what an older one would kill. */
+    /** The host gets grants. */
     public static boolean given(StepDraft turn, HostId host) {
         HostFacts facts = turn.facts().get(host);
         return facts != null && facts.granted();
+    }
+
+    /** The host's keeper parks. It does so also while an older agent elsewhere keeps it from getting grants. */
+    public static boolean parks(StepDraft turn, HostId host) {
+        Report report = turn.health(host).report();
+        return given(turn, host)
+                || (report != null
+                        && report.leases().stream()
+                                .anyMatch(lease -> lease.legs().two()));
     }
 
     /** The host may have had a grant within so many milliseconds. */

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
@@ -79,7 +80,8 @@ public final class StorageLoss {
         // Without an age, the host can read the datastore and can't begin a generation there.
         long silentMillis = lease.ageMillis() >= 0
                 ? lease.ageMillis()
-                : turn.now.millisSince(turn.health(host).steadySinceNanos());
+                : turn.now.millisSince(
+                        turn.leases.neverHeld().getOrDefault(HostCapacity.key(host, lease.datastore()), turn.nanos()));
         long calmMillis = (turn.nanos() - turn.leases.returnedNanos(lease.datastore())) / MILLI;
         long waitMillis = turn.settings().storageWaitMillis();
         if (renewing >= failing && cutOff(lease, calmMillis) && anotherWentOn(turn, lease)) {
