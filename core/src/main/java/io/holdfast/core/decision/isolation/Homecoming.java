@@ -18,7 +18,8 @@ import java.util.List;
 public final class Homecoming {
     private static final long MILLI = 1_000_000L;
 
-    private static final long REPORT_AFTER_HELLO_MILLIS = 1000;
+    /** A host that has only just been heard again needs so long for its report and its leases. */
+    private static final long ARRIVING_MILLIS = 2000;
 
     private Homecoming() {}
 
@@ -32,12 +33,11 @@ public final class Homecoming {
         }
         HostHealth health = turn.health(suspect);
         Suspicion suspicion = health.suspicion();
-        // A Hello during the suspicion is no word of the host's runs, but its report is about to come.
-        long lastWord = suspicion == null ? health.heardNanos() : Math.min(health.heardNanos(), suspicion.sinceNanos());
-        if (health.heardNanos() > lastWord
-                && turn.now.millisSince(health.steadySinceNanos()) < REPORT_AFTER_HELLO_MILLIS) {
+        if (health.heardNanos() != 0 && turn.now.millisSince(health.steadySinceNanos()) < ARRIVING_MILLIS) {
             return true;
         }
+        // A Hello during the suspicion is no word of the host's runs.
+        long lastWord = suspicion == null ? health.heardNanos() : Math.min(health.heardNanos(), suspicion.sinceNanos());
         long first = Long.MAX_VALUE;
         long latest = Long.MIN_VALUE;
         for (HostHealth witness : turn.health.values()) {
@@ -55,6 +55,10 @@ public final class Homecoming {
             long back = Math.max(storageBack, witness.steadySinceNanos());
             first = Math.min(first, back);
             latest = Math.max(latest, back);
+            // A host that came back later counts also when it is no witness any more.
+            for (LeaseStatus lease : shared) {
+                latest = Math.max(latest, turn.leases.returnedNanos(lease.datastore()));
+            }
         }
         long waitNanos = MILLI * turn.settings().storageWaitMillis();
         return first != Long.MAX_VALUE
