@@ -119,7 +119,11 @@ final class Century {
         long passed = 0;
         long changed = 0;
         long down = down();
-        while (passed < millis && passed - changed < (down == 0 && Quiet.is(world) ? 1000 : CALM_MILLIS)) {
+        // The core waits on purpose before guests leave a host that has lost its storage.
+        long wait = broken(FailureKind.STORAGE_PATH).isEmpty()
+                ? 0
+                : cluster.state().cluster().settings().storageWaitMillis();
+        while (passed < millis && passed - changed < (down == 0 && Quiet.is(world) ? 1000 : CALM_MILLIS + wait)) {
             world.runUntil(world.now() + STEP_MILLIS * 1_000_000);
             passed += STEP_MILLIS;
             sum += down * STEP_MILLIS;
