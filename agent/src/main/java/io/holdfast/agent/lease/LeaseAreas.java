@@ -16,7 +16,8 @@ public interface LeaseAreas {
         return (datastore, times) -> switch (datastore.getLocationCase()) {
             case ISCSI -> {
                 // A dead session must be given up soon enough to reach the array's other controller before F.
-                int seconds = Math.clamp(times.lossNanos() / 2_000_000_000L, 1, 5);
+                // A busy array may take more than a second for a flushed write, though.
+                int seconds = Math.clamp(times.lossNanos() / 2_000_000_000L, 2, 5);
                 yield new IscsiLeaseArea(datastore.getIscsi(), InitiatorName.of(hostId), seconds);
             }
             case CEPH ->
