@@ -14,7 +14,9 @@ import io.holdfast.agent.lease.LeaseAreas;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.libvirt.LibVirtConnection;
 import io.holdfast.agent.libvirt.LibVirtMirrors;
+import io.holdfast.agent.libvirt.LibVirtTuning;
 import io.holdfast.agent.link.CommandDesk;
+import io.holdfast.agent.link.HardwareLook;
 import io.holdfast.agent.link.ManagementInterfaces;
 import io.holdfast.agent.link.ManagerChannels;
 import io.holdfast.agent.link.ManagerLink;
@@ -29,6 +31,7 @@ import io.holdfast.agent.link.StateDisk;
 import io.holdfast.agent.link.SupportReport;
 import io.holdfast.agent.link.VmCopies;
 import io.holdfast.agent.network.Switches;
+import io.holdfast.agent.qualify.Measurements;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.BootRecord;
 import io.holdfast.agent.state.EpochMemory;
@@ -36,6 +39,7 @@ import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.agent.state.ManagerMemory;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.StatusBoard;
+import io.holdfast.agent.state.WatchdogTrialFiles;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.storage.ceph.CephCommands;
 import io.holdfast.agent.storage.drivers.Drivers;
@@ -69,14 +73,15 @@ import io.holdfast.agent.vm.live.Devices;
 import io.holdfast.agent.vm.live.DiskMirrors;
 import io.holdfast.agent.vm.live.GuestFactsWatch;
 import io.holdfast.agent.vm.live.LiveSnapshots;
+import io.holdfast.agent.vm.live.LiveTuning;
 import io.holdfast.agent.vm.live.ThinDisks;
 import io.holdfast.agent.vm.migration.MigrationSource;
 import io.holdfast.agent.vm.migration.MigrationTarget;
+import io.holdfast.agent.vm.tuning.HugePages;
 import io.holdfast.agent.volume.DiskExaminer;
 import io.holdfast.agent.volume.DiskInspection;
 import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.AgentMessage;
-import io.holdfast.protocol.agent.Arbiter;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Grant;
@@ -88,6 +93,7 @@ import io.holdfast.protocol.lease.MailboxRecord;
 import io.holdfast.protocol.lease.PlaneView;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -138,6 +144,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final LiveSnapshots snapshots;
     private final BackupJobs backups;
     private final Devices devices;
+    private final LiveTuning tuning;
+
     private final GuestFactsWatch guests;
     private final UsageMeter liveUsage;
     private final DiskMirrors mirrors;
@@ -145,6 +153,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final Switches switches;
     private final MigrationTarget target;
     private final MigrationSource source;
+    private final Measurements measurements;
     private final Mailbox mailbox;
     private final VmCopies copies;
     private final KeeperView keeper;
@@ -158,8 +167,10 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final VolumeFiles volumes;
     private final DatastoreSpace space;
     private final StateDisk stateDisk;
+    private final HardwareLook hardware;
     private final Uploads uploads;
     private final ArbiterKeeper arbiter;
+    private final LeaderWord leaderWord;
     private final CommandDesk desk;
     private final ManagerLinks links;
     private final Reporter reporter;
@@ -177,6 +188,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 configuration.certificateAuthority(), configuration.certificate(), configuration.key());
         Files.createDirectories(configuration.stateDirectory());
         Files.createDirectories(configuration.runDirectory());
+        HugePages pages = new HugePages(configuration.runDirectory());
+        hardware = new HardwareLook(Path.of("/sys"), LibC::bootNanos, Workers.bounded("hardware", 1), pages::raised);
         boot = BootRecord.read(configuration.bootIdFile(), configuration.runDirectory());
         StatusBoard board = new StatusBoard(configuration.runDirectory(), configuration.hostId(), boot.bootId());
         board.claimForAgent();
@@ -222,6 +235,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 adoption,
                 ends,
                 new RunFirmware.Registry(),
+                pages,
                 this::environment,
                 this::changed);
         vms = new VmCommands(parts);
@@ -242,6 +256,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 configuration.runDirectory(),
                 configuration.stateDirectory());
         devices = new Devices(parts);
+        tuning = new LiveTuning(parts, new LibVirtTuning(hypervisor));
         guests = new GuestFactsWatch(localRuns, hypervisor, heartbeats::answers);
         liveUsage = new UsageMeter(localRuns, configuration.libvirtUri());
         thinDisks = new ThinDisks(parts, Workers.bounded("thin", ThinDisks.WORKERS));
@@ -257,8 +272,13 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 migrations,
                 welcomes::networksByBridge,
                 migrationWorkers,
-                kvm || configuration.migrationLiveEmulated(),
+                new MigrationSource.OldQemu(
+                        kvm || configuration.migrationLiveEmulated(), configuration.migrationStreamsAlways()),
                 backups::giveWayToMove);
+        measurements = new Measurements(
+                parts,
+                new WatchdogTrialFiles(configuration.stateDirectory(), configuration.runDirectory()),
+                migrations);
         copies = new VmCopies(configuration.runDirectory().resolve("vms"), localRuns);
         mailbox = new Mailbox(epochs, welcomes, this::memory, vms, mailWorkers, this::changed);
         datastores = new DatastoreCommands(configuration.hostId(), leases, areas, drivers, welcomes::last);
@@ -273,7 +293,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         mirrors = new DiskMirrors(
                 parts, new LibVirtMirrors(hypervisor), volumes::makeTarget, configuration.runDirectory());
         slots = new SlotReports(welcomes::last);
-        space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), drivers, Workers.bounded("space", 4));
+        space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), drivers, Workers.bounded("space", 64));
         stateDisk = new StateDisk(configuration.stateDirectory(), Workers.bounded("state-disk", 1));
         uploads = new Uploads(
                 volumes,
@@ -289,9 +309,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 configuration.hostId(),
                 LibC::bootNanos,
                 this::changed);
-        if (welcomes.last().hasArbiter()) {
-            arbiter.remember(welcomes.last().getArbiter());
-        }
+        leaderWord = new LeaderWord(welcomes, arbiter, leases, this::tellKeeper);
         desk = new CommandDesk(epochs, this::work);
     }
 
@@ -396,33 +414,10 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 return;
             }
             admitted = true;
-            configured(welcome);
+            leaderWord.take(welcome);
             links.welcomedByLeader(welcome, from);
         } catch (IOException e) {
             LOG.error("a Welcome can't be stored and is ignored: {}", e.getMessage());
-        }
-    }
-
-    /**
-     * Of the leader. One that says nothing of the arbiter, or what a later one has said otherwise already, leaves what
-     * is known of that.
-     */
-    private synchronized void configured(Welcome welcome) throws IOException {
-        Arbiter told =
-                welcome.getArbiter().toBuilder().setEpoch(welcome.getEpoch()).build();
-        boolean later = welcome.hasArbiter() && arbiter.accepts(told);
-        Welcome.Builder kept = welcome.toBuilder().clearArbiter().clearCommit();
-        if (later) {
-            kept.setArbiter(told);
-        } else if (welcomes.last().hasArbiter()) {
-            kept.setArbiter(welcomes.last().getArbiter());
-        }
-        if (welcomes.store(kept.build())) {
-            tellKeeper();
-            leases.configure(welcomes.last());
-        }
-        if (later) {
-            arbiter.told(told);
         }
     }
 
@@ -468,6 +463,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case READ_VM_COPY -> new CommandDesk.Work(probeWorkers, copies::read);
             case SUPPORT_REPORT -> new CommandDesk.Work(diskWorkers, SupportReport::collect);
             case MEASURE_USAGE -> new CommandDesk.Work(diskWorkers, liveUsage::live);
+            case MEASURE -> new CommandDesk.Work(probeWorkers, measurements::carryOut);
             case PROBE_PEER -> new CommandDesk.Work(probeWorkers, PeerProbe::ask);
             case WRITE_MAILBOX -> new CommandDesk.Work(mailWorkers, datastores::writeMailbox);
             case PROBE_DATASTORE -> new CommandDesk.Work(storageWorkers, datastores::probe);
@@ -479,36 +475,22 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 new CommandDesk.Work(
                         command.getInspectDisk().getMeasure() ? diskWorkers : storageWorkers, disks::inspect);
             case EXAMINE_DISK, MARK_REPLACED -> new CommandDesk.Work(storageWorkers, examiner::carryOut);
-            case PREPARE_INCOMING, MIGRATE_VM, RESUME_VM, CANCEL_MIGRATION ->
-                configuration.migrationAddress().isEmpty()
-                        ? new CommandDesk.Work(Runnable::run, Results::migrationIsOff)
-                        : migrationWork(command);
+            case PREPARE_INCOMING -> migrations.work(vmWorkers, target::prepare);
+            case MIGRATE_VM -> migrations.work(migrationWorkers, source::migrate);
+            case RESUME_VM -> migrations.work(vmWorkers, target::resume);
+            case CANCEL_MIGRATION -> migrations.work(endWorkers, source::cancel);
             case CREATE_VOLUME, MAKE_SEED -> new CommandDesk.Work(storageWorkers, volumes::create);
             case DELETE_VOLUME -> new CommandDesk.Work(storageWorkers, volumes::delete);
             case CHANGE_SWITCH -> new CommandDesk.Work(diskWorkers, switches::carryOut);
             case CHANGE_DISC -> new CommandDesk.Work(vmWorkers, vms::changeDisc);
             case WORK_ON_DISKS -> new CommandDesk.Work(diskWorkers, vms::workOnDisks);
             case SNAPSHOT_RUN, GROW_DISK -> new CommandDesk.Work(diskWorkers, snapshots::carryOut);
+            case TUNE_VM -> new CommandDesk.Work(diskWorkers, tuning::carryOut);
             case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
             case OPEN_SCREEN, RECEIVE_VOLUME, SEND_VOLUME, COPY_VOLUME, CONVERT_GUEST, BACKUP_WORK, KIND_NOT_SET ->
-                new CommandDesk.Work(
-                        Runnable::run,
-                        c -> Results.refused(
-                                c.getOperationId(),
-                                "unknown-command",
-                                "this agent doesn't know the command; upgrade it"));
-        };
-    }
-
-    private CommandDesk.Work migrationWork(Command command) {
-        return switch (command.getKindCase()) {
-            case PREPARE_INCOMING -> new CommandDesk.Work(vmWorkers, target::prepare);
-            case MIGRATE_VM -> new CommandDesk.Work(migrationWorkers, source::migrate);
-            case RESUME_VM -> new CommandDesk.Work(vmWorkers, target::resume);
-            case CANCEL_MIGRATION -> new CommandDesk.Work(endWorkers, source::cancel);
-            default -> throw new IllegalArgumentException("not about a migration: " + command.getKindCase());
+                new CommandDesk.Work(Runnable::run, Results::unknownCommand);
         };
     }
 
@@ -583,6 +565,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         tellKeeper();
         vms.addHardware(report);
         stateDisk.addTo(report);
+        hardware.addTo(report);
         ReportContent.addLeases(report, leases, space, slots);
         ReportContent.addVms(report, localRuns, leases, journal, heartbeats, ioErrors, thinDisks);
         source.addProgress(report);

@@ -20,6 +20,7 @@ public record AgentConfiguration(
         String probeAddress,
         String migrationAddress,
         boolean migrationLiveEmulated,
+        boolean migrationStreamsAlways,
         String libvirtUri,
         String watchdogPath,
         String watchdogIdentity,
@@ -37,6 +38,7 @@ public record AgentConfiguration(
     static final String PROBE_ADDRESS = "probe.address";
     static final String MIGRATION_ADDRESS = "migration.address";
     static final String MIGRATION_LIVE_EMULATED = "migration.live.emulated";
+    static final String MIGRATION_STREAMS_ALWAYS = "migration.streams.always";
     static final String LIBVIRT_URI = "libvirt.uri";
     static final String WATCHDOG_PATH = "watchdog.path";
     static final String WATCHDOG_IDENTITY = "watchdog.identity";
@@ -71,6 +73,7 @@ public record AgentConfiguration(
                 keys.address(PROBE_ADDRESS, "0.0.0.0:7420"),
                 keys.addressOrNone(MIGRATION_ADDRESS, "0.0.0.0:7421"),
                 keys.flag(MIGRATION_LIVE_EMULATED, false),
+                keys.flag(MIGRATION_STREAMS_ALWAYS, false),
                 keys.uri(LIBVIRT_URI, "qemu:///system"),
                 keys.fileOrNone(WATCHDOG_PATH, "/dev/watchdog"),
                 keys.take(WATCHDOG_IDENTITY, ""),
@@ -95,6 +98,7 @@ public record AgentConfiguration(
         properties.setProperty(PROBE_ADDRESS, probeAddress);
         properties.setProperty(MIGRATION_ADDRESS, migrationAddress);
         properties.setProperty(MIGRATION_LIVE_EMULATED, Boolean.toString(migrationLiveEmulated));
+        properties.setProperty(MIGRATION_STREAMS_ALWAYS, Boolean.toString(migrationStreamsAlways));
         properties.setProperty(LIBVIRT_URI, libvirtUri);
         properties.setProperty(WATCHDOG_PATH, watchdogPath);
         if (!watchdogIdentity.isEmpty()) {

@@ -35,6 +35,7 @@ final class Greeting {
                             .setKnowsHardware(true)
                             .setKnowsDiskWork(true)
                             .setKnowsThinSan(true)
+                            .setKnowsTuning(true)
                             .setKnowsFirmwareVolumes(true)
                             .setKnowsGuestDevices(true))
                     .build();

@@ -1,29 +1,37 @@
 package io.holdfast.agent;
 
 import io.grpc.ChannelCredentials;
+import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.link.OwnCertificate;
 import io.holdfast.agent.link.PeerClient;
 import io.holdfast.agent.link.PeerProbe;
 import io.holdfast.agent.link.PeerServer;
+import io.holdfast.agent.qualify.Measurements;
+import io.holdfast.agent.result.Results;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.migration.MigrationTarget;
 import io.holdfast.agent.vm.migration.PeerTunnels;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** This host's end of live moves: it listens for other hosts, and dials them once it does. */
-final class MigrationPort implements PeerTunnels {
+final class MigrationPort implements PeerTunnels, Measurements.Way {
     /** Of qemu:///system. */
     private static final Path LIBVIRT_SOCKET = Path.of("/run/libvirt/libvirt-sock");
 
     private final AgentConfiguration configuration;
     private final OwnCertificate certificate;
     private final ExecutorService workers = Workers.bounded("peer", 8);
-    private volatile @Nullable PeerTunnels tunnels;
+    private volatile @Nullable PeerClient tunnels;
+    private volatile @Nullable PeerServer listening;
 
     MigrationPort(AgentConfiguration configuration, OwnCertificate certificate) {
         this.configuration = configuration;
@@ -42,16 +50,36 @@ final class MigrationPort implements PeerTunnels {
                             + "; correct migration.address",
                     e);
         }
+        listening = server;
         tunnels = new PeerClient(own, certificate, address.getPort(), configuration.runDirectory(), workers);
     }
 
     @Override
-    public Tunnel open(String hostId, String address, String vmId, long targetRun)
-            throws IOException, InterruptedException {
-        PeerTunnels open = tunnels;
-        if (open == null) {
+    public Tunnel open(Route route, String vmId, long targetRun) throws IOException, InterruptedException {
+        return on(tunnels).open(route, vmId, targetRun);
+    }
+
+    @Override
+    public long bytesPerSecond(Route route) throws IOException, InterruptedException {
+        return on(tunnels).bytesPerSecond(route);
+    }
+
+    @Override
+    public void takeBytesFrom(String hostId) throws IOException {
+        on(listening).takeBytesFrom(hostId);
+    }
+
+    private static <T> T on(@Nullable T part) throws IOException {
+        if (part == null) {
             throw new IOException("live migration is off on this host; set migration.address in agent.properties");
         }
-        return open.open(hostId, address, vmId, targetRun);
+        return part;
+    }
+
+    /** A step of a live move, or its refusal where moves are off. */
+    CommandDesk.Work work(Executor executor, Function<Command, CommandResult> step) {
+        return configuration.migrationAddress().isEmpty()
+                ? new CommandDesk.Work(Runnable::run, Results::migrationIsOff)
+                : new CommandDesk.Work(executor, step);
     }
 }

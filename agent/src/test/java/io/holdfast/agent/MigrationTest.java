@@ -122,6 +122,7 @@ class MigrationTest {
     private GuestWatch guest;
     private long run;
     private long mebibytes = 32;
+    private int streams = 4;
 
     @BeforeAll
     void start() throws Exception {
@@ -150,7 +151,8 @@ class MigrationTest {
                         directory.resolve("a" + number), authority, "host-" + number, 7443, host.enter())
                 .with("migration.address", "0.0.0.0:7421")
                 // As with KVM: the guest runs, and its migration doesn't end, until a test breaks it off.
-                .with("migration.live.emulated", "true");
+                .with("migration.live.emulated", "true")
+                .with("migration.streams.always", "true");
         if (number == 2) {
             agent.with("tls.certificate", authority.file("host-2.pem").toString())
                     .with("tls.key", authority.file("host-2.key").toString());
@@ -191,6 +193,7 @@ class MigrationTest {
             assertThat(side.host().qemu()).isEmpty();
         }
         mebibytes = 32;
+        streams = 4;
         run += 10; // Past the target's run, also after a test that has failed.
     }
 
@@ -277,6 +280,7 @@ class MigrationTest {
                         .setTargetRun(run + 1)
                         .setTargetHostId(target.id())
                         .setTargetAddress(target.address())
+                        .setStreams(streams)
                         .addGenerations(LeaseGeneration.newBuilder()
                                 .setDatastoreId("san-1")
                                 .setGeneration(source.generation())));
@@ -358,10 +362,15 @@ class MigrationTest {
         guest.longestGapMillis();
 
         long begun = System.nanoTime();
-        CommandResult moved = one.ask(migrate(one, two));
+        Command.Builder astray = migrate(one, two);
+        // The storage server answers there, and no agent.
+        astray.getMigrateVmBuilder().setTargetAddress("10.99.2.2").setFallbackAddress(two.address());
+        CommandResult moved = one.ask(astray);
         long took = (System.nanoTime() - begun) / 1_000_000;
         assertThat(moved.getOutcome()).as(moved.getMessage()).isEqualTo(Outcome.DONE);
         assertThat(moved.getNothingRunning()).isTrue();
+        assertThat(moved.getReasonCode()).isEqualTo("fell-back");
+        assertThat(one.agent().log()).contains("leaves in 4 stream");
         assertThat(one.awaitState(run, VmState.VM_ENDED).getEndCause()).isEqualTo(EndCause.END_CAUSE_MIGRATED);
         assertThat(one.host().qemu()).isEmpty();
         assertThat(two.host().qemu()).hasSize(1);
@@ -483,6 +492,7 @@ class MigrationTest {
     @Test
     @Order(5)
     void aSourceWhoseAgentIsKilledMidwayKeepsTheGuestAndTheHandOverIsNotTriedAgain() throws Exception {
+        streams = 1; // With more, a QEMU before 9 may hang here.
         beginEndless();
         one.restartAgent();
         one.awaitState(run, VmState.VM_RUNNING);
@@ -538,9 +548,7 @@ class MigrationTest {
                 .run(
                         "sh",
                         "-c",
-                        // The agent may kill the process that the shell waits for. Dash tells of that where the
-                        // command's
-                        // own errors go, unless a subshell has redirected them.
+                        // Dash tells of a killed child where its errors go, unless a subshell has redirected them.
                         "exec 3>&2 2>/dev/null; (exec qemu-system-x86_64 -name guest=stray -uuid " + VM
                                 + " -machine pc -m 16 -display none -S -incoming defer"
                                 + " -fw_cfg 'name=opt/io.holdfast/placement,string=host-2 " + VM + " " + (run + 7)

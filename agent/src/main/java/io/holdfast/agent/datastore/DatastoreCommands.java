@@ -6,6 +6,7 @@ import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.LeaseAreas;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.storage.san.VolumeGroups;
 import io.holdfast.protocol.agent.Command;
@@ -57,6 +58,14 @@ public final class DatastoreCommands {
         ProbeDatastore probe = command.getProbeDatastore();
         LeaseProfile profile = welcome.get().getLease();
         try (LeaseArea area = areas.open(probe.getDatastore(), Leases.times(profile))) {
+            StorageDriver driver = drivers.leased(probe.getDatastore());
+            driver.reach();
+            // A datastore in use gets an alarm instead, and its settings can still be changed.
+            if (welcome.get().getDatastoresList().stream()
+                    .noneMatch(known ->
+                            known.getDatastoreId().equals(probe.getDatastore().getDatastoreId()))) {
+                driver.requireFit();
+            }
             if (probe.getInitialise()) {
                 Optional<String> refusal = layOut(area, probe.getDatastore(), profile);
                 if (refusal.isPresent()) {

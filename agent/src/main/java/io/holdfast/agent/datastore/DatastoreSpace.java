@@ -3,11 +3,13 @@ package io.holdfast.agent.datastore;
 import io.holdfast.agent.rule.GuestLatency;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.storage.directory.NfsChecks;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Mount;
 import io.holdfast.agent.system.StorageLinks;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.NfsMount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -46,6 +48,8 @@ public final class DatastoreSpace {
     /** Of shared paths, as of the last time that they answered. */
     private final Map<String, Mount> mounts = new ConcurrentHashMap<>();
 
+    private final Map<String, NfsMount> nfs = new ConcurrentHashMap<>();
+
     /** @param readers with a thread for each of some datastores */
     public DatastoreSpace(Supplier<Collection<Datastore>> datastores, Drivers drivers, Executor readers) {
         this.drivers = drivers;
@@ -55,6 +59,7 @@ public final class DatastoreSpace {
 
     /** Has them read again when it is time; called with every report, and never waits. */
     public void look() {
+        drivers.mounts().look(datastores.get());
         datastores.get().forEach(datastore -> drivers.leased(datastore).look());
         if (lastLook != 0 && System.nanoTime() - lastLook < PERIOD_NANOS) {
             return;
@@ -72,7 +77,11 @@ public final class DatastoreSpace {
             StorageDriver driver = drivers.leased(datastore);
             Path directory = driver.directory().orElse(null);
             if (directory != null) {
-                Mount.of(directory).ifPresent(mount -> mounts.put(datastore.getDatastoreId(), mount));
+                for (Mount mount : Mount.of(directory).stream().toList()) {
+                    mounts.put(datastore.getDatastoreId(), mount);
+                    NfsMount described = NfsChecks.describe(mount).orElse(null);
+                    nfs.compute(datastore.getDatastoreId(), (_, _) -> described);
+                }
             }
             if (driver.bareMountPoint()) {
                 return; // It has the room of this host's own disk.
@@ -96,8 +105,12 @@ public final class DatastoreSpace {
         status.setSlow(status.getSlow() || latency.slow(status.getDatastoreId()));
         datastores.get().stream()
                 .filter(datastore -> datastore.getDatastoreId().equals(status.getDatastoreId()))
-                .forEach(datastore ->
-                        status.addAllPaths(drivers.leased(datastore).paths()));
+                .map(drivers::leased)
+                .forEach(driver -> driver.addTo(status.addAllPaths(driver.paths())));
+        NfsMount described = nfs.get(status.getDatastoreId());
+        if (described != null) {
+            status.setNfs(described);
+        }
         if (status.getAgeMillis() >= OVERDUE_MILLIS) {
             status.setNoCarrier(datastores.get().stream()
                     .filter(datastore -> datastore.getDatastoreId().equals(status.getDatastoreId()))

@@ -38,6 +38,7 @@ record StorageCommands(
         Datastore datastore = asked.getDatastore();
         StorageAnswer.Builder answer = StorageAnswer.newBuilder();
         try (LeaseArea area = areas.open(datastore, Leases.times(welcome.get().getLease()))) {
+            drivers.leased(datastore).reach();
             switch (asked.getKindCase()) {
                 case LOOK -> answer.mergeFrom(look(area, datastore));
                 case TAKE_BACK -> takeBack(area, datastore);

@@ -56,6 +56,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final Parking parking;
     private final SelfFence fence;
     private final WatchdogFeeder feeder;
+    private final WatchdogTrial trial;
     private final List<Thread> threads = new ArrayList<>();
     private volatile Welcome welcome;
     private volatile boolean started;
@@ -83,6 +84,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                 () -> former.fenced() && fence.uncovered().isEmpty(),
                 () -> watchdog.path().isEmpty() ? 0 : welcome.getLease().getWatchdogMillis(),
                 host.bootNanos());
+        trial = new WatchdogTrial(host, watchdog, feeder, () -> runs.all().isEmpty(), this::changed);
     }
 
     /** Returns when everything runs. */
@@ -99,11 +101,13 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         daemon("self-fence", fence);
         daemon("watchdog", feeder);
         daemon("vm-search", runs);
+        daemon("former-trial", trial::disownFormer);
         daemon("agent", () -> {
             while (!stopping) {
                 followAgent();
                 runs.settle();
                 preventOrphans();
+                trial.look();
                 LockSupport.parkNanos(FOLLOW_NANOS);
             }
         });
@@ -180,6 +184,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         } else {
             LOG.warn("stopping while VMs run; they are lost unless a lease keeper starts within seconds");
         }
+        trial.awaitEnd();
         leases.close();
         watch.stop();
         threads.forEach(Thread::interrupt);
@@ -190,7 +195,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         if (started) {
             KeeperStatus.Builder status = KeeperStatus.newBuilder()
                     .setWrittenNanos(host.bootNanos().getAsLong())
-                    .setStopping(stopping)
+                    .setStopping(stopping || trial.underWay())
                     .addAllKilled(fence.killed())
                     .addAllFrozen(parking.list())
                     .addAllHarmless(runs.harmless())

@@ -5,6 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,8 @@ public final class WatchdogFeeder implements Runnable {
     private final LongSupplier bootNanos;
     private volatile boolean stopped;
     private boolean withheld;
+    private long fedNanos;
+    private @Nullable BooleanSupplier starving;
 
     /** {@code timeoutMillis}: W of the lease profile, 0 while none is known; until then the watchdog isn't armed. */
     public WatchdogFeeder(
@@ -52,6 +55,10 @@ public final class WatchdogFeeder implements Runnable {
         if (stopped || timeout == 0) {
             return;
         }
+        if (starving != null && starving.getAsBoolean()) {
+            return;
+        }
+        starving = null;
         long decided;
         do {
             decided = bootNanos.getAsLong();
@@ -65,7 +72,24 @@ public final class WatchdogFeeder implements Runnable {
             }
         } while (bootNanos.getAsLong() - decided > STALE_NANOS);
         withheld = false;
+        fedNanos = decided;
         device.feed(timeout);
+    }
+
+    /** Feeds a last time, and not again until this is false once. Gives the instant of the last food. */
+    synchronized long starveWhile(BooleanSupplier condition) {
+        feed();
+        starving = condition;
+        return fedNanos;
+    }
+
+    synchronized boolean starving() {
+        return starving != null && !stopped;
+    }
+
+    synchronized void endStarving() {
+        starving = null;
+        feed();
     }
 
     /** Stops feeding; the watchdog stays armed. */

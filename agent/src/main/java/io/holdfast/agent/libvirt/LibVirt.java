@@ -35,6 +35,9 @@ final class LibVirt {
     /** The guest runs while its memory is copied, slowed until that converges. */
     static final int MIGRATE_LIVE_FLAGS = 1 | 1 << 13;
 
+    static final int MIGRATE_PARALLEL = 1 << 17;
+
+    static final String MIGRATE_STREAMS = "parallel.connections";
     static final String MIGRATE_DEFINITION = "destination_xml";
     static final String MIGRATE_NAME = "destination_name";
     static final String MIGRATE_MEMORY = "migrate_uri";
@@ -84,6 +87,7 @@ final class LibVirt {
     static final MethodHandle LIMIT_LAST_COPY = integer("virDomainMigrateSetMaxDowntime", ADDRESS, JAVA_LONG, JAVA_INT);
     static final MethodHandle ADD_STRING =
             integer("virTypedParamsAddString", ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS);
+    static final MethodHandle ADD_INT = integer("virTypedParamsAddInt", ADDRESS, ADDRESS, ADDRESS, ADDRESS, JAVA_INT);
     static final MethodHandle FREE_PARAMETERS =
             Foreign.handle(LIBRARY, "virTypedParamsFree", FunctionDescriptor.ofVoid(ADDRESS, JAVA_INT));
     static final MethodHandle ABORT_JOB = integer("virDomainAbortJob", ADDRESS);

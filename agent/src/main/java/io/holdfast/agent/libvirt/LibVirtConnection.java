@@ -327,9 +327,12 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
     }
 
     @Override
-    public void migrate(String uuid, String destination, String memory, String name, String definition, boolean live)
+    public void migrate(
+            String uuid, String destination, String memory, String name, String definition, boolean live, int streams)
             throws Failure {
-        int flags = LibVirt.MIGRATE_FLAGS | (live ? LibVirt.MIGRATE_LIVE_FLAGS : 0);
+        int flags = LibVirt.MIGRATE_FLAGS
+                | (live ? LibVirt.MIGRATE_LIVE_FLAGS : 0)
+                | (streams > 1 ? LibVirt.MIGRATE_PARALLEL : 0);
         Map<String, String> wishes = Map.of(
                 LibVirt.MIGRATE_NAME,
                 name,
@@ -353,6 +356,13 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
                             arena.allocateFrom(wish.getKey()),
                             arena.allocateFrom(wish.getValue()));
                     check(added, "take " + wish.getKey(), borrowed);
+                }
+                if (streams > 1) {
+                    MemorySegment key = arena.allocateFrom(LibVirt.MIGRATE_STREAMS);
+                    check(
+                            (int) LibVirt.ADD_INT.invokeExact(parameters, count, room, key, streams),
+                            "take streams",
+                            borrowed);
                 }
                 check(
                         (int) LibVirt.MIGRATE.invokeExact(

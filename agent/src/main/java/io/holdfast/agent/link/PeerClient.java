@@ -3,6 +3,7 @@ package io.holdfast.agent.link;
 import io.grpc.ChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
@@ -10,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.holdfast.agent.system.GnuTls;
 import io.holdfast.agent.vm.migration.MigrationXml;
 import io.holdfast.agent.vm.migration.PeerTunnels;
 import io.holdfast.protocol.peer.Accepted;
@@ -34,7 +36,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,6 +53,7 @@ public final class PeerClient implements PeerTunnels {
     private static final int AHEAD_BYTES = 1 << 20;
 
     private static final int ACCEPT_SECONDS = 20;
+    private static final long MEASURE_NANOS = 3_000_000_000L;
 
     private final ChannelCredentials credentials;
     private final OwnCertificate certificate;
@@ -71,11 +73,9 @@ public final class PeerClient implements PeerTunnels {
         this.executor = executor;
     }
 
-    @Override
-    public Tunnel open(String hostId, String address, String vmId, long targetRun)
-            throws IOException, InterruptedException {
-        ManagedChannel channel = NettyChannelBuilder.forAddress(address, port, credentials)
-                .overrideAuthority(PeerIdentity.name(hostId))
+    private ManagedChannel channel(Route route) {
+        return NettyChannelBuilder.forAddress(route.address(), port, credentials)
+                .overrideAuthority(PeerIdentity.name(route.hostId()))
                 .eventLoopGroup(loop)
                 .channelType(EpollSocketChannel.class)
                 .executor(executor)
@@ -87,32 +87,42 @@ public final class PeerClient implements PeerTunnels {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .disableRetry()
                 .build();
+    }
+
+    @Override
+    public Tunnel open(Route route, String vmId, long targetRun) throws IOException, InterruptedException {
+        String hostId = route.hostId();
+        String address = route.address();
+        ManagedChannel channel = channel(route);
         Opening opening =
                 Opening.newBuilder().setVmId(vmId).setTargetRun(targetRun).build();
         Call control = new Call();
         Way way = new Way(channel, control, MemoryWay.of(vmId, targetRun));
         try {
             AgentPeerGrpc.newStub(channel).hypervisor(control);
-            Accepted accepted = control.open(
-                    opening.toBuilder().setMemoryPort(way.line.reservePort()).build());
-            boolean ownLine = accepted.getMemoryLine() && dial(way.line, hostId, address);
-            way.listen(directory.resolve("migration-" + sockets.incrementAndGet() + ".sock"), opening, ownLine);
+            int streams = Math.min(route.streams(), MemoryLines.MOST_STREAMS);
+            List<Integer> ports = way.lines.reserve(streams > 1 ? 1 + streams : 1);
+            Accepted accepted = control.open(opening.toBuilder()
+                    .setMemoryPort(ports.getFirst())
+                    .addAllStreamPorts(ports.subList(1, ports.size()))
+                    .build());
+            int offered = !accepted.getMemoryLine() ? 0 : accepted.getStreamLines() ? ports.size() : 1;
+            int lines = dial(way.lines, offered, route);
+            way.listen(directory.resolve("migration-" + sockets.incrementAndGet() + ".sock"), opening, lines);
             way.destination = new MigrationXml.Destination(
                     hostId,
                     accepted.getInitiator(),
                     accepted.getEmulator(),
                     accepted.getBridgesMap(),
-                    accepted.getDatastoresList());
+                    accepted.getDatastoresList(),
+                    accepted.getHugePages());
             return way;
         } catch (ExecutionException e) {
             way.close();
-            throw new IOException(
-                    "host " + hostId + " at " + address + ":" + port + " doesn't take it: "
-                            + Status.fromThrowable(e.getCause()).getDescription(),
-                    e);
+            throw notTaken(route, Status.fromThrowable(e.getCause()), e);
         } catch (TimeoutException e) {
             way.close();
-            throw new IOException(
+            throw new Unreachable(
                     "host " + hostId + " doesn't answer at " + address + ":" + port + "; open its migration port", e);
         } catch (IOException | InterruptedException | RuntimeException e) {
             way.close();
@@ -120,15 +130,51 @@ public final class PeerClient implements PeerTunnels {
         }
     }
 
-    /** False: the memory must take the slow way through gRPC. */
-    private boolean dial(MemoryLine line, String hostId, String address) {
+    private IOException notTaken(Route route, Status status, Exception cause) {
+        String text = "host " + route.hostId() + " at " + route.address() + ":" + port + " doesn't take it: "
+                + status.getDescription()
+                + (status.getCause() == null ? "" : ": " + status.getCause().getMessage());
+        return status.getCode() == Status.Code.FAILED_PRECONDITION
+                ? new IOException(text, cause)
+                : new Unreachable(text, cause);
+    }
+
+    /** Gives how many lines stand: all, the first alone, or none. Then the memory takes the slow way through gRPC. */
+    private int dial(MemoryLines lines, int offered, Route route) {
+        int standing = 0;
         try {
-            line.dial(new InetSocketAddress(InetAddress.getByName(address), port), certificate.forGnuTls(), hostId);
-            return true;
+            InetSocketAddress target = new InetSocketAddress(InetAddress.getByName(route.address()), port);
+            GnuTls.Keys keys = certificate.forGnuTls();
+            for (int next : new int[] {Math.min(1, offered), offered}) {
+                lines.dial(standing, next, target, keys, route.hostId());
+                standing = next;
+            }
         } catch (IOException e) {
-            LOG.warn("the memory takes the slow way to host {}, for its own line failed: {}", hostId, e.getMessage());
-            line.cut();
-            return false;
+            LOG.warn(
+                    "the memory takes {} to host {}, for a line failed: {}",
+                    standing == 0 ? "the slow way" : "one stream",
+                    route.hostId(),
+                    e.getMessage());
+        }
+        lines.keep(standing);
+        return standing;
+    }
+
+    /** Sends for a few seconds, as a guest's memory is sent, to a host that expects it. */
+    public long bytesPerSecond(Route route) throws IOException, InterruptedException {
+        ManagedChannel channel = channel(route);
+        try (MemoryLines lines = new MemoryLines()) {
+            List<Integer> ports = lines.reserve(Math.clamp(route.streams(), 1, MemoryLines.MOST_STREAMS));
+            AgentPeerGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(ACCEPT_SECONDS, TimeUnit.SECONDS)
+                    .measure(Opening.newBuilder().addAllStreamPorts(ports).build());
+            InetSocketAddress target = new InetSocketAddress(InetAddress.getByName(route.address()), port);
+            lines.dial(0, ports.size(), target, certificate.forGnuTls(), route.hostId());
+            return lines.flood(MEASURE_NANOS);
+        } catch (StatusRuntimeException e) {
+            throw notTaken(route, e.getStatus(), e);
+        } finally {
+            channel.shutdownNow();
         }
     }
 
@@ -218,10 +264,8 @@ public final class PeerClient implements PeerTunnels {
         private final ManagedChannel channel;
         private final Call control;
         private final Call memory = new Call();
-        private final MemoryLine line = new MemoryLine(new EpollSocketChannel());
-        /** A thread has taken the line, and will close it. */
-        private final AtomicBoolean lineTaken = new AtomicBoolean();
-
+        private final MemoryLines lines = new MemoryLines();
+        private int streams = 1;
         private final InetSocketAddress memoryAddress;
         private @Nullable Path path;
         private final List<ServerSocketChannel> listening = new ArrayList<>();
@@ -232,8 +276,9 @@ public final class PeerClient implements PeerTunnels {
             this.memoryAddress = memoryAddress;
         }
 
-        /** For one connection each: of libvirtd, and of QEMU with the guest's memory. */
-        void listen(Path at, Opening opening, boolean ownLine) throws IOException {
+        /** For one connection of libvirtd, and for one of QEMU for each line. Without a line, gRPC carries one. */
+        void listen(Path at, Opening opening, int count) throws IOException {
+            streams = Math.max(1, count - 1);
             Files.deleteIfExists(at);
             path = at;
             ServerSocketChannel libvirt = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -242,20 +287,15 @@ public final class PeerClient implements PeerTunnels {
             ServerSocketChannel qemu = ServerSocketChannel.open();
             listening.add(qemu);
             qemu.setOption(StandardSocketOptions.SO_RCVBUF, MemoryLine.BUFFER_BYTES);
-            qemu.bind(memoryAddress, 1);
+            qemu.bind(memoryAddress, Math.max(1, count));
             Thread.ofPlatform().daemon().name("migration-out").start(() -> carry(libvirt, control::carry));
             Thread.ofPlatform()
                     .daemon()
                     .name("migration-memory")
-                    .start(() -> carry(qemu, ownLine ? this::overLine : local -> throughGrpc(local, opening)));
-        }
-
-        private void overLine(SocketChannel qemu) throws IOException {
-            if (lineTaken.compareAndSet(false, true)) {
-                try (line) {
-                    line.carry(qemu);
-                }
-            }
+                    .start(
+                            count > 0
+                                    ? () -> lines.serve(qemu, count)
+                                    : () -> carry(qemu, local -> throughGrpc(local, opening)));
         }
 
         private void throughGrpc(SocketChannel qemu, Opening opening)
@@ -299,6 +339,11 @@ public final class PeerClient implements PeerTunnels {
         }
 
         @Override
+        public int streams() {
+            return streams;
+        }
+
+        @Override
         public String memory() {
             return MemoryWay.text(memoryAddress);
         }
@@ -308,11 +353,8 @@ public final class PeerClient implements PeerTunnels {
             control.close();
             memory.close();
             channel.shutdownNow();
-            line.cut();
+            lines.close();
             try {
-                if (lineTaken.compareAndSet(false, true)) {
-                    line.close();
-                }
                 for (ServerSocketChannel one : listening) {
                     one.close();
                 }

@@ -24,10 +24,15 @@ import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,13 +47,17 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
     /** Of a guest's memory, each of 64 KiB. */
     private static final int PIECES_AHEAD = 16;
 
+    private static final int MEASURE_SECONDS = 60;
+
     private final MigrationTarget target;
     private final Path libvirtSocket;
     private final Supplier<DomainXml.Environment> host;
     private final OwnCertificate certificate;
     private final Executor executor;
-    /** The open ways, by the address from which the line of their memory will come. */
-    private final Map<SocketAddress, Way> announced = new ConcurrentHashMap<>();
+    /** What becomes of each line, by the address from which it will come. */
+    private final Map<SocketAddress, Consumer<MemoryLine>> announced = new ConcurrentHashMap<>();
+    /** The hosts that may measure their way to this one, and until when. */
+    private final Map<String, Long> measuring = new ConcurrentHashMap<>();
 
     /** {@code host}: what a domain needs of this host. */
     public PeerServer(
@@ -90,12 +99,12 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
         @Override
         public void channelRead(ChannelHandlerContext context, Object connection) {
             EpollSocketChannel channel = (EpollSocketChannel) connection;
-            Way way = announced.remove(channel.remoteAddress());
+            Consumer<MemoryLine> way = announced.remove(channel.remoteAddress());
             if (way == null) {
                 context.fireChannelRead(connection);
             } else {
                 MemoryLine line = new MemoryLine(channel);
-                Thread.ofPlatform().daemon().name("memory-in").start(() -> way.carryMemory(line));
+                Thread.ofPlatform().daemon().name("memory-in").start(() -> way.accept(line));
             }
         }
     }
@@ -107,7 +116,9 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
                 .setInitiator(here.initiator())
                 .setEmulator(here.emulator())
                 .addAllDatastores(target.datastores(vmId))
+                .setHugePages(target.hasHugePages(vmId))
                 .setMemoryLine(true)
+                .setStreamLines(true)
                 .build();
     }
 
@@ -121,6 +132,43 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
         return new Way((ServerCallStreamObserver<ToSource>) toSource, PeerIdentity.HOST.get(), true);
     }
 
+    /** Lets this host measure its way to here, once and soon. */
+    public void takeBytesFrom(String hostId) {
+        measuring.put(hostId, System.nanoTime() + TimeUnit.SECONDS.toNanos(MEASURE_SECONDS));
+    }
+
+    @Override
+    public void measure(Opening opening, StreamObserver<Accepted> answer) {
+        String source = PeerIdentity.HOST.get();
+        Long until = measuring.remove(source);
+        if (until == null || System.nanoTime() - until > 0) {
+            answer.onError(Status.FAILED_PRECONDITION
+                    .withDescription("no manager has announced a measurement of host " + source)
+                    .asRuntimeException());
+            return;
+        }
+        Executor later = CompletableFuture.delayedExecutor(MEASURE_SECONDS, TimeUnit.SECONDS, executor);
+        Consumer<MemoryLine> discard = line -> {
+            later.execute(line::cut);
+            try (line) {
+                line.answer(certificate.forGnuTls(), source);
+                line.discard();
+            } catch (IOException e) {
+                LOG.info("the measurement of host {} has ended: {}", source, e.getMessage());
+            }
+        };
+        announce((InetSocketAddress) PeerIdentity.ADDRESS.get(), opening.getStreamPortsList(), discard);
+        later.execute(() -> announced.values().removeAll(List.of(discard)));
+        answer.onNext(Accepted.getDefaultInstance());
+        answer.onCompleted();
+    }
+
+    private void announce(InetSocketAddress from, List<Integer> ports, Consumer<MemoryLine> use) {
+        ports.stream()
+                .limit(MemoryLines.MOST_STREAMS)
+                .forEach(port -> announced.put(new InetSocketAddress(from.getAddress(), port & 0xffff), use));
+    }
+
     private final class Way implements StreamObserver<ToTarget> {
         private final ServerCallStreamObserver<ToSource> source;
         private final String sourceHost;
@@ -129,7 +177,11 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
         private final Runnable close;
         private final InetSocketAddress from = (InetSocketAddress) PeerIdentity.ADDRESS.get();
         private volatile @Nullable Opening opened;
-        private volatile @Nullable MemoryLine line;
+        private final List<MemoryLine> lines = new CopyOnWriteArrayList<>();
+        private final Consumer<MemoryLine> main = line -> carryMemory(line, true);
+        private final Consumer<MemoryLine> stream = line -> carryMemory(line, false);
+        /** True: QEMU has its main channel. False: it will get none. */
+        private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
 
         Way(ServerCallStreamObserver<ToSource> source, String sourceHost, boolean memory) {
             this.source = source;
@@ -181,7 +233,8 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
             try {
                 SocketChannel hypervisor = SocketChannel.open(local);
                 if (!memory && opening.getMemoryPort() > 0) {
-                    announced.put(new InetSocketAddress(from.getAddress(), opening.getMemoryPort() & 0xffff), this);
+                    announce(from, List.of(opening.getMemoryPort()), main);
+                    announce(from, opening.getStreamPortsList(), stream);
                 }
                 source.onNext(ToSource.newBuilder().setAccepted(accepted(vm)).build());
                 relay.attach(hypervisor);
@@ -207,34 +260,40 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
             }
         }
 
-        void carryMemory(MemoryLine its) {
+        private void carryMemory(MemoryLine its, boolean first) {
             // Before the check: a way that ends later cuts the line.
-            line = its;
+            lines.add(its);
             Opening opening = Objects.requireNonNull(opened);
             try (its) {
                 target.checkOpen(sourceHost, opening.getVmId(), opening.getTargetRun());
                 // QEMU is made only after the line stands. It listens when the source's QEMU begins to send.
-                its.answer(certificate.forGnuTls(), sourceHost);
-                target.checkOpen(sourceHost, opening.getVmId(), opening.getTargetRun());
-                its.carry(SocketChannel.open(MemoryWay.of(opening.getVmId(), opening.getTargetRun())));
+                // Before 8.0, it takes the first connection for its main channel.
+                if (its.answer(certificate.forGnuTls(), sourceHost) && (first || begun.join())) {
+                    target.checkOpen(sourceHost, opening.getVmId(), opening.getTargetRun());
+                    SocketChannel qemu = SocketChannel.open(MemoryWay.of(opening.getVmId(), opening.getTargetRun()));
+                    begun.complete(true);
+                    its.carry(qemu);
+                }
             } catch (IOException | MigrationTarget.NotAccepted e) {
-                LOG.info("the line of host {} for VM {} has ended: {}", sourceHost, opening.getVmId(), e.getMessage());
+                LOG.info("a line of host {} for VM {} has ended: {}", sourceHost, opening.getVmId(), e.getMessage());
+            } finally {
+                if (first) {
+                    begun.complete(false);
+                }
             }
         }
 
         private void end() {
             relay.close();
-            announced.values().remove(this);
+            announced.values().removeAll(List.of(main, stream));
             Opening its = opened;
             if (its != null && !memory) {
                 LOG.info(
                         "the way of host {} for VM {} run {} has ended", sourceHost, its.getVmId(), its.getTargetRun());
                 target.closed(its.getVmId(), its.getTargetRun(), close);
             }
-            MemoryLine open = line;
-            if (open != null) {
-                open.cut();
-            }
+            begun.complete(false);
+            lines.forEach(MemoryLine::cut);
         }
 
         @Override

@@ -40,4 +40,8 @@ public final class Results {
                 "migration-off",
                 "live migration is off on this host; set migration.address in agent.properties");
     }
+
+    public static CommandResult unknownCommand(Command command) {
+        return refused(command.getOperationId(), "unknown-command", "this agent doesn't know the command; upgrade it");
+    }
 }

@@ -1,10 +1,12 @@
 package io.holdfast.agent.storage;
 
+import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.DiskContent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -18,7 +20,9 @@ import org.slf4j.LoggerFactory;
 public final class DiskTools {
     private static final Logger LOG = LoggerFactory.getLogger(DiskTools.class);
     private static final long LIMIT_SECONDS = 10;
-    private static final long MEASURE_SECONDS = 600;
+    /** Work that grows with a disk has no time limit. It is given up when it stands still for so long. */
+    private static final Duration STANDSTILL = Duration.ofMinutes(10);
+
     private static final int SECTOR = 512;
     private static final Pattern REQUIRED = Pattern.compile("(?m)^required size: ([0-9]+)$");
     private static final Pattern FORMAT = Pattern.compile("(?m)^file format: (\\S+)$");
@@ -51,6 +55,47 @@ public final class DiskTools {
         } catch (Program.TooLate e) {
             throw new IOException("the storage doesn't answer within " + limitSeconds + " s", e);
         }
+    }
+
+    /** Runs a tool whose work grows with the disk, for as long as it gets on. */
+    public static String work(List<String> command, StorageDriver driver) throws IOException, InterruptedException {
+        return work(command, driver, STANDSTILL);
+    }
+
+    static String work(List<String> command, StorageDriver driver, Duration standstill)
+            throws IOException, InterruptedException {
+        Program.Ended ended = withLogins(Program.of(command), List.of(driver))
+                .untranslated()
+                .capture(tool -> follow(tool, standstill));
+        if (ended.failed()) {
+            throw new IOException(ended.said().strip());
+        }
+        return ended.said().strip();
+    }
+
+    private static void follow(Process tool, Duration standstill) throws IOException, InterruptedException {
+        try {
+            for (String before = done(tool); !tool.waitFor(standstill); ) {
+                String now = done(tool);
+                if (now.equals(before)) {
+                    throw new IOException("the storage has not answered for " + standstill.toSeconds() + " s");
+                }
+                before = now;
+            }
+        } finally {
+            tool.destroyForcibly();
+        }
+    }
+
+    /** What a process has read and written. The kernel counts no socket there, so its time counts too. */
+    private static String done(Process tool) {
+        return MultipathDevice.attribute(Path.of("/proc/" + tool.pid() + "/io"))
+                + tool.info().totalCpuDuration();
+    }
+
+    /** What a guest would see of an image, in bytes. */
+    public static long virtualBytes(String image) throws IOException, InterruptedException {
+        return Long.parseLong(found(SIZE, work(List.of("qemu-img", "info", image), UnknownDriver.NONE)));
     }
 
     /** Gives a tool of QEMU the logins of these datastores, of which at most one is an iSCSI target. */
@@ -98,7 +143,7 @@ public final class DiskTools {
         List<String> command =
                 source.between(List.of("qemu-img", "measure", "--force-share", "-O", "qcow2", "-o", clusters));
         try {
-            Matcher said = REQUIRED.matcher(run(command, MEASURE_SECONDS, source.driver()));
+            Matcher said = REQUIRED.matcher(work(command, source.driver()));
             return said.find() ? OptionalLong.of(Long.parseLong(said.group(1))) : OptionalLong.empty();
         } catch (IOException e) {
             LOG.warn("the source of a copy can't be measured: {}", e.toString());

@@ -9,6 +9,7 @@ import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.LunPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,6 +71,15 @@ public interface StorageDriver {
     }
 
     // The way to the storage.
+
+    /** Makes the way for a command about the storage as a whole, which this host may not have yet. */
+    default void reach() throws IOException {}
+
+    /** Throws unless guests would be safe on a new datastore, as this host reaches it. */
+    default void requireFit() throws IOException {}
+
+    /** Adds to a report what only this kind knows. It never waits. */
+    default void addTo(LeaseStatus.Builder status) {}
 
     /** The TCP port on which the kernel may go on sending the writes of a dead QEMU. */
     default Optional<Integer> port() {
@@ -201,10 +211,13 @@ public interface StorageDriver {
         return false;
     }
 
-    /** Lets QEMU find a volume on this host. */
-    default void open(String volume) throws IOException {}
+    /** Lets QEMU find these volumes on this host. */
+    default void open(List<String> volumes) throws IOException {}
 
-    /** The same for a volume that was opened before, and may have been closed since. */
+    /** Gives a guest's disk to QEMU's user, where libvirt must not. */
+    default void handToQemu(Disk disk, Collection<Datastore> all) {}
+
+    /** Opens a volume that was opened before, and may have been closed since. */
     default void reopen(String volume) throws IOException {}
 
     /** Shuts out the former writers of a volume that a new run will write. */

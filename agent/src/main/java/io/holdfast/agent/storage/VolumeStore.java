@@ -102,7 +102,9 @@ public interface VolumeStore {
     /** Removes every draft of a volume. */
     void discardAll(String name) throws IOException;
 
-    /** Removes a volume. Fails while a QEMU has it open, on any host: the last line behind the manager's own rule. */
+    /**
+     * Removes a volume. Fails while the storage shows that a QEMU has it open: a line behind the manager's own rule.
+     */
     void delete(String name) throws IOException, InterruptedException;
 
     /** Opens a volume as it is stored, without a lock. */

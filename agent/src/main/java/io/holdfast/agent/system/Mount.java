@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The file system that holds a path, by its line in /proc/self/mountinfo (proc(5)). */
-public record Mount(String type, List<String> options) {
+public record Mount(String point, String type, List<String> options) {
     private static final Set<String> LOCAL =
             Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "tmpfs", "devtmpfs", "overlay");
     private static final Pattern LINE = Pattern.compile("(?m)^(?:\\S+ ){4}(\\S+) .*? - (\\S+) \\S* (\\S+)$");
@@ -19,23 +19,32 @@ public record Mount(String type, List<String> options) {
 
     /** Follows links, and so may hang with the storage. */
     public static Optional<Mount> of(Path path) throws IOException {
-        // Not readString: the name of any other mount may be no UTF-8.
-        byte[] table = Files.readAllBytes(Path.of("/proc/self/mountinfo"));
-        return in(new String(table, StandardCharsets.UTF_8), path.toRealPath().toString());
+        return in(table("mountinfo"), path.toRealPath().toString());
     }
 
-    static Optional<Mount> in(String mountinfo, String path) {
+    /** A table of mounts in /proc/self. The kernel asks no server for it. */
+    public static String table(String name) throws IOException {
+        // Not readString: the name of any other mount may be no UTF-8.
+        return new String(Files.readAllBytes(Path.of("/proc/self", name)), StandardCharsets.UTF_8);
+    }
+
+    /** A path as the kernel's tables write it. */
+    public static String unescaped(String path) {
+        return ESCAPE.matcher(path)
+                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
+    }
+
+    /** @param path has no links */
+    public static Optional<Mount> in(String mountinfo, String path) {
         Optional<Mount> found = Optional.empty();
         int longest = 0;
         for (Matcher line = LINE.matcher(mountinfo); line.find(); ) {
-            String point = ESCAPE.matcher(line.group(1))
-                    .replaceAll(
-                            code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
+            String point = unescaped(line.group(1));
             // Of two mounts at one point, the later one lies on top.
             if ((point.equals("/") || (path + "/").startsWith(point + "/")) && point.length() >= longest) {
                 longest = point.length();
                 found = Optional.of(
-                        new Mount(line.group(2), List.of(line.group(3).split(",", -1))));
+                        new Mount(point, line.group(2), List.of(line.group(3).split(",", -1))));
             }
         }
         return found;
@@ -48,9 +57,14 @@ public record Mount(String type, List<String> options) {
 
     /** The IP address that the kernel's NFS or SMB client dials; none for other kinds. */
     public List<String> servers() {
+        return values("addr");
+    }
+
+    /** What follows this option and its equals sign. */
+    public List<String> values(String name) {
         return options.stream()
-                .filter(option -> option.startsWith("addr="))
-                .map(option -> option.substring("addr=".length()))
+                .filter(option -> option.startsWith(name + "="))
+                .map(option -> option.substring(name.length() + 1))
                 .toList();
     }
 }

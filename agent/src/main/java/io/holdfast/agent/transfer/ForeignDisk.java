@@ -2,6 +2,7 @@ package io.holdfast.agent.transfer;
 
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
+import io.holdfast.agent.storage.UnknownDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * open as root: so it is recognised here, by the formats' own marks, before any tool of QEMU sees it.
  */
 final class ForeignDisk {
-    /** A disk of terabytes on a slow storage. */
-    private static final long LIMIT_SECONDS = 24 * 3600;
 
     private static final int VDI_MARK_AT = 64;
     private static final String VDI_MARK = "\177\020\332\276";
@@ -44,7 +43,7 @@ final class ForeignDisk {
                     + (format.equals("raw") ? "\"" : "\",\"backing\":null")
                     + ",\"file\":{\"driver\":\"file\",\"filename\":"
                     + DiskTools.quoted(file.toString()) + "}}";
-            DiskTools.run(
+            DiskTools.work(
                     List.of(
                             "qemu-img",
                             "convert",
@@ -53,10 +52,10 @@ final class ForeignDisk {
                             "-O",
                             "qcow2",
                             "-o",
-                            "cluster_size=" + Qcow2.clusterBytes(Files.size(file)),
+                            "cluster_size=" + Qcow2.clusterBytes(DiskTools.virtualBytes(source)),
                             source,
                             made.toString()),
-                    LIMIT_SECONDS);
+                    UnknownDriver.NONE);
             Files.move(made, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(made);

@@ -74,7 +74,7 @@ public final class UsageSampler implements Runnable {
     private void sample() {
         try {
             meter.measure().ifPresent(sample -> {
-                latencies.accept(waits(runs.all(), sample.getVmsMap()));
+                latencies.accept(waits(runs.unlimited(), sample.getVmsMap()));
                 AgentMessage message = AgentMessage.newBuilder()
                         .setUsage(sample.putAllGuests(guests.get()))
                         .build();

@@ -92,9 +92,20 @@ public final class Admission {
             diskWork.grow(localRun, start.getDisksList());
         }
         FirmwareStart.prepare(start, phase != RunJournal.Phase.STARTING, environment.datastores(), parts.hypervisor());
+        if (start.getHardware().getTuning().getHugePages()
+                && parts.hugePages().take(start.getVmId(), start.getMemoryBytes(), () -> awaited(localRun))) {
+            xml = DomainXml.of(start, environment, true);
+        }
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
         checkNotEndedElsewhere(localRun);
         return xml;
+    }
+
+    private boolean awaited(LocalRun wanted) {
+        return parts.localRuns()
+                .find(wanted.vmId())
+                .filter(r -> r.run() == wanted.run() && r.awaited())
+                .isPresent();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.vm.tuning.MetadataCache;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
@@ -80,7 +81,7 @@ final class DiskWork {
     }
 
     private void carryOut(LocalRun localRun, SnapshotWork work, Disk disk) throws IOException, InterruptedException {
-        String image = image(disk, parts.environment().get().datastores());
+        String image = cached(disk, image(disk, parts.environment().get().datastores()));
         parts.drivers().restoreHeadroom(disk, parts.environment().get().datastores());
         boolean there = work.getAction() == SnapshotAction.SNAPSHOT_REVERT || holds(localRun, disk, work.getTag());
         switch (work.getAction()) {
@@ -104,6 +105,13 @@ final class DiskWork {
     /** See {@link StorageDriver#runImage}. */
     static String image(Disk disk, Map<String, Datastore> datastores) {
         return Drivers.of(disk.getDatastoreId(), datastores).runImage(disk, datastores.values());
+    }
+
+    /** Without the cache, a snapshot of a used disk takes minutes. */
+    static String cached(Disk disk, String image) {
+        return image.contains("\"driver\":\"qcow2\"")
+                ? image.replaceFirst("\\{", "{\"cache-size\":" + MetadataCache.bytes(disk.getSizeBytes()) + ",")
+                : image;
     }
 
     /** Where a disk lies. */

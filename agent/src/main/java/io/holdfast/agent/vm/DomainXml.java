@@ -7,11 +7,16 @@ import io.holdfast.agent.storage.PrivateFiles;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcess.Placement;
+import io.holdfast.agent.vm.tuning.IoXml;
+import io.holdfast.agent.vm.tuning.LiveShape;
+import io.holdfast.agent.vm.tuning.MetadataCache;
+import io.holdfast.agent.vm.tuning.Shape;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Boot;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuestDevices;
+import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Nic;
@@ -72,16 +77,23 @@ public final class DomainXml {
 
     /** Throws IllegalArgumentException naming what the start asks for that this host doesn't have. */
     public static String of(StartVm start, Environment environment) {
+        return of(start, environment, false);
+    }
+
+    /** @param hugePages the host has taken them for this run */
+    static String of(StartVm start, Environment environment, boolean hugePages) {
         Placement placement = new Placement(
                 environment.hostId(), start.getVmId(), start.getRun(), List.copyOf(Admission.leasedDatastores(start)));
         String name = DomainNames.domain(start.getVmName(), uuid(start.getVmId()));
         LayoutXml layout = new LayoutXml(start);
-        int cores = Math.max(1, start.getCpuCores());
+        Shape shape = new Shape(start, environment.kvm());
+        IoXml io = IoXml.atStart(start);
         Hardware hardware = start.getHardware();
         Xml placed = element("holdfast:placement")
                 .with("xmlns:holdfast", "https://holdfast.io/placement")
                 .with("vm", start.getVmId())
-                .with("run", start.getRun());
+                .with("run", start.getRun())
+                .withIf(hardware.getTuning().getHugePages(), LiveShape.WISH, "yes");
         Xml entry = element("entry").with("name", QemuProcess.PLACEMENT_ENTRY).text(placement.text());
         Xml machine = element("type")
                 .with("arch", "x86_64")
@@ -92,21 +104,20 @@ public final class DomainXml {
                 .add(element("name").text(name))
                 .add(element("uuid").text(uuid(start.getVmId())))
                 .add(element("metadata").add(placed))
-                .add(element("memory").with("unit", "b").text(start.getMemoryBytes()))
-                .add(element("vcpu").text(cores))
+                .add(shape.memory(hugePages), shape.cores())
                 .add(element("sysinfo").with("type", "fwcfg").add(entry))
                 .add(element("os").add(machine, HardwareXml.boot(start, environment.datastores()), boot(start)))
                 .add(features(hardware, environment.kvm()))
-                .add(HardwareXml.cpu(hardware, cores, environment.kvm()))
+                .add(HardwareXml.cpu(hardware, shape, environment.kvm()))
                 .add(HardwareXml.clock(hardware, environment.kvm()))
                 .add(element("on_poweroff").text("destroy"))
                 .add(element("on_reboot").text("restart"))
                 .add(element("on_crash").text("destroy"))
-                .add(devices(start, name, layout, environment))
+                .add(devices(start, name, layout, io, environment))
                 .toString();
     }
 
-    private static Xml devices(StartVm start, String name, LayoutXml layout, Environment environment) {
+    private static Xml devices(StartVm start, String name, LayoutXml layout, IoXml io, Environment environment) {
         GuestDevices wanted = start.getHardware().getDevices();
         Xml serial = element("serial")
                 .with("type", "unix")
@@ -116,15 +127,15 @@ public final class DomainXml {
         Xml guestAgent = element("target").with("type", "virtio").with("name", "org.qemu.guest_agent.0");
         return element("devices")
                 .add(element("emulator").text(environment.emulator()))
-                .add(layout.controllers(), disks(start, layout, environment))
-                .add(Xml.each(start.getNicsList(), nic -> layout.placed(nic, nic(nic, wanted, environment))))
+                .add(layout.controllers(io), disks(start, layout, io, environment))
+                .add(Xml.each(start.getNicsList(), nic -> layout.placed(nic, nic(nic, wanted, io, environment))))
                 .add(serial)
                 .add(element("graphics")
                         .with("type", "vnc")
                         .add(element("listen").with("type", "socket")))
                 .add(element("video").add(vga))
                 .add(HardwareXml.devices(start, layout, environment.datastores()))
-                .add(element("memballoon").with("model", "none"))
+                .add(layout.placed("balloon", new Shape(start, environment.kvm()).balloon()))
                 .add(element("channel").with("type", "unix").add(guestAgent));
     }
 
@@ -156,18 +167,23 @@ public final class DomainXml {
                 .add(element("tcg").add(cache).onlyIf(!kvm));
     }
 
-    private static Xml disks(StartVm start, LayoutXml layout, Environment environment) {
+    private static Xml disks(StartVm start, LayoutXml layout, IoXml io, Environment environment) {
         Xml xml = Xml.NOTHING;
         List<Disk> disks = FirmwareVolume.guestDisks(start.getDisksList());
         for (int i = 0; i < disks.size(); i++) {
             Disk disk = disks.get(i);
-            xml = xml.add(layout.placed(disk, disk(disk, layout.diskSlot(disk, i), environment)));
+            xml = xml.add(layout.placed(disk, disk(disk, layout.diskSlot(disk, i), io, environment)));
         }
         return xml;
     }
 
     /** One disk. */
     public static Xml disk(Disk disk, DiskSlot slot, Environment environment) {
+        return disk(disk, slot, IoXml.PLAIN, environment);
+    }
+
+    /** One disk, with its queues and limits. */
+    public static Xml disk(Disk disk, DiskSlot slot, IoXml io, Environment environment) {
         Datastore datastore = environment.datastores().get(disk.getDatastoreId());
         if (datastore == null) {
             throw new IllegalArgumentException("disk " + disk.getDiskId() + " is on datastore " + disk.getDatastoreId()
@@ -175,11 +191,12 @@ public final class DomainXml {
         }
         DiskSource source =
                 Drivers.of(datastore).diskSource(disk, environment.datastores().values(), environment.initiator());
+        Xml driver = driver(disk).withIf(slot.discards(datastore), "discard", "unmap");
         return element("disk")
                 .with("type", source.type())
                 .with("device", "disk")
-                .add(source.xml(), driver(disk).withIf(slot.discards(datastore), "discard", "unmap"))
-                .add(Overlays.backingStore(disk), slot.xml(disk))
+                .add(source.xml(), slot.bus() == DiskBus.VIRTIO_BLK ? io.ofBlock(driver) : driver)
+                .add(Overlays.backingStore(disk), slot.xml(disk), io.diskLimits())
                 .add(element("readonly").onlyIf(disk.getReadOnly()));
     }
 
@@ -195,17 +212,19 @@ public final class DomainXml {
                 throw new IllegalArgumentException(
                         "disk " + disk.getDiskId() + " has a format that this agent doesn't know; upgrade it");
         };
+        Xml cache = element("max_size").with("unit", "bytes").text(MetadataCache.bytes(disk.getSizeBytes()));
         // With native I/O a killed QEMU ends only after its writes. Else NFS delivers them later (safety argument, 4).
         return element("driver")
                 .with("name", "qemu")
                 .with("type", format)
                 .with("cache", "none")
                 .with("io", "native")
-                .with("error_policy", disk.getReadOnly() ? "report" : "stop");
+                .with("error_policy", disk.getReadOnly() ? "report" : "stop")
+                .add(element("metadata_cache").add(cache).onlyIf(format.equals("qcow2")));
     }
 
     /** One network interface. */
-    public static Xml nic(Nic nic, GuestDevices devices, Environment environment) {
+    public static Xml nic(Nic nic, GuestDevices devices, IoXml io, Environment environment) {
         String bridge = environment.bridges().get(nic.getNetwork());
         if (bridge == null) {
             throw new IllegalArgumentException("the VM needs network " + nic.getNetwork()
@@ -218,6 +237,7 @@ public final class DomainXml {
                         .onlyIf(!nic.getMac().isEmpty()))
                 .add(element("virtualport").with("type", "openvswitch").onlyIf(bridge.startsWith(PORT_GROUP_PREFIX)))
                 .add(element("source").with("bridge", bridge))
-                .add(element("model").with("type", devices.getIntelNic() ? "e1000e" : "virtio"));
+                .add(element("model").with("type", devices.getIntelNic() ? "e1000e" : "virtio"))
+                .add(io.cardDriver().onlyIf(!devices.getIntelNic()), io.cardLimits());
     }
 }

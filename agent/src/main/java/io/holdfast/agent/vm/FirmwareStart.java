@@ -3,6 +3,7 @@ package io.holdfast.agent.vm;
 import com.google.protobuf.ByteString;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.TpmStore;
+import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.StartVm;
@@ -54,6 +55,9 @@ final class FirmwareStart {
                 written.force(true);
             }
             Files.move(whole, variables, StandardCopyOption.ATOMIC_MOVE);
+        }
+        if (start.getHardware().getUefi()) {
+            QemuUser.give(FirmwareXml.variables(start, datastores));
         }
         if (FirmwareXml.tpm(start.getHardware())) {
             TpmStore store = new TpmStore(FirmwareXml.besideFirstDisk(TpmStore.PREFIX, start, datastores));

@@ -38,7 +38,19 @@ final class FirmwareXml {
                         .with("type", "pflash")
                         .withIf(secure, "secure", "yes")
                         .text(secure ? SECURE : UEFI),
-                element("nvram").text(variables(start, datastores)));
+                nvram(start, datastores));
+    }
+
+    /** The former host's libvirt would give a shared file back to root, also under the VM's next run. */
+    private static Xml nvram(StartVm start, Map<String, Datastore> datastores) {
+        Path file = variables(start, datastores);
+        if (FirmwareVolume.among(start.getDisksList()).isPresent()) {
+            return element("nvram").text(file);
+        }
+        Xml keepOwner = element("seclabel").with("model", "dac").with("relabel", "no");
+        return element("nvram")
+                .with("type", "file")
+                .add(element("source").with("file", file).add(keepOwner));
     }
 
     /** The TPM. It is persistent, or libvirt would delete the state before its last change is saved. */

@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.vm.tuning.LiveShape;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.protocol.agent.Layout;
 import io.holdfast.protocol.agent.Report;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.xml.parsers.ParserConfigurationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.w3c.dom.Document;
 import org.xml.sax.SAXException;
 
 /** Tells the manager which hardware each guest really has, and how long a paused one has stood still. */
@@ -24,7 +26,7 @@ final class GuestViews {
     private record Key(String vmId, long run) {}
 
     /** @param deviceChanges of the host, before libvirt was asked */
-    private record Reading(Layout layout, long deviceChanges) {}
+    private record Reading(Layout layout, boolean withoutHugePages, long deviceChanges) {}
 
     private final VmCommands.Parts parts;
     private final Map<Key, Reading> readings = new ConcurrentHashMap<>();
@@ -45,6 +47,7 @@ final class GuestViews {
             Key key = new Key(vm.getVmId(), vm.getRun());
             reported.add(key);
             Reading reading = readings.get(key);
+            vm.setWithoutHugePages(reading != null && reading.withoutHugePages());
             if (reading != null && reading.deviceChanges() == changes) {
                 vm.setLayout(reading.layout());
             } else if (vm.getState() == VmState.VM_RUNNING || vm.getState() == VmState.VM_PAUSED) {
@@ -79,10 +82,12 @@ final class GuestViews {
 
     private boolean read(Key key, long changes) {
         try {
-            LiveLayout live = new LiveLayout(Dom.parse(parts.hypervisor().liveXml(DomainXml.uuid(key.vmId()))));
-            readings.put(
-                    key,
-                    new Reading(live.read(parts.environment().get().datastores().values()), changes));
+            Document live = Dom.parse(parts.hypervisor().liveXml(DomainXml.uuid(key.vmId())));
+            Layout layout = new LiveLayout(live)
+                    .read(parts.environment().get().datastores().values());
+            LiveShape shape = new LiveShape(live);
+            parts.localRuns().diskLimit(key.vmId(), shape.hasDiskLimit());
+            readings.put(key, new Reading(layout, shape.withoutHugePages(), changes));
             return true;
         } catch (Hypervisor.Failure | ParserConfigurationException | SAXException | IOException e) {
             LOG.debug("libvirt doesn't describe VM {}; it's asked again", key.vmId(), e);

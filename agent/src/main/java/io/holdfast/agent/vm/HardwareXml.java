@@ -4,6 +4,7 @@ import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.vm.tuning.Shape;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disc;
@@ -43,19 +44,13 @@ final class HardwareXml {
     }
 
     /** Libvirt need not check a named model at the start, for {@link CpuModels} has. It does check a live move. */
-    static Xml cpu(Hardware hardware, int cores, boolean kvm) {
-        boolean windows = hardware.getDevices().getWindows();
-        // Libvirt makes a socket of each core. Windows 11 uses at most two sockets, and its Setup counts the cores.
-        Xml topology = element("topology")
-                .with("sockets", 1)
-                .with("cores", cores)
-                .with("threads", 1)
-                .onlyIf(windows);
+    static Xml cpu(Hardware hardware, Shape shape, boolean kvm) {
+        Xml topology = shape.ofCpu();
         if (hardware.getCpuModel().isEmpty()) {
             return element("cpu")
                     .withIf(kvm, "mode", "host-model")
                     .add(topology)
-                    .onlyIf(kvm || windows);
+                    .onlyIf(kvm || !topology.toString().isEmpty());
         }
         return element("cpu")
                 .with("mode", "custom")
@@ -69,8 +64,11 @@ final class HardwareXml {
 
     /** Secure Boot keeps its variables from the guest by SMM. Relaxed timing spares Windows a crash after a pause. */
     static Xml features(Hardware hardware, boolean kvm) {
+        // The last four need vpindex. The timer also needs synic and Hyper-V's clock.
+        Xml fast = Xml.all(on("vpindex"), on("runtime"), on("synic"), on("stimer"), on("tlbflush"), on("ipi"));
         Xml hyperV = element("hyperv")
-                .add(on("relaxed"), on("vapic"), on("spinlocks").with("retries", 8191));
+                .add(on("relaxed"), on("vapic"), on("spinlocks").with("retries", 8191))
+                .add(fast.onlyIf(hardware.getTuning().getFast()));
         return Xml.all(
                 on("smm").onlyIf(FirmwareXml.secure(hardware)),
                 hyperV.onlyIf(kvm && hardware.getDevices().getWindows()));

@@ -85,8 +85,10 @@ public interface Hypervisor {
      * @param name of the domain there
      * @param definition of the domain there, with its name here
      * @param live whether the guest runs while its memory is copied
+     * @param streams above 1, QEMU opens so many connections for the memory beside its main one
      */
-    void migrate(String uuid, String destination, String memory, String name, String definition, boolean live)
+    void migrate(
+            String uuid, String destination, String memory, String name, String definition, boolean live, int streams)
             throws Failure;
 
     /** How far a migration from here has come; empty: none copies memory. */

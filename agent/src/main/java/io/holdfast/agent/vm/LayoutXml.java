@@ -2,6 +2,7 @@ package io.holdfast.agent.vm;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
@@ -74,9 +75,13 @@ public final class LayoutXml {
     }
 
     /** A VM on SATA has the SCSI controller too: Windows boots only from a controller that it has seen before. */
-    Xml controllers() {
+    Xml controllers(IoXml io) {
         return Xml.all(
-                placed("scsi", controller("scsi", 0).with("model", "virtio-scsi"))
+                placed(
+                                "scsi",
+                                controller("scsi", 0)
+                                        .with("model", "virtio-scsi")
+                                        .add(io.scsiDriver()))
                         .onlyIf(diskBus != DiskBus.VIRTIO_BLK),
                 pci == PciBus.PC ? ofPc() : ofQ35(),
                 // Libvirt adds it by itself, after all other controllers.
@@ -118,7 +123,8 @@ public final class LayoutXml {
         return element("controller").with("type", "usb").with("model", model);
     }
 
-    private Xml placed(String device, Xml controller) {
+    /** The XML of a controller or the balloon with its place. */
+    Xml placed(String device, Xml controller) {
         return controller.add(address(device));
     }
 

@@ -54,6 +54,11 @@ public final class LiveLayout {
                 result.addSlots(slot(name(controller), controller));
             }
         }
+        for (Element balloon : Dom.elements(domain, "memballoon")) {
+            if (number(balloon) > 0) {
+                result.addSlots(slot("balloon", balloon));
+            }
+        }
         for (Element disk : Dom.elements(domain, "disk")) {
             if (disk.getAttribute("device").equals("disk")) {
                 names(disk, datastores)
@@ -71,7 +76,7 @@ public final class LiveLayout {
      * @throws IllegalArgumentException it lies behind a bridge that the guest does not have
      */
     public Xml freeAddress(int slot) {
-        boolean taken = List.of("interface", "controller", "disk").stream()
+        boolean taken = List.of("interface", "controller", "disk", "memballoon").stream()
                 .flatMap(kind -> Dom.elements(domain, kind).stream())
                 .anyMatch(device -> number(device) == slot);
         if (slot == 0 || taken) {

@@ -112,6 +112,11 @@ public record LocalRun(
         return wanted && pid != 0 && transfer != Transfer.INCOMING;
     }
 
+    /** Its QEMU may not have its memory yet. */
+    boolean awaited() {
+        return phase == Phase.STARTING || transfer == Transfer.INCOMING;
+    }
+
     /** The agent itself isn't ending it, and it hasn't ended. */
     public boolean lasting() {
         return intended == EndCause.END_CAUSE_NONE && phase != Phase.REAPED;

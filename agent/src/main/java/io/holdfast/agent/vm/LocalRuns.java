@@ -19,6 +19,7 @@ public final class LocalRuns {
     private final ConcurrentMap<String, LocalRun> byVm = new ConcurrentHashMap<>();
     private final Map<String, Object> extensions = new ConcurrentHashMap<>();
     private final Map<String, Object> plugs = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> diskLimits = new ConcurrentHashMap<>();
     private final AtomicLong deviceChanges = new AtomicLong();
 
     /** False when another run of the VM is here already. */
@@ -80,5 +81,16 @@ public final class LocalRuns {
 
     public void devicesChanged() {
         deviceChanges.incrementAndGet();
+    }
+
+    void diskLimit(String vmId, boolean has) {
+        diskLimits.put(vmId, has);
+    }
+
+    /** The runs without a limit on their disks. Only their waits tell how fast the storage is. */
+    public List<LocalRun> unlimited() {
+        return byVm.values().stream()
+                .filter(r -> !diskLimits.getOrDefault(r.vmId(), false))
+                .toList();
     }
 }

@@ -10,6 +10,8 @@ import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
+import io.holdfast.agent.vm.tuning.HugePages;
+import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.ChangeDisc;
@@ -60,6 +62,7 @@ public final class VmCommands {
             Adoption adoption,
             RunEnds ends,
             RunFirmware.Registry firmware,
+            HugePages hugePages,
             Supplier<DomainXml.Environment> environment,
             Runnable changed) {}
 
@@ -97,6 +100,7 @@ public final class VmCommands {
     /** Adds to the report's VMs what their guests see. Never waits. */
     public void addGuestViews(Report.Builder report) {
         views.addTo(report);
+        parts.hugePages().settleSoon(() -> parts.localRuns().all().stream().anyMatch(LocalRun::awaited));
     }
 
     public CommandResult start(Command command) {
@@ -112,7 +116,7 @@ public final class VmCommands {
     public CommandResult workOnDisks(Command command) {
         // It gets no working copy of the firmware: that would be saved over what a revert has brought back.
         StartVm.Builder vm = command.getWorkOnDisks().getVm().toBuilder();
-        vm.getHardwareBuilder().setUefi(false);
+        vm.getHardwareBuilder().setUefi(false).clearTuning();
         return start(command, vm.build(), null, (localRun, xml) -> {
             parts.changed().run();
             diskWork.carryOut(localRun, command.getWorkOnDisks().getWorkList());
@@ -216,6 +220,11 @@ public final class VmCommands {
                 parts.hypervisor().create(xml);
                 return;
             } catch (Hypervisor.Failure e) {
+                if (!e.outcomeUnknown() && IoXml.refusedCardLimits(String.valueOf(e.getMessage()), xml)) {
+                    LOG.error("a VM starts without the limit of its network: {}", e.getMessage());
+                    create(IoXml.withoutCardLimits(xml));
+                    return;
+                }
                 if (!e.alreadyThere() || System.nanoTime() > deadline) {
                     throw e;
                 }

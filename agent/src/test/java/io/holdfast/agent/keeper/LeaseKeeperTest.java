@@ -9,6 +9,9 @@ import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.MemoryLeaseArea;
 import io.holdfast.agent.state.StatusBoard;
+import io.holdfast.agent.state.WatchdogTrialFiles;
+import io.holdfast.agent.state.WatchdogTrialFiles.Outcome;
+import io.holdfast.agent.state.WatchdogTrialFiles.Stage;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.system.WatchdogDevice;
@@ -255,6 +258,57 @@ class LeaseKeeperTest {
         keeper.stop();
         assertThat(watchdog).content().endsWith("V");
         assertThat(board.keeper().getWatchdog().getArmed()).isFalse();
+    }
+
+    private void trial(Stage awaited) {
+        await().atMost(SOON)
+                .until(() -> trialFiles().outcome().map(Outcome::stage).orElse(null), stage -> stage == awaited);
+    }
+
+    private WatchdogTrialFiles trialFiles() {
+        return new WatchdogTrialFiles(directory, directory);
+    }
+
+    private void starve() throws IOException {
+        await().atMost(SOON).until(() -> !board.keeper().getStopping());
+        trialFiles().ask(Long.MAX_VALUE / 10);
+        trial(Stage.STARVING);
+    }
+
+    private void awaitFood() throws IOException {
+        long fed = Files.size(watchdog);
+        await().atMost(SOON)
+                .until(() -> Files.size(watchdog) > fed && !board.keeper().getStopping());
+    }
+
+    @Test
+    void theWatchdogIsTriedOnlyWhileNoRunLives() throws Exception {
+        board.post(agent().addRuns(run()));
+        trialFiles().ask(Long.MAX_VALUE / 10);
+        trial(Stage.REFUSED);
+        board.post(agent());
+
+        starve();
+        long fed = Files.size(watchdog);
+        await().atMost(SOON).until(() -> trialFiles().outcome().orElseThrow().aliveMillis() > 400);
+        assertThat(Files.size(watchdog)).isEqualTo(fed);
+        assertThat(board.keeper().getStopping()).as("the agent starts nothing").isTrue();
+
+        board.post(agent().addRuns(run()));
+        trial(Stage.BROKEN_OFF);
+        awaitFood();
+    }
+
+    @Test
+    void aWatchdogThatNeverResetsIsFedAgainAndAStopIsNoReset() throws Exception {
+        starve();
+        ahead.addAndGet(10_000_000_000L);
+        trial(Stage.NEVER_RESET);
+        awaitFood();
+
+        starve();
+        keeper.stop();
+        assertThat(trialFiles().outcome().orElseThrow().stage()).isEqualTo(Stage.BROKEN_OFF);
     }
 
     private static ProcessId id(Process process) {

@@ -90,4 +90,12 @@ class ForeignDiskTest {
         ForeignDisk.convert(disk, "raw");
         assertThat(content(disk)).isEqualTo(written);
     }
+
+    @Test
+    void aSparseDiskGetsTheClustersOfItsWholeSize() throws Exception {
+        Path disk = folder.resolve("disk");
+        DiskTools.run(List.of("qemu-img", "create", "-q", "-f", "vdi", disk.toString(), "500G"));
+        ForeignDisk.convert(disk, "vdi");
+        assertThat(DiskTools.run(List.of("qemu-img", "info", disk.toString()))).contains("cluster_size: 524288");
+    }
 }

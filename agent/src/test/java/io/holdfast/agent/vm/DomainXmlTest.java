@@ -3,6 +3,7 @@ package io.holdfast.agent.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.agent.vm.tuning.Shape;
 import io.holdfast.protocol.agent.Boot;
 import io.holdfast.protocol.agent.CephPool;
 import io.holdfast.protocol.agent.Datastore;
@@ -68,10 +69,13 @@ class DomainXmlTest {
     void windowsHasAllItsCoresInOneSocket() {
         Hardware.Builder windows =
                 Hardware.newBuilder().setDevices(GuestDevices.newBuilder().setWindows(true));
+        Shape shape = new Shape(
+                StartVm.newBuilder().setCpuCores(4).setHardware(windows).build(), true);
         String topology = "<topology sockets='1' cores='4' threads='1'/>";
-        assertThat(HardwareXml.cpu(windows.build(), 4, true).toString())
+        assertThat(HardwareXml.cpu(windows.build(), shape, true).toString())
                 .isEqualTo("<cpu mode='host-model'>" + topology + "</cpu>");
-        assertThat(HardwareXml.cpu(windows.setCpuModel("EPYC").build(), 4, true).toString())
+        assertThat(HardwareXml.cpu(windows.setCpuModel("EPYC").build(), shape, true)
+                        .toString())
                 .contains("EPYC", topology);
     }
 

@@ -57,7 +57,13 @@ class GuestHeartbeatsTest {
 
         @Override
         public void migrate(
-                String uuid, String destination, String memory, String name, String definition, boolean live) {
+                String uuid,
+                String destination,
+                String memory,
+                String name,
+                String definition,
+                boolean live,
+                int streams) {
             throw new AssertionError();
         }
 

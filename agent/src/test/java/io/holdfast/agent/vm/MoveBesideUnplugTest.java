@@ -44,11 +44,12 @@ class MoveBesideUnplugTest {
     @Test
     void moveBeginsWhenTheGuestHasLetGoOfItsCard(@TempDir Path folder) throws Exception {
         VmCommands.Parts parts = host(folder);
-        PeerTunnels tunnels = (_, _, _, _) -> {
+        PeerTunnels tunnels = (_, _, _) -> {
             happened.add(hasCard ? "moved with the card" : "moved without it");
             throw new IOException("enough");
         };
-        MigrationSource source = new MigrationSource(parts, tunnels, Map::of, Runnable::run, true, _ -> false);
+        MigrationSource source = new MigrationSource(
+                parts, tunnels, Map::of, Runnable::run, new MigrationSource.OldQemu(true, false), _ -> false);
         Command unplug = Command.newBuilder()
                 .setUnplugDevice(UnplugDevice.newBuilder()
                         .setVmId("vm")
@@ -114,6 +115,7 @@ class MoveBesideUnplugTest {
                 null,
                 new EpochMemory(folder),
                 libvirt,
+                null,
                 null,
                 null,
                 null,

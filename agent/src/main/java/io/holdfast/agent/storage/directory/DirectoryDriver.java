@@ -10,13 +10,17 @@ import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.PrivateFiles;
 import io.holdfast.agent.storage.Qcow2;
+import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.system.Mount;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import io.holdfast.protocol.lease.LeaseHeader;
@@ -27,7 +31,7 @@ import java.util.Collection;
 import java.util.Optional;
 
 /** A shared path. The kernel does not tell which requests to a file it still holds, so no run is parked there. */
-public record DirectoryDriver(Datastore datastore) implements StorageDriver {
+public record DirectoryDriver(Datastore datastore, NfsMounts mounts) implements StorageDriver {
     private static final Abilities ABILITIES = new Abilities(
             /* writesNoFile= */ false,
             /* discards= */ false,
@@ -53,6 +57,36 @@ public record DirectoryDriver(Datastore datastore) implements StorageDriver {
         return new FileLeaseArea(location(), datastore.getDatastoreId());
     }
 
+    private SharedPath shared() {
+        return datastore.getSharedPath();
+    }
+
+    @Override
+    public void reach() throws IOException {
+        if (shared().hasNfs()) {
+            mounts.reach(shared());
+        }
+    }
+
+    @Override
+    public void requireFit() throws IOException {
+        if (Files.isDirectory(PrivateFiles.refuseFolder(location()))) {
+            for (Mount mount : Mount.of(location()).stream().toList()) {
+                NfsChecks.requireSafe(mount);
+            }
+        }
+        if (shared().hasNfs()) {
+            NfsChecks.requireUsable(location(), NfsClient.source(shared().getNfs()), QemuUser.ofThisHost());
+        }
+    }
+
+    @Override
+    public void addTo(LeaseStatus.Builder status) {
+        if (shared().hasNfs()) {
+            mounts.addTo(shared(), status);
+        }
+    }
+
     /** Other files in a directory do no harm: they may be disks that VMs are to get. */
     @Override
     public boolean lacksLeaseArea() throws IOException {
@@ -66,6 +100,7 @@ public record DirectoryDriver(Datastore datastore) implements StorageDriver {
 
     @Override
     public Optional<String> layOut(Header header) throws IOException {
+        reach();
         try {
             FileLeaseArea.create(location());
             header.write();
@@ -129,9 +164,10 @@ public record DirectoryDriver(Datastore datastore) implements StorageDriver {
                     disk, "is no file right in the datastore's directory; give the file's name alone");
         }
         Path file = PrivateFiles.refuseFolder(location()).resolve(name);
-        PrivateFiles.refuse(file);
+        Path real = PrivateFiles.refuse(file);
         for (Datastore other : all) {
             if (other.hasSharedPath()
+                    && mayHold(other, real)
                     && same(
                             disk,
                             file,
@@ -141,6 +177,14 @@ public record DirectoryDriver(Datastore datastore) implements StorageDriver {
             }
         }
         return name;
+    }
+
+    /** The server of another export may be away, and must not hold up the disks here. */
+    private boolean mayHold(Datastore other, Path realFile) {
+        return !other.getSharedPath().hasNfs()
+                || other.equals(datastore)
+                || realFile.toString()
+                        .contains("/" + Path.of(other.getSharedPath().getPath()).getFileName() + "/");
     }
 
     private static boolean same(Disk disk, Path file, Path leases) {
@@ -164,7 +208,14 @@ public record DirectoryDriver(Datastore datastore) implements StorageDriver {
 
     @Override
     public DiskSource diskSource(Disk disk, Collection<Datastore> all, String initiator) {
-        return new DiskSource("file", source(disk, all));
+        // See QemuUser.
+        Xml keepOwner = element("seclabel").with("model", "dac").with("relabel", "no");
+        return new DiskSource("file", source(disk, all).add(keepOwner));
+    }
+
+    @Override
+    public void handToQemu(Disk disk, Collection<Datastore> all) {
+        QemuUser.give(file(disk, all));
     }
 
     @Override

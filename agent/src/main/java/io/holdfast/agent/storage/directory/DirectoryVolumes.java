@@ -7,6 +7,7 @@ import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.SharedPath;
+import io.holdfast.protocol.agent.Usage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -62,7 +63,7 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
             throws IOException, InterruptedException {
         String file = directory.resolve(draft).toString();
         converter.convert(source.between(List.of("-O", "qcow2", "-o", clusters(sizeBytes)), file));
-        DiskTools.run(List.of("qemu-img", "resize", "-q", "-f", "qcow2", file, String.valueOf(sizeBytes)));
+        DiskTools.work(List.of("qemu-img", "resize", "-q", "-f", "qcow2", file, String.valueOf(sizeBytes)), driver());
     }
 
     private static String clusters(long sizeBytes) {
@@ -142,9 +143,11 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
     }
 
     StorageDriver driver() {
-        return new DirectoryDriver(Datastore.newBuilder()
-                .setSharedPath(SharedPath.newBuilder().setPath(directory.toString()))
-                .build());
+        return new DirectoryDriver(
+                Datastore.newBuilder()
+                        .setSharedPath(SharedPath.newBuilder().setPath(directory.toString()))
+                        .build(),
+                new NfsMounts());
     }
 
     @Override

@@ -18,7 +18,6 @@ public final class Spool {
     private static final DirectoryVolumes FILES = new DirectoryVolumes(Path.of("/var/lib/holdfast/uploads"));
 
     private static final long SPARE_BYTES = 1L << 30;
-    private static final long IMPORT_SECONDS = 24 * 3600;
 
     private Spool() {}
 
@@ -74,7 +73,7 @@ public final class Spool {
         store.copy(source, draft, content.getSizeBytes(), arguments -> {
             List<String> tool = new ArrayList<>(List.of("qemu-img", "convert", "-t", "none"));
             tool.addAll(arguments);
-            DiskTools.run(tool, IMPORT_SECONDS, driver);
+            DiskTools.work(tool, driver);
         });
     }
 

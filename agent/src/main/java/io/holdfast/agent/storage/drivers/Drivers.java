@@ -7,17 +7,20 @@ import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.UnknownDriver;
 import io.holdfast.agent.storage.ceph.CephDriver;
 import io.holdfast.agent.storage.directory.DirectoryDriver;
+import io.holdfast.agent.storage.directory.NfsMounts;
 import io.holdfast.agent.storage.iscsi.IscsiDriver;
 import io.holdfast.agent.storage.san.SanDriver;
 import io.holdfast.agent.storage.san.VolumeGroups;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +28,9 @@ import org.slf4j.LoggerFactory;
  * Chooses the driver of a datastore, and takes steps for all disks of a run.
  *
  * @param groups what this host remembers of its SANs
+ * @param mounts the NFS exports that it mounts
  */
-public record Drivers(VolumeGroups groups) {
+public record Drivers(VolumeGroups groups, NfsMounts mounts) {
     private static final Logger LOG = LoggerFactory.getLogger(Drivers.class);
     private static final Drivers WITHOUT_LEASES = new Drivers();
 
@@ -35,10 +39,14 @@ public record Drivers(VolumeGroups groups) {
         this(new VolumeGroups());
     }
 
+    public Drivers(VolumeGroups groups) {
+        this(groups, new NfsMounts());
+    }
+
     /** A driver that can do everything. */
     public StorageDriver leased(Datastore datastore) {
         return switch (datastore.getLocationCase()) {
-            case SHARED_PATH -> new DirectoryDriver(datastore);
+            case SHARED_PATH -> new DirectoryDriver(datastore, mounts);
             case ISCSI -> new IscsiDriver(datastore);
             case SAN -> new SanDriver(datastore, groups);
             case CEPH -> new CephDriver(datastore);
@@ -96,8 +104,17 @@ public record Drivers(VolumeGroups groups) {
 
     /** See {@link StorageDriver#open}. */
     public void open(List<Disk> disks, Map<String, Datastore> datastores) throws IOException {
+        Map<String, List<String>> volumes = disks.stream()
+                .collect(Collectors.groupingBy(
+                        Disk::getDatastoreId, Collectors.mapping(Disk::getVolume, Collectors.toList())));
+        for (Map.Entry<String, List<String>> some : volumes.entrySet()) {
+            leased(some.getKey(), datastores).open(some.getValue());
+        }
         for (Disk disk : disks) {
-            leased(disk.getDatastoreId(), datastores).open(disk.getVolume());
+            // QEMU never opens a firmware volume, which holds the secrets of a TPM.
+            if (disk.getFormat() != DiskFormat.DISK_FIRMWARE) {
+                leased(disk.getDatastoreId(), datastores).handToQemu(disk, datastores.values());
+            }
         }
     }
 

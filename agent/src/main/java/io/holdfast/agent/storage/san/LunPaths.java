@@ -6,8 +6,11 @@ import io.holdfast.protocol.agent.LunStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,11 +28,39 @@ final class LunPaths {
     /** Paths that have worked, as down. Fibre Channel removes a dead path's device after a while. */
     private final Set<LunPath> known = new LinkedHashSet<>();
 
+    /** The last way of each iSCSI session that worked, as down. An array may redirect each new login. */
+    private final Map<String, LunPath> sessions = new HashMap<>();
+
     private volatile List<LunPath> last = List.of();
 
     /** As of the last {@link #see}. */
     List<LunPath> last() {
         return last;
+    }
+
+    /** Takes in the paths in a device's status. {@code sys} is /sys. */
+    void see(String status, Path sys) {
+        List<LunPath> now = new ArrayList<>();
+        for (Map.Entry<Path, Boolean> device : devices(status, sys).entrySet()) {
+            LunStatus.Builder one = LunStatus.newBuilder();
+            add(one, device.getKey(), device.getValue(), sys.resolve("class"));
+            LunPath path = one.getPaths(0);
+            Matcher iscsi = ISCSI.matcher(device.getKey().toString());
+            now.add(iscsi.find() ? ofSession(iscsi.group(2), path) : path);
+        }
+        see(now);
+    }
+
+    private LunPath ofSession(String session, LunPath path) {
+        if (!path.getUp()) {
+            return sessions.getOrDefault(session, path);
+        }
+        LunPath down = path.toBuilder().setUp(false).build();
+        LunPath before = sessions.put(session, down);
+        if (before != null && !sessions.containsValue(before)) {
+            known.remove(before);
+        }
+        return path;
     }
 
     /** Takes in the paths that the host has now. */
@@ -61,16 +92,23 @@ final class LunPaths {
     /** The paths in a device's status. {@code sys} is /sys. */
     static LunStatus.Builder read(String status, Path sys) {
         LunStatus.Builder lun = LunStatus.newBuilder();
+        devices(status, sys).forEach((device, active) -> add(lun, device, active, sys.resolve("class")));
+        return lun;
+    }
+
+    /** The SCSI device of each path, and whether it is active. */
+    private static Map<Path, Boolean> devices(String status, Path sys) {
+        Map<Path, Boolean> devices = new LinkedHashMap<>();
         Matcher path = PATH.matcher(status);
         while (path.find()) {
             try {
                 Path device = sys.resolve("dev/block").resolve(path.group(1)).resolve("device");
-                add(lun, device.toRealPath(), path.group(2).equals("A"), sys.resolve("class"));
+                devices.put(device.toRealPath(), path.group(2).equals("A"));
             } catch (IOException removed) {
                 continue;
             }
         }
-        return lun;
+        return devices;
     }
 
     private static void add(LunStatus.Builder lun, Path device, boolean active, Path classes) {
@@ -83,7 +121,9 @@ final class LunPaths {
         if (iscsi.find()) {
             Path connection = classes.resolve("iscsi_connection/connection" + iscsi.group(2) + ":0");
             from = text(classes.resolve("iscsi_host").resolve(iscsi.group(1)), "ipaddress");
-            to = text(connection, "persistent_address");
+            // An array with one group address redirects each login. A dead session tells only what it dials.
+            String reached = text(connection, "address");
+            to = reached.equals(UNKNOWN) ? text(connection, "persistent_address") : reached;
             long interval = number(connection, "recv_tmo");
             long answer = number(connection, "ping_tmo");
             // Without pings, only the time-out of a request finds a silent path.

@@ -9,11 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * LVM's commands on one volume group. A change touches only the metadata, under the {@link GroupLock}, and may be
@@ -37,11 +35,13 @@ public final class Lvm {
     private final String group;
     private final FileLeaseArea.Place lun;
     private final GroupLock lock;
+    private final MetadataArea area;
 
     public Lvm(String group, FileLeaseArea.Place lun, GroupLock lock) {
         this.group = group;
         this.lun = lun;
         this.lock = lock;
+        area = new MetadataArea(group, lun);
     }
 
     /**
@@ -79,7 +79,8 @@ public final class Lvm {
     }
 
     private void makeGroup(String device) throws IOException {
-        String areas = "--metadatasize 8m --bootloaderareasize 24m --dataalignment 1m ";
+        // LVM rounds the area up to 15 MiB. The leases leave no room for a larger one.
+        String areas = "--metadatasize 14m --bootloaderareasize 18m --dataalignment 1m ";
         Tools.run(command(CHANGES, "pvcreate " + areas + device));
         Map.Entry<String, Long> free = onlyRow("pvs", "pv_ba_start,pv_ba_size", device);
         long start = Long.parseLong(free.getKey());
@@ -152,19 +153,24 @@ public final class Lvm {
 
     /** The size of each logical volume in bytes, by its name. */
     public Map<String, Long> sizes() throws IOException {
-        return rows("lvs", "lv_name,lv_size", group);
+        Map<String, Long> sizes = new TreeMap<>();
+        metadata().volumes().forEach((name, volume) -> sizes.put(name, volume.bytes()));
+        return sizes;
     }
 
-    /** The UUIDs of the logical volumes, without dashes, as the device mapper writes them. */
-    Set<String> uuids() throws IOException {
-        return rows("lvs", "lv_uuid,lv_size", group).keySet().stream()
-                .map(uuid -> uuid.replace("-", ""))
-                .collect(Collectors.toSet());
+    /** See {@link MetadataArea#read}. */
+    GroupMetadata metadata() throws IOException {
+        return area.read();
+    }
+
+    /** See {@link MetadataArea#percent}. */
+    int metadataPercent() {
+        return area.percent();
     }
 
     public Room room() throws IOException {
-        Map.Entry<String, Long> row = onlyRow("vgs", "vg_size,vg_free", group);
-        return new Room(Long.parseLong(row.getKey()), row.getValue());
+        GroupMetadata now = metadata();
+        return new Room(now.capacityBytes(), now.freeBytes());
     }
 
     /** Throws unless LVM finds the metadata whole. */
@@ -199,7 +205,7 @@ public final class Lvm {
     }
 
     /** A reader takes no claim, so it can meet the change of another host half-way. */
-    private String read(String line) throws IOException {
+    String read(String line) throws IOException {
         for (int tries = 1; ; tries++) {
             try {
                 return Tools.run(command(READS, line));

@@ -16,6 +16,7 @@ import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.LunPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,6 +98,11 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
     }
 
     @Override
+    public void addTo(LeaseStatus.Builder status) {
+        status.setMetadataPercent(groups.metadataPercent(datastore.getDatastoreId()));
+    }
+
+    @Override
     public List<LunPath> paths() {
         return groups.paths(datastore.getDatastoreId());
     }
@@ -157,15 +163,15 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
     }
 
     @Override
-    public void open(String volume) throws IOException {
-        group().open(volume);
+    public void open(List<String> volumes) throws IOException {
+        group().open(volumes);
     }
 
     /** A device is taken away when nobody has had it open for some minutes. */
     @Override
     public void reopen(String volume) throws IOException {
         if (!Files.exists(VolumeGroup.device(datastore, volume))) {
-            open(volume);
+            group().open(volume);
         }
     }
 

@@ -3,6 +3,7 @@ package io.holdfast.agent.storage.san;
 import io.holdfast.agent.system.Program;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -17,6 +18,12 @@ final class Tools {
     /** What the program has printed. Throws that when it fails. */
     static String run(List<String> command) throws IOException {
         return checked(program(command).run());
+    }
+
+    /** The same for a program that reads this first. */
+    static String run(List<String> command, String input) throws IOException {
+        return checked(
+                program(command).input(input.getBytes(StandardCharsets.UTF_8)).run());
     }
 
     static Process start(List<String> command) throws IOException {

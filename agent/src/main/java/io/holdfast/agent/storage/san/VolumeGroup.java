@@ -8,18 +8,19 @@ import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,13 +42,20 @@ public final class VolumeGroup {
     private static final long SPARE_BYTES = 16L << 20;
 
     private static final int SPARE_SHARE = 32;
-    private static final long SECTOR = 512;
 
     /** The headroom of a thin volume is this share of its disk, within the two limits. */
     private static final int HEADROOM_SHARE = 16;
 
     private static final long LEAST_HEADROOM = 4L << 20;
     private static final long MOST_HEADROOM = 2L << 30;
+    /** A large volume grows by this share of itself, so that it has few segments. */
+    private static final int GROWTH_SHARE = 4;
+    /** But it takes no more than this share of the free room for that. */
+    private static final int FREE_SHARE = 16;
+    /** The headroom of a fast writer lasts for so long. */
+    private static final long AHEAD_SECONDS = 10;
+
+    private static final long MOST_AHEAD = 32L << 30;
     /** A device that was asked for is opened sooner. */
     private static final long IDLE_NANOS = 300_000_000_000L;
     /** For each round of {@link #tidy}. */
@@ -63,6 +71,10 @@ public final class VolumeGroup {
     private final GroupLock lock;
     private final FileLeaseArea.Place lun;
     private final Lvm lvm;
+    private final VolumeDevices devices;
+    /** The logical volumes for which threads wait in {@link #open}. */
+    private final Queue<String> awaited = new ConcurrentLinkedQueue<>();
+
     private final Set<String> draftsInUse = ConcurrentHashMap.newKeySet();
     /** A former agent may have left drafts. */
     private final AtomicBoolean untidy = new AtomicBoolean(true);
@@ -81,6 +93,7 @@ public final class VolumeGroup {
         lock = new GroupLock(host);
         lun = () -> MultipathDevice.of(datastore.getSan().getWwid());
         lvm = new Lvm(String.valueOf(folder.getFileName()), lun, lock);
+        devices = new VolumeDevices(folder, lun, lvm);
     }
 
     /** The device of a volume, the same on every host. It is there after {@link #open}. */
@@ -118,6 +131,24 @@ public final class VolumeGroup {
     /** A thin volume is extended when less than this is left behind its QCOW2. Then it gets twice as much. */
     public static long headroom(long sizeBytes) {
         return Math.clamp(sizeBytes / HEADROOM_SHARE, LEAST_HEADROOM, MOST_HEADROOM);
+    }
+
+    /** What a guest that fills its volume at this speed needs beyond the {@link #headroom}. */
+    public static long burst(long sizeBytes, long bytesPerSecond) {
+        long ahead = Math.min(bytesPerSecond * AHEAD_SECONDS, Math.min(sizeBytes / GROWTH_SHARE, MOST_AHEAD));
+        return Math.max(0, ahead - headroom(sizeBytes));
+    }
+
+    /** The size to which a volume is extended that must have {@code least} bytes. */
+    static long grown(long has, long least, long sizeBytes, long freeBytes) {
+        // A smaller disk is full after as many steps as its headroom is a share of it.
+        long share = headroom(sizeBytes) < MOST_HEADROOM
+                ? 0
+                : Math.min(Math.min(has, sizeBytes) / GROWTH_SHARE, freeBytes / FREE_SHARE);
+        long whole = roomFor(sizeBytes, 0) + headroom(sizeBytes);
+        // Only snapshots take more than the whole disk.
+        long byShare = has < whole ? Math.min(has + share, whole) : has + share;
+        return Math.min(Math.max(least + headroom(sizeBytes), byShare), has + freeBytes);
     }
 
     /** See {@link Lvm#layOut}. */
@@ -173,68 +204,92 @@ public final class VolumeGroup {
     }
 
     /** Gives the device of a volume or a draft, with its present size. */
-    public synchronized Path open(String volume) throws IOException {
-        String name = logical(volume);
-        Path device = folder.resolve(name);
-        if (mapped().containsKey(name) && !draftsInUse.contains(name) && isStale(name)) {
-            close(name);
-        }
-        askedNanos.put(name, System.nanoTime());
-        if (mapped().containsKey(name)
-                && !draftsInUse.contains(name)
-                && !catchUp().containsKey(name)) {
-            throw new IOException("there is no volume " + volume);
-        }
-        if (!Files.exists(device)) {
-            lvm.activate(name);
-        }
-        return device;
+    public Path open(String volume) throws IOException {
+        open(List.of(volume));
+        return folder.resolve(logical(volume));
     }
 
-    /**
-     * The device is that of a deleted volume. A request that is repeated under its key makes the name again, with other
-     * extents.
-     */
-    private boolean isStale(String name) throws IOException {
-        String ofDevice = deviceFact(name, "uuid");
-        return lvm.uuids().stream().noneMatch(ofDevice::endsWith);
+    /** Gives these volumes their devices. Starts that wait for each other get theirs together. */
+    public void open(List<String> volumes) throws IOException {
+        List<String> names = volumes.stream().map(this::logical).toList();
+        awaited.addAll(names);
+        try {
+            synchronized (this) {
+                Map<String, GroupMetadata.Volume> all = lvm.metadata().volumes();
+                Map<String, VolumeDevices.Device> mapped = createAwaited(all);
+                for (String volume : Set.copyOf(volumes)) {
+                    String name = logical(volume);
+                    ready(volume, name, all.get(name), mapped.get(name));
+                }
+            }
+        } finally {
+            names.forEach(awaited::remove);
+        }
+    }
+
+    /** Gives all devices. What has failed here is tried again for each volume alone, so that no start fails another. */
+    private Map<String, VolumeDevices.Device> createAwaited(Map<String, GroupMetadata.Volume> all) throws IOException {
+        Map<String, VolumeDevices.Device> mapped = devices.all();
+        Map<String, GroupMetadata.Volume> missing = new HashMap<>();
+        for (String name : awaited) {
+            GroupMetadata.Volume volume = all.get(name);
+            if (volume != null && !mapped.containsKey(name)) {
+                missing.put(name, volume);
+            }
+        }
+        try {
+            devices.create(missing);
+        } catch (IOException e) {
+            LOG.warn("not all of {} got their devices together: {}", missing.keySet(), e.getMessage());
+        }
+        return missing.isEmpty() ? mapped : devices.all();
+    }
+
+    /** @param asked what people call the logical volume */
+    private void ready(
+            String asked, String name, GroupMetadata.@Nullable Volume volume, VolumeDevices.@Nullable Device found)
+            throws IOException {
+        VolumeDevices.Device device = found;
+        // That of a deleted volume. A request that is repeated under its key makes the name again, with other extents.
+        if (device != null && (volume == null || !device.uuid().equals(volume.uuid()))) {
+            close(name);
+            device = null;
+        }
+        if (volume == null) {
+            throw new IOException("there is no volume " + asked);
+        }
+        if (device == null) {
+            devices.create(Map.of(name, volume));
+            device = devices.all().get(name);
+        }
+        if (device == null) {
+            throw new IOException("the device of volume " + asked + " has been removed just now");
+        }
+        if (device.bytes() < volume.bytes()) {
+            devices.grow(name, volume);
+        }
+        devices.link(name, device);
+        askedNanos.put(name, System.nanoTime());
     }
 
     /**
      * Gives the devices here what other hosts have added to their volumes. QEMU would read zeros beyond a device's end.
      * Volumes only grow and never move, so the size tells all.
-     *
-     * @return the size of each logical volume
      */
-    public synchronized Map<String, Long> catchUp() throws IOException {
-        Map<String, Long> sizes = lvm.sizes();
-        for (Map.Entry<String, Long> device : mapped().entrySet()) {
-            if (!sizes.getOrDefault(device.getKey(), device.getValue()).equals(device.getValue())) {
-                lvm.refresh(device.getKey());
+    public synchronized void catchUp() throws IOException {
+        Map<String, GroupMetadata.Volume> all = lvm.metadata().volumes();
+        for (Map.Entry<String, VolumeDevices.Device> each : devices.all().entrySet()) {
+            GroupMetadata.Volume volume = all.get(each.getKey());
+            VolumeDevices.Device device = each.getValue();
+            if (volume != null && volume.uuid().equals(device.uuid()) && device.bytes() < volume.bytes()) {
+                devices.grow(each.getKey(), volume);
             }
         }
-        return sizes;
     }
 
-    /** The logical volumes that have a device here, with its size. The kernel is asked: udev's links may lag. */
-    private Map<String, Long> mapped() throws IOException {
-        String prefix = deviceName("");
-        Map<String, Long> sizes = new HashMap<>();
-        try (DirectoryStream<Path> maps = Files.newDirectoryStream(Path.of("/sys/block"), "dm-*")) {
-            for (Path map : maps) {
-                String name = MultipathDevice.attribute(map.resolve("dm/name"));
-                String sectors = name.startsWith(prefix) ? MultipathDevice.attribute(map.resolve("size")) : "";
-                if (!sectors.isEmpty()) {
-                    sizes.put(name.substring(prefix.length()), SECTOR * Long.parseLong(sectors));
-                }
-            }
-        }
-        return sizes;
-    }
-
-    /** As the device mapper calls it. Neither name has a dash, which LVM would double. */
-    private String deviceName(String logicalVolume) {
-        return folder.getFileName() + "-" + logicalVolume;
+    /** See {@link MetadataArea#percent}. */
+    int metadataPercent() {
+        return lvm.metadataPercent();
     }
 
     /** Gives an opened thin draft room for a QCOW2 of so many bytes. Takes nothing unless the group has it all. */
@@ -257,16 +312,16 @@ public final class VolumeGroup {
             return;
         }
         // The host from which the guest has come may have extended it.
-        long has = catchUp().getOrDefault(name, 0L);
+        catchUp();
+        long has = lvm.sizes().getOrDefault(name, 0L);
         if (has >= least) {
             return;
         }
-        long wanted = least + headroom(sizeBytes);
-        long most = has + lvm.room().free();
-        if (most == has || (most < least && !partly)) {
+        long free = lvm.room().free();
+        if (free == 0 || (has + free < least && !partly)) {
             throw new IOException("the SAN is full; delete volumes there, or move disks away");
         }
-        lvm.extend(name, Math.min(wanted, most));
+        lvm.extend(name, grown(has, least, sizeBytes, free));
         catchUp();
     }
 
@@ -295,7 +350,7 @@ public final class VolumeGroup {
                 image.has("snapshots") ? image.getAsJsonArray("snapshots").size() : 0;
         long size = Math.max(sizeBytes, image.get("virtual-size").getAsLong());
         long needed = roomFor(size, snapshots + moreSnapshots);
-        if (mapped().getOrDefault(logical(volume), 0L) < needed) {
+        if (deviceBytes(device) < needed) {
             lvm.extend(logical(volume), needed);
             catchUp();
         }
@@ -338,12 +393,10 @@ public final class VolumeGroup {
         }
     }
 
-    /** Fails while the device is open. Needs no metadata, so it also ends the device of a volume that is gone. */
+    /** See {@link VolumeDevices#remove}. */
     private synchronized void close(String name) throws IOException {
-        if (mapped().containsKey(name)) {
-            Tools.run(List.of("dmsetup", "remove", "--retry", deviceName(name)));
-            // Without udev, the link stays.
-            Files.deleteIfExists(folder.resolve(name));
+        if (devices.all().containsKey(name)) {
+            devices.remove(name);
         }
         askedNanos.remove(name);
     }
@@ -364,23 +417,14 @@ public final class VolumeGroup {
 
     private synchronized void closeIdle() throws IOException {
         long now = System.nanoTime();
-        for (String name : mapped().keySet()) {
+        for (String name : devices.all().keySet()) {
             if (now - askedNanos.computeIfAbsent(name, _ -> now) > IDLE_NANOS && !draftsInUse.contains(name)) {
                 askedNanos.put(name, now);
-                if (!isOpen(name)) {
+                if (!devices.isOpen(name)) {
                     close(name);
                 }
             }
         }
-    }
-
-    private boolean isOpen(String name) throws IOException {
-        return !deviceFact(name, "open").equals("0");
-    }
-
-    private String deviceFact(String name, String field) throws IOException {
-        return Tools.run(List.of("dmsetup", "info", "--columns", "--noheadings", "--options", field, deviceName(name)))
-                .strip();
     }
 
     /** True: none is left. */
@@ -433,14 +477,16 @@ public final class VolumeGroup {
                 // A device that was left here may have other extents than the volume.
                 close(name);
             }
-            if (!mapped().containsKey(name)) {
-                lvm.activate(name);
-            }
+            openGivenUp(name);
             return discards.computeIfAbsent(name, _ -> new Discards()).step(folder.resolve(name));
         } catch (IOException e) {
             LOG.warn("the array is not told that {} is free: {}", name, e.getMessage());
             return true;
         }
+    }
+
+    private synchronized void openGivenUp(String name) throws IOException {
+        ready(name, name, lvm.metadata().volumes().get(name), devices.all().get(name));
     }
 
     /** Guests may be waiting for the extents then. */

@@ -115,27 +115,34 @@ public final class VolumeGroups {
         every(
                 "paths-" + id,
                 PATHS_NANOS,
-                () -> seen.see(pathsNow(datastore.getSan().getWwid())));
+                () -> seen.see(status(datastore.getSan().getWwid()), SYS));
         every("tidy-" + id, TIDY_NANOS, of(datastore)::tidy);
         if (datastore.getSan().getReserved()) {
             every("register-" + id, REGISTER_NANOS, reservations(datastore)::tend);
         }
     }
 
-    private static List<LunPath> pathsNow(String wwid) throws IOException {
+    /** Empty: the LUN has no device. */
+    private static String status(String wwid) throws IOException {
         Path device;
         try {
             device = MultipathDevice.of(wwid);
         } catch (IOException gone) {
-            return List.of();
+            return "";
         }
-        return LunPaths.read(LunPaths.ask("status", device), SYS).getPathsList();
+        return LunPaths.ask("status", device);
     }
 
     /** As they were last seen; empty for other storage. */
     public List<LunPath> paths(String datastoreId) {
         LunPaths seen = paths.get(datastoreId);
         return seen == null ? List.of() : seen.last();
+    }
+
+    /** See {@link MetadataArea#percent}. */
+    int metadataPercent(String datastoreId) {
+        VolumeGroup group = groups.get(datastoreId);
+        return group == null ? 0 : group.metadataPercent();
     }
 
     /** Each chore has a thread of its own, so that one LUN that hangs holds up nothing else. */

@@ -11,6 +11,8 @@ import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.agent.vm.OpenDisks;
 import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.agent.vm.VmCommands;
+import io.holdfast.agent.vm.tuning.IoXml;
+import io.holdfast.agent.vm.tuning.LiveShape;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.AskGuest;
@@ -101,9 +103,10 @@ public final class Devices {
                 parts.drivers().takeOver(List.of(plug.getDisk()), environment.datastores());
                 parts.drivers().open(List.of(plug.getDisk()), environment.datastores());
             }
+            IoXml io = IoXml.plugged(new LiveShape(live), plug.getLimits());
             Xml device = plug.hasDisk()
-                    ? DomainXml.disk(plug.getDisk(), freeSlot(live, plug), environment)
-                    : DomainXml.nic(plug.getNic(), plug.getDevices(), environment);
+                    ? DomainXml.disk(plug.getDisk(), freeSlot(live, plug), io, environment)
+                    : DomainXml.nic(plug.getNic(), plug.getDevices(), io, environment);
             boolean onPci = !plug.hasDisk() || plug.getDevices().getDiskBus() == DiskBus.VIRTIO_BLK;
             Xml address =
                     onPci ? new LiveLayout(live).freeAddress(plug.getSlot().getPci()) : Xml.NOTHING;
@@ -198,12 +201,12 @@ public final class Devices {
                 .orElseGet(() -> notHere(command, ask.getRun()));
     }
 
-    private static CommandResult notHere(Command command, long run) {
+    static CommandResult notHere(Command command, long run) {
         return Results.refused(
                 command.getOperationId(), "not-here", "run " + run + " doesn't run steadily on this host");
     }
 
-    private Optional<LocalRun> steady(String vmId, long run) {
+    Optional<LocalRun> steady(String vmId, long run) {
         return parts.localRuns()
                 .find(vmId)
                 .filter(r -> r.run() == run
@@ -212,7 +215,7 @@ public final class Devices {
                         && (r.phase() == Phase.RUNNING || r.phase() == Phase.PAUSED));
     }
 
-    private Document live(LocalRun run) throws Hypervisor.Failure {
+    Document live(LocalRun run) throws Hypervisor.Failure {
         try {
             return Dom.parse(parts.hypervisor().liveXml(run.uuid()));
         } catch (ParserConfigurationException | SAXException | IOException e) {

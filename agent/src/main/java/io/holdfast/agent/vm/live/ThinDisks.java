@@ -60,6 +60,20 @@ public final class ThinDisks implements Runnable {
     /** @param node QEMU's name of the device */
     private record Volume(String node, Datastore datastore, Path device, long sizeBytes) {}
 
+    /**
+     * How fast the end of a volume's data moves.
+     *
+     * @param last bytes a second since the look before
+     * @param steady the lesser of the last two: a new QEMU's first write seems to have filled all before it
+     */
+    record Pace(long end, long atNanos, long last, long steady) {
+        Pace after(long newEnd, long nowNanos) {
+            long millis = Math.max(PERIOD_MILLIS, (nowNanos - atNanos) / 1_000_000);
+            long speed = Math.max(0, newEnd - end) / millis * 1000;
+            return new Pace(newEnd, nowNanos, speed, Math.min(last, speed));
+        }
+    }
+
     /** What is known of one run. One worker at a time changes it. */
     private static final class Watch {
         private Set<String> nodes = Set.of();
@@ -68,6 +82,7 @@ public final class ThinDisks implements Runnable {
         private long shortNanos;
         private String complaint = "";
         private volatile boolean waits;
+        private final Map<String, Pace> paces = new HashMap<>();
 
         Watch(long nowNanos) {
             nextTryNanos = nowNanos;
@@ -168,19 +183,24 @@ public final class ThinDisks implements Runnable {
                 watch.nodes = written.keySet();
             }
             Map<Volume, Long> due = new HashMap<>();
+            watch.paces.keySet().retainAll(written.keySet());
+            boolean lacks = false;
             for (Volume volume : watch.volumes) {
                 long end = written.getOrDefault(volume.node(), 0L);
-                if (VolumeGroup.deviceBytes(volume.device()) - end < VolumeGroup.headroom(volume.sizeBytes())) {
-                    due.put(volume, end);
+                Pace pace = watch.paces.merge(
+                        volume.node(), new Pace(end, nowNanos, 0, 0), (before, _) -> before.after(end, nowNanos));
+                long burst = VolumeGroup.burst(volume.sizeBytes(), pace.steady());
+                long spare = VolumeGroup.deviceBytes(volume.device()) - end - VolumeGroup.headroom(volume.sizeBytes());
+                lacks |= spare < 0;
+                if (spare < burst) {
+                    due.put(volume, end + burst);
                 }
             }
-            if (due.isEmpty()) {
-                watch.waits = watch.waits && nowNanos - watch.shortNanos < SETTLE_NANOS;
-                return;
+            if (lacks) {
+                watch.shortNanos = nowNanos;
             }
-            watch.waits = true;
-            watch.shortNanos = nowNanos;
-            if (nowNanos - watch.nextTryNanos >= 0 && extensions.tryAcquire()) {
+            watch.waits = lacks || (watch.waits && nowNanos - watch.shortNanos < SETTLE_NANOS);
+            if (!due.isEmpty() && nowNanos - watch.nextTryNanos >= 0 && extensions.tryAcquire()) {
                 // The disk may have been resized, and a larger one gets more headroom.
                 watch.nodes = Set.of();
                 try {

@@ -12,21 +12,23 @@ import org.slf4j.LoggerFactory;
  * carries it is allowed a longer last pause, step by step.
  */
 final class CopyWatch implements AutoCloseable {
-    static final long LONGEST_PAUSE_MILLIS = 2000;
-
     private static final Logger LOG = LoggerFactory.getLogger(CopyWatch.class);
     private static final long EVERY_MILLIS = 1000;
-    /** An ordinary guest is handed over in fewer passes, and so with the shortest pause. */
-    private static final int PASSES_PER_STEP = 5;
+    /** So many passes in a row must gain nothing. Meanwhile QEMU slows the guest, which is often enough. */
+    private static final int PASSES_PER_STEP = 3;
 
     private final Hypervisor hypervisor;
     private final String uuid;
+    private final long longestPauseMillis;
     private volatile boolean closed;
     private volatile @Nullable MemoryCopy seen;
     private long pauseMillis = Hypervisor.FIRST_PAUSE_MILLIS;
     private int passes;
+    /** What the smallest pass so far had to copy. */
+    private long leastBytes = Long.MAX_VALUE;
 
-    CopyWatch(Hypervisor hypervisor, String uuid) {
+    CopyWatch(Hypervisor hypervisor, String uuid, long longestPauseMillis) {
+        this.longestPauseMillis = longestPauseMillis;
         this.hypervisor = hypervisor;
         this.uuid = uuid;
     }
@@ -53,9 +55,15 @@ final class CopyWatch implements AutoCloseable {
             }
             MemoryCopy before = seen;
             seen = now.get();
-            boolean nextPass = before != null && now.get().getRemainingBytes() > before.getRemainingBytes();
-            if (nextPass && ++passes >= PASSES_PER_STEP && pauseMillis < LONGEST_PAUSE_MILLIS && !closed) {
-                long longer = Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis);
+            long rest = now.get().getRemainingBytes();
+            // Within a pass the rest always falls. Only the beginnings of passes tell whether the copy gains.
+            if (before == null || rest <= before.getRemainingBytes()) {
+                return;
+            }
+            passes = rest < leastBytes - leastBytes / 10 ? 0 : passes + 1;
+            leastBytes = Math.min(leastBytes, rest);
+            if (passes >= PASSES_PER_STEP && pauseMillis < longestPauseMillis && !closed) {
+                long longer = Math.min(longestPauseMillis, 2 * pauseMillis);
                 hypervisor.allowPause(uuid, longer);
                 pauseMillis = longer;
                 passes = 0;

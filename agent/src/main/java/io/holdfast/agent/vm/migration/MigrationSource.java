@@ -16,6 +16,7 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.MigrateVm;
+import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VmState;
 import java.io.IOException;
@@ -47,8 +48,19 @@ public final class MigrationSource {
     private static final String VERSION = "{\"execute\":\"query-version\"}";
     private static final Pattern MAJOR = Pattern.compile("\"major\"\\s*:\\s*(\\d{1,4})");
 
+    /**
+     * What a QEMU before 9 is trusted with, too.
+     *
+     * @param live the guest runs while its memory is copied
+     * @param streams several of them. Such a QEMU may hang when the agent dies meanwhile
+     */
+    public record OldQemu(boolean live, boolean streams) {}
+
     private static final class Ongoing {
         volatile boolean cancelled;
+        /** Why the management network had to stand in; empty: it had not. */
+        volatile String fellBack = "";
+
         volatile @Nullable CopyWatch watch;
         volatile PeerTunnels.@Nullable Tunnel tunnel;
     }
@@ -57,7 +69,7 @@ public final class MigrationSource {
     private final PeerTunnels tunnels;
     private final Supplier<Map<String, String>> networks;
     private final Executor executor;
-    private final boolean live;
+    private final OldQemu old;
     private final Predicate<String> frozen;
     private final Admission admission;
     private final Map<String, Ongoing> ongoing = new ConcurrentHashMap<>();
@@ -66,7 +78,6 @@ public final class MigrationSource {
     /**
      * @param networks name of each network by its bridge on this host
      * @param executor for settling, which may wait for libvirt
-     * @param live whether all guests run while their memory is copied; else only those whose QEMU is new enough
      * @param frozen whether the guest of this UUID may be frozen: at the target nobody would thaw it
      */
     public MigrationSource(
@@ -74,10 +85,10 @@ public final class MigrationSource {
             PeerTunnels tunnels,
             Supplier<Map<String, String>> networks,
             Executor executor,
-            boolean live,
+            OldQemu old,
             Predicate<String> frozen) {
         this.frozen = frozen;
-        this.live = live;
+        this.old = old;
         this.parts = parts;
         this.tunnels = tunnels;
         this.networks = networks;
@@ -194,8 +205,7 @@ public final class MigrationSource {
             // A move fails when the guest loses a device after its definition was read.
             LOG.debug("VM {}: no device comes or goes, and none will", localRun.vmId());
         }
-        try (PeerTunnels.Tunnel tunnel = tunnels.open(
-                migrate.getTargetHostId(), migrate.getTargetAddress(), migrate.getVmId(), migrate.getTargetRun())) {
+        try (PeerTunnels.Tunnel tunnel = open(migrate, localRun, mine)) {
             mine.tunnel = tunnel;
             String definition = MigrationXml.of(
                     parts.hypervisor().migratableXml(localRun.uuid()),
@@ -204,15 +214,24 @@ public final class MigrationSource {
                     tunnel.destination(),
                     networks.get(),
                     parts.environment().get().datastores().values());
-            // The process is asked, not the installed program: it may be older.
-            boolean running = live || emulatesLive(parts.hypervisor().monitor(localRun.uuid(), VERSION));
+            boolean running = old.live() || nineOrLater(localRun);
             if (mine.cancelled) {
                 throw new IOException("it was cancelled");
             }
-            try (CopyWatch watch = new CopyWatch(parts.hypervisor(), localRun.uuid()).start()) {
+            try (CopyWatch watch =
+                    new CopyWatch(parts.hypervisor(), localRun.uuid(), migrate.getLongestPauseMillis()).start()) {
                 mine.watch = watch;
+                LOG.info("VM {} run {} leaves in {} stream(s)", localRun.vmId(), localRun.run(), tunnel.streams());
                 String name = DomainNames.domain(localRun.name(), localRun.uuid());
-                parts.hypervisor().migrate(localRun.uuid(), tunnel.uri(), tunnel.memory(), name, definition, running);
+                parts.hypervisor()
+                        .migrate(
+                                localRun.uuid(),
+                                tunnel.uri(),
+                                tunnel.memory(),
+                                name,
+                                definition,
+                                running,
+                                tunnel.streams());
             }
         } catch (Hypervisor.Failure | IOException | IllegalArgumentException e) {
             LOG.warn("VM {} run {} isn't handed over: {}", localRun.vmId(), localRun.run(), e.getMessage());
@@ -238,7 +257,40 @@ public final class MigrationSource {
                     asked + "it was handed over, but its process here can't be ended; the watchdog resets the host"
                             + " if the lease is lost");
         }
-        return ended(id, asked, end.get(), migrate.getTargetRun());
+        CommandResult result = ended(id, asked, end.get(), migrate.getTargetRun());
+        return mine.fellBack.isEmpty() || result.getOutcome() != Outcome.DONE
+                ? result
+                : result.toBuilder()
+                        .setReasonCode("fell-back")
+                        .setMessage(mine.fellBack)
+                        .build();
+    }
+
+    private PeerTunnels.Tunnel open(MigrateVm migrate, LocalRun localRun, Ongoing mine)
+            throws Hypervisor.Failure, IOException, InterruptedException {
+        int streams = migrate.getStreams() > 1 && (old.streams() || nineOrLater(localRun)) ? migrate.getStreams() : 1;
+        String host = migrate.getTargetHostId();
+        try {
+            return tunnels.open(
+                    new PeerTunnels.Route(host, migrate.getTargetAddress(), streams),
+                    migrate.getVmId(),
+                    migrate.getTargetRun());
+        } catch (PeerTunnels.Unreachable e) {
+            if (migrate.getFallbackAddress().isEmpty() || mine.cancelled) {
+                throw e;
+            }
+            mine.fellBack = String.valueOf(e.getMessage());
+            LOG.warn("VM {} takes the management network: {}", localRun.vmId(), mine.fellBack);
+            return tunnels.open(
+                    new PeerTunnels.Route(host, migrate.getFallbackAddress(), streams),
+                    migrate.getVmId(),
+                    migrate.getTargetRun());
+        }
+    }
+
+    /** The process is asked, not the installed program: it may be older. */
+    private boolean nineOrLater(LocalRun localRun) throws Hypervisor.Failure {
+        return emulatesLive(parts.hypervisor().monitor(localRun.uuid(), VERSION));
     }
 
     /**

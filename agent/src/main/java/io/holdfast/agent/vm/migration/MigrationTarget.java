@@ -212,6 +212,11 @@ public final class MigrationTarget implements Runnable {
         return parts.localRuns().find(vmId).map(LocalRun::datastores).orElse(Set.of());
     }
 
+    /** Huge pages wait for the VM's run here. */
+    public boolean hasHugePages(String vmId) {
+        return parts.hugePages().heldFor(vmId);
+    }
+
     /** A way that was opened, with this {@code close}, has ended. */
     public synchronized void closed(String vmId, long run, Runnable close) {
         Key key = new Key(vmId, run);

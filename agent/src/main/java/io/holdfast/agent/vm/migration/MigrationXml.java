@@ -6,6 +6,7 @@ import io.holdfast.agent.vm.ConsoleLogs;
 import io.holdfast.agent.vm.DomainNames;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.StorageLogin;
+import io.holdfast.agent.vm.tuning.Shape;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;
@@ -32,7 +33,12 @@ public final class MigrationXml {
      * @param datastores whose leases guard the run there; empty: the same as here
      */
     public record Destination(
-            String hostId, String initiator, String emulator, Map<String, String> bridges, List<String> datastores) {
+            String hostId,
+            String initiator,
+            String emulator,
+            Map<String, String> bridges,
+            List<String> datastores,
+            boolean hugePages) {
         public Destination {
             datastores = List.copyOf(datastores);
             bridges = Map.copyOf(bridges);
@@ -83,6 +89,7 @@ public final class MigrationXml {
             String log = ConsoleLogs.of(DomainNames.domain(localRun.name(), localRun.uuid()))
                     .toString();
             Dom.elements(document.getDocumentElement(), "log").forEach(e -> e.setAttribute("file", log));
+            Shape.movedTo(document, destination.hugePages());
             StorageLogin.renew(document.getDocumentElement(), datastores);
             return Dom.text(document);
         } catch (ParserConfigurationException | SAXException | IOException | TransformerException e) {

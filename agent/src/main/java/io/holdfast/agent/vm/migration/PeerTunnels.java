@@ -4,6 +4,16 @@ import java.io.IOException;
 
 /** Ways to the hypervisors of other hosts, encrypted, both ends known by the cluster's authority. */
 public interface PeerTunnels {
+    /** The way to a host, and how many connections should carry the memory. */
+    record Route(String hostId, String address, int streams) {}
+
+    /** The host was not reached at this address. It may be at another. */
+    final class Unreachable extends IOException {
+        public Unreachable(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
     /** An open way for one migration. Closing it makes a migration that still needs it fail. */
     interface Tunnel extends AutoCloseable {
         /** What the domain needs of the host at the other end. */
@@ -18,10 +28,13 @@ public interface PeerTunnels {
          */
         String memory();
 
+        /** How many connections it has for the memory. 1: QEMU's main channel carries everything. */
+        int streams();
+
         @Override
         void close();
     }
 
     /** Fails when the host can't be reached within seconds or doesn't take this run from here; the message says why. */
-    Tunnel open(String hostId, String address, String vmId, long targetRun) throws IOException, InterruptedException;
+    Tunnel open(Route route, String vmId, long targetRun) throws IOException, InterruptedException;
 }

@@ -48,6 +48,41 @@ class LunPathsTest {
         assertThat(LunPaths.read("8:32 A 0", sys).getPauseMillis()).isEqualTo(20_000);
     }
 
+    @Test
+    void aRedirectedLoginEndsWhereTheArrayHasSentItAndStaysOnePath(@TempDir Path sys) throws IOException {
+        session(sys, 1, "10.0.0.11");
+        session(sys, 2, "10.0.0.12");
+        String status = "8:1 A 0 8:2 A 0";
+        assertThat(LunPaths.read(status, sys).getPathsList())
+                .extracting(LunPath::getTo)
+                .containsExactly("10.0.0.11", "10.0.0.12");
+
+        LunPaths paths = new LunPaths();
+        paths.see(status, sys);
+        Path address = sys.resolve("class/iscsi_connection/connection2:0/address");
+        Files.delete(address);
+        paths.see("8:1 A 0 8:2 F 0", sys);
+        assertThat(paths.last())
+                .extracting(path -> path.getTo() + path.getUp())
+                .containsExactly("10.0.0.11true", "10.0.0.12false");
+        Files.writeString(address, "10.0.0.13\n");
+        paths.see(status, sys);
+        assertThat(paths.last())
+                .extracting(path -> path.getTo() + path.getUp())
+                .containsExactly("10.0.0.11true", "10.0.0.13true");
+    }
+
+    private static void session(Path sys, int number, String portal) throws IOException {
+        Path scsi = Files.createDirectories(sys.resolve("devices/host" + number + "/session" + number + "/lun"));
+        Files.createSymbolicLink(
+                Files.createDirectories(sys.resolve("dev/block/8:" + number)).resolve("device"), scsi);
+        Path adapter = Files.createDirectories(sys.resolve("class/iscsi_host/host" + number));
+        Files.writeString(adapter.resolve("ipaddress"), "10.0.0." + number + "\n");
+        Path connection = Files.createDirectories(sys.resolve("class/iscsi_connection/connection" + number + ":0"));
+        Files.writeString(connection.resolve("persistent_address"), "10.0.0.10\n");
+        Files.writeString(connection.resolve("address"), portal + "\n");
+    }
+
     private static LunPath path(int number, boolean up) {
         return LunPath.newBuilder()
                 .setFrom("0x100" + number)

@@ -76,7 +76,6 @@ class VolumeGroupTest {
         first.known = false;
         assertThat(change.get()).as("after the host's removal").isTrue();
         assertThat(second.sizes()).containsOnlyKeys("v.one");
-        assertThat(second.uuids()).singleElement().asString().matches("[A-Za-z0-9]{32}");
     }
 
     @Test

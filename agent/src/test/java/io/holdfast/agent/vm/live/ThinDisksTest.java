@@ -159,4 +159,17 @@ class ThinDisksTest {
         assertThat(run("qemu-io", "-r", "-f", "qcow2", "-c", "read -P 7 0 12M", file.toString()))
                 .doesNotContain("failed");
     }
+
+    @Test
+    void aFastWriterGetsItsRoomEarlyAndDoesNotCountAsWaiting() throws IOException {
+        write("0 1M");
+        thin.round(0);
+        write("1M 1M");
+        thin.round(S);
+        assertThat(deviceMebibytes()).as("one jump is no speed").isEqualTo(8);
+        write("2M 1M");
+        thin.round(2 * S);
+        assertThat(deviceMebibytes()).isEqualTo(17);
+        assertThat(thin.lacksRoom("vm1", 7)).isFalse();
+    }
 }

@@ -22,7 +22,7 @@ class CopyWatchTest {
                 return Optional.of(
                         MemoryCopy.newBuilder().setRemainingBytes(rest).build());
             });
-    private final CopyWatch watch = new CopyWatch(hypervisor, "uuid");
+    private CopyWatch watch = new CopyWatch(hypervisor, "uuid", 3000);
 
     @Test
     void aLongFirstPassKeepsTheShortestPause() {
@@ -35,7 +35,24 @@ class CopyWatchTest {
         for (int pass = 0; pass < 100; pass++) {
             pass(3);
         }
-        assertThat(pauses).containsExactly(200L, 400L, 800L, 1600L, CopyWatch.LONGEST_PAUSE_MILLIS);
+        assertThat(pauses).containsExactly(200L, 400L, 800L, 1600L, 3000L);
+    }
+
+    @Test
+    void aCopyThatGainsWithEachPassKeepsTheShortestPause() {
+        for (long size = 5000; size > 10; size = size * 3 / 4) {
+            pass(size);
+        }
+        assertThat(pauses).isEmpty();
+    }
+
+    @Test
+    void withoutALimitThePauseDoesNotGrow() {
+        watch = new CopyWatch(hypervisor, "uuid", 0);
+        for (int pass = 0; pass < 100; pass++) {
+            pass(3);
+        }
+        assertThat(pauses).isEmpty();
     }
 
     private void pass(long size) {

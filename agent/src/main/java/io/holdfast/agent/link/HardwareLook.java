@@ -1,0 +1,130 @@
+package io.holdfast.agent.link;
+
+import io.holdfast.agent.rule.MemoryErrors;
+import io.holdfast.protocol.agent.HostHardware;
+import io.holdfast.protocol.agent.Report;
+import java.io.File;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The host's addresses, memory errors and huge pages. What can't be read keeps its last value. */
+public final class HardwareLook {
+    private static final Logger LOG = LoggerFactory.getLogger(HardwareLook.class);
+    private static final long PERIOD_NANOS = 5_000_000_000L;
+
+    private final Path sys;
+    private final LongSupplier nanos;
+    private final Executor reader;
+    private final BooleanSupplier poolRaised;
+    private final AtomicBoolean reading = new AtomicBoolean();
+    private volatile HostHardware seen = HostHardware.getDefaultInstance();
+    private volatile long readNanos;
+    private MemoryErrors errors = MemoryErrors.UNKNOWN;
+
+    /**
+     * @param reader so that no report waits for the kernel's lock on the network
+     * @param poolRaised the pool of huge pages holds some for a guest that is about to start
+     */
+    public HardwareLook(Path sys, LongSupplier nanos, Executor reader, BooleanSupplier poolRaised) {
+        this.poolRaised = poolRaised;
+        this.sys = sys;
+        this.nanos = nanos;
+        this.reader = reader;
+        read();
+    }
+
+    public void addTo(Report.Builder report) {
+        if (nanos.getAsLong() - readNanos >= PERIOD_NANOS && reading.compareAndSet(false, true)) {
+            reader.execute(this::read);
+        }
+        report.setHardware(seen);
+    }
+
+    private void read() {
+        HostHardware.Builder now = seen.toBuilder();
+        for (Part part : List.<Part>of(HardwareLook::addresses, this::memoryErrors, this::hugePages)) {
+            try {
+                part.addTo(now);
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("a part of the hardware can't be read", e);
+            }
+        }
+        seen = now.build();
+        readNanos = nanos.getAsLong();
+        reading.set(false);
+    }
+
+    private interface Part {
+        void addTo(HostHardware.Builder hardware) throws IOException;
+    }
+
+    /** A card without a link is left out, so that no move waits for it. */
+    private static void addresses(HostHardware.Builder hardware) throws SocketException {
+        Set<String> all = new TreeSet<>();
+        for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+            List<String> its = card.inetAddresses()
+                    .filter(Inet4Address.class::isInstance)
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+            if (!its.isEmpty() && !card.isLoopback() && card.isUp()) {
+                all.addAll(its);
+            }
+        }
+        hardware.clearAddresses().addAllAddresses(all);
+    }
+
+    private void memoryErrors(HostHardware.Builder hardware) throws IOException {
+        long count = 0;
+        long seconds = 0;
+        for (Path controller : folders("devices/system/edac/mc", "mc\\d+")) {
+            count += number(controller, "ce_count");
+            seconds = Math.max(seconds, number(controller, "seconds_since_reset"));
+        }
+        errors = errors.look(nanos.getAsLong(), count, TimeUnit.SECONDS.toNanos(seconds));
+        hardware.setCorrectedMemoryErrors(errors.withinDay());
+    }
+
+    /** The kernel's number includes the surplus pages, which it takes for a guest and gives back. */
+    private void hugePages(HostHardware.Builder hardware) throws IOException {
+        boolean raised = poolRaised.getAsBoolean();
+        long bytes = 0;
+        for (Path pool : folders("kernel/mm/hugepages", "hugepages-\\d+kB")) {
+            long surplus = number(pool, "surplus_hugepages");
+            long pages = number(pool, "nr_hugepages");
+            if (surplus != number(pool, "surplus_hugepages")) {
+                return;
+            }
+            long kibibytes = Long.parseLong(pool.toFile().getName().replaceAll("\\D", ""));
+            bytes += Math.max(0, pages - surplus) * kibibytes * 1024;
+        }
+        if (!raised && !poolRaised.getAsBoolean()) {
+            hardware.setHugePagePoolBytes(bytes);
+        }
+    }
+
+    private List<Path> folders(String parent, String pattern) {
+        File[] found = sys.resolve(parent).toFile().listFiles((_, name) -> name.matches(pattern));
+        return found == null ? List.of() : Stream.of(found).map(File::toPath).toList();
+    }
+
+    private static long number(Path folder, String name) throws IOException {
+        return Long.parseLong(Files.readString(folder.resolve(name)).strip());
+    }
+}

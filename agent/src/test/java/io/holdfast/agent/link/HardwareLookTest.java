@@ -1,0 +1,82 @@
+package io.holdfast.agent.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.agent.HostHardware;
+import io.holdfast.protocol.agent.Report;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HardwareLookTest {
+    @TempDir
+    Path sys;
+
+    private long nanos;
+
+    private void write(String file, Object value) throws IOException {
+        Files.createDirectories(sys.resolve(file).getParent());
+        Files.writeString(sys.resolve(file), value + "\n");
+    }
+
+    private void errors(int controller, Object count, long hours) throws IOException {
+        write("devices/system/edac/mc/mc" + controller + "/ce_count", count);
+        write("devices/system/edac/mc/mc" + controller + "/seconds_since_reset", hours * 3600);
+    }
+
+    private HardwareLook look() {
+        return new HardwareLook(sys, () -> nanos, Runnable::run, () -> false);
+    }
+
+    private HostHardware after(int hours, HardwareLook look) {
+        nanos += TimeUnit.HOURS.toNanos(hours);
+        Report.Builder report = Report.newBuilder();
+        look.addTo(report);
+        return report.getHardware();
+    }
+
+    @Test
+    void memoryErrorsCountForADayAndThoseOfUnknownAgeDoNot() throws IOException {
+        errors(0, 900, 2000);
+        errors(1, 0, 2000);
+        HardwareLook look = look();
+        assertThat(after(0, look).getCorrectedMemoryErrors()).isZero();
+
+        errors(0, 903, 2001);
+        errors(1, 4, 2001);
+        assertThat(after(1, look).getCorrectedMemoryErrors()).isEqualTo(7);
+        errors(0, "broken", 0);
+        assertThat(after(1, look).getCorrectedMemoryErrors()).isEqualTo(7);
+        errors(0, 2, 1);
+        errors(1, 0, 1);
+        assertThat(after(9, look).getCorrectedMemoryErrors())
+                .as("after a reset")
+                .isEqualTo(9);
+        assertThat(after(14, look).getCorrectedMemoryErrors()).isEqualTo(2);
+        assertThat(after(10, look).getCorrectedMemoryErrors()).isZero();
+    }
+
+    @Test
+    void errorsSinceARecentBootCountAtOnce() throws IOException {
+        errors(0, 50, 3);
+        HardwareLook look = look();
+        assertThat(after(0, look).getCorrectedMemoryErrors()).isEqualTo(50);
+        assertThat(after(21, look).getCorrectedMemoryErrors()).isZero();
+    }
+
+    @Test
+    void onlyFixedPoolsOfHugePagesCount() throws IOException {
+        write("kernel/mm/hugepages/hugepages-2048kB/nr_hugepages", 600);
+        write("kernel/mm/hugepages/hugepages-2048kB/surplus_hugepages", 88);
+        write("kernel/mm/hugepages/hugepages-1048576kB/nr_hugepages", 4);
+        write("kernel/mm/hugepages/hugepages-1048576kB/surplus_hugepages", 0);
+
+        HostHardware seen = after(0, look());
+
+        assertThat(seen.getHugePagePoolBytes()).isEqualTo(5L << 30);
+        assertThat(seen.getAddressesList()).isSorted().doesNotContain("127.0.0.1");
+    }
+}
