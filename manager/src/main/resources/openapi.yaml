@@ -1063,6 +1063,49 @@ paths:
       responses:
         '200': {description: Host, content: {application/json: {schema: {$ref: '#/components/schemas/Host'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /hosts/{host}/actions/power-on:
+    parameters: [{$ref: '#/components/parameters/Host'}]
+    post:
+      operationId: powerHostOn
+      x-role: operator
+      x-scope: cluster
+      summary: Switch a host on by its outlets and its BMC
+      description: Refused while a VM is still placed on a host that does not report, because its proof may need the power to stay off.
+      responses:
+        '200': {description: The command was taken, content: {application/json: {schema: {$ref: '#/components/schemas/Host'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /hosts/{host}/qualify:
+    parameters: [{$ref: '#/components/parameters/Host'}]
+    get:
+      operationId: getQualifyReport
+      x-role: viewer
+      x-scope: cluster
+      summary: The report of the host's latest qualification; 404 if there was none
+      responses:
+        '200': {description: The report, content: {application/json: {schema: {$ref: '#/components/schemas/QualifyReport'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: qualifyHost
+      x-role: administrator
+      summary: Measure an empty host in maintenance, and its storage
+      description: |
+        Begins a task. It measures the writes of the leases, the BMC's answer, the speed of a move, and a reservation's preemption.
+        It resets the host or cuts its power only where the request says so. Each figure is stored at once, as `qualification` of the host.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                watchdog: {type: boolean, default: false, description: Let the watchdog reset the host}
+                powerOff: {type: boolean, default: false, description: 'Switch the host off, and on again'}
+            examples:
+              harmless: {value: {watchdog: false, powerOff: false}}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Host'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /hosts/{host}/confirm-isolation:
     parameters: [{$ref: '#/components/parameters/Host'}]
     post:
@@ -3056,6 +3099,7 @@ components:
         verified: {type: boolean, description: 'This site or a trusted one has signed it'}
         lineage: {type: string, description: 'The same for a virtual machine and all that are restored in its place'}
         presentName: {type: string, description: 'What that virtual machine is named now; empty: it does not exist here'}
+        presentDisplayName: {type: string, description: The same as people write it}
         readBytes: {type: integer, format: int64}
         disks: {type: array, items: {type: object, required: [id, sizeBytes], properties: {id: {type: string}, sizeBytes: {type: integer, format: int64}}}}
     BackupFile:
@@ -3277,6 +3321,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        tuning: {$ref: '#/components/schemas/Tuning'}
         discFirst: {type: boolean, description: It boots from the disc even when its first disk can be booted from}
         disc:
           oneOf:
@@ -3287,6 +3332,22 @@ components:
           oneOf:
             - {type: 'null'}
             - {type: object, required: [datastore, volume], properties: {datastore: {$ref: '#/components/schemas/Reference'}, volume: {type: string}}}
+    Tuning:
+      type: object
+      description: What makes a guest fast or large. In a request, what is left out stays. A running VM gets a change at its next start.
+      properties:
+        fast: {type: boolean, description: 'Queues by cores, a balloon that reports free pages, and for Windows all enlightenments. Default for a new VM: true'}
+        hugePages: {type: boolean, description: Its memory is taken in pages of 2 MiB at the start. It is never overcommitted}
+        numaNodes: {type: integer, minimum: 1, maximum: 8, description: The nodes that the guest sees}
+        maxCpuCores: {type: integer, minimum: 0, maximum: 255, description: 'It can grow to so many cores while it runs; 0: it cannot'}
+        maxMemoryBytes: {type: integer, minimum: 0, maximum: 17592186044416, description: 'The same for its memory, in steps of 128 MiB'}
+    IoLimits:
+      type: object
+      description: 'For each disk, and for each network card in each direction; 0: no limit. In a request, what is left out stays. A running VM gets a change at once.'
+      properties:
+        diskIops: {type: integer, minimum: 0, maximum: 1000000000, description: At least 10}
+        diskBytesPerSecond: {type: integer, minimum: 0, maximum: 1099511627776, description: At least 100 KiB}
+        networkBytesPerSecond: {type: integer, minimum: 0, maximum: 4000000000, description: At least 10 KiB}
     DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata], description: 'Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
     NicModel: {type: string, enum: [virtio, e1000e], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
     Windows: {type: boolean, description: 'The VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
@@ -3360,6 +3421,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        tuning: {$ref: '#/components/schemas/Tuning'}
     NewHardware:
       type: object
       properties:
@@ -3374,6 +3436,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        tuning: {$ref: '#/components/schemas/Tuning'}
         discFirst: {type: boolean, default: false, description: 'Short for the boot order `cdrom`, `disk`'}
         disc: {$ref: '#/components/schemas/NewDisc'}
         drivers: {$ref: '#/components/schemas/NewDisc'}
@@ -3443,7 +3506,7 @@ components:
     Reference:
       type: object
       required: [id, name]
-      properties: {id: {type: string}, name: {type: string}}
+      properties: {id: {type: string}, name: {type: string}, displayName: {type: string, description: Of a virtual machine that has one}}
     Passkey:
       type: object
       required: [id, name, created]
@@ -3855,6 +3918,8 @@ components:
         acceptWithoutWatchdog: {type: boolean, description: 'Accept an expired lease as proof for hosts without a watchdog (weaker bound)'}
         shutdownPolicy: {$ref: '#/components/schemas/ShutdownPolicy'}
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
+        hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
+        moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
@@ -3877,6 +3942,8 @@ components:
         acceptWithoutWatchdog: {type: boolean}
         shutdownPolicy: {$ref: '#/components/schemas/ShutdownPolicy'}
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
+        hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
+        moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
@@ -3897,6 +3964,17 @@ components:
       type: string
       description: What happens when a plane of a host works, but badly. No VM is ever stopped for that; `evacuate` moves away live what uses the degraded part
       enum: [alarm, evacuate]
+    HardwareAction:
+      type: string
+      description: What happens when a power supply, a fan or the memory of a host fails, or it runs hot. `evacuate` also moves its VMs away live
+      enum: [alarm, evacuate]
+    MoveSettings:
+      type: object
+      description: How guests move live. In a request, what is left out stays.
+      properties:
+        network: {type: string, description: 'An IPv4 network, such as `10.0.9.0/24`; empty: the management network'}
+        streams: {type: integer, minimum: 1, maximum: 16, description: Connections that carry one guest's memory}
+        longestPauseMillis: {type: integer, minimum: 100, maximum: 60000, description: The last pause of a busy guest may grow to this}
     HaMode:
       type: string
       description: '`freeze` and `ignore` pause HA: nothing is started, stopped, moved or fenced by itself until it is `active` again; what failed meanwhile is made up for then. Under `freeze` starts, stops, moves and drains that are asked for wait for that too, and a forced stop, a cold move and an orderly shutdown of a host are refused; under `ignore` they act at once, and a VM that failed can be started by hand once its former run is proven to have ended'
@@ -3923,6 +4001,8 @@ components:
         acceptWithoutWatchdog: {type: boolean}
         shutdownPolicy: {$ref: '#/components/schemas/ShutdownPolicy'}
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
+        hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
+        moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
@@ -4163,8 +4243,21 @@ components:
           oneOf:
             - {type: 'null'}
             - type: object
+              description: With the kind `pdu`, address and username are empty
               required: [address, port, username]
-              properties: {address: {type: string}, port: {type: integer}, username: {type: string}}
+              properties:
+                kind: {$ref: '#/components/schemas/BmcKind'}
+                address: {type: string}
+                port: {type: integer}
+                username: {type: string}
+                certificate: {type: string, description: "SHA-256 of a Redfish BMC's certificate; no other one is accepted. Else empty"}
+                timeoutMillis: {type: integer}
+                outlets: {type: array, items: {$ref: '#/components/schemas/Outlet'}}
+        moveAddress: {type: [string, 'null'], description: "Its address in the cluster's network for moves. Null: it has none there, and the management network stands in"}
+        hardware: {$ref: '#/components/schemas/HostHardware'}
+        qualification:
+          description: 'Null: this machine was never measured'
+          oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Qualification'}]
         state:
           type: string
           description: The host in one word. `new` has never connected.
@@ -4217,12 +4310,93 @@ components:
         taskId: {type: string, description: Only in an answer that begins a task}
     NewBmc:
       type: object
-      required: [address, username, password]
+      description: |
+        A BMC with address, username and password; outlets; or both. Without kind and port, Redfish is tried, then IPMI.
+        When a host is changed, `timeoutMillis` and `outlets` stay if they are left out. Without an address its BMC stays, unless the kind is `pdu`.
       properties:
+        kind: {$ref: '#/components/schemas/BmcKind'}
         address: {type: string}
-        port: {type: integer, default: 623}
+        port: {type: integer, description: 'Default: 443 for Redfish, 623 for IPMI'}
         username: {type: string}
         password: {type: string}
+        timeoutMillis: {type: integer, minimum: 2000, maximum: 120000, description: 'One question or command may take so long. Default: 20000'}
+        outlets: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/NewOutlet'}, description: 'All that feed the host, or none'}
+    BmcKind: {type: string, enum: [ipmi, redfish, pdu], description: '`pdu`: the host has outlets alone'}
+    Outlet:
+      type: object
+      required: [agent, address, port, username, plug]
+      properties:
+        agent: {type: string}
+        address: {type: string}
+        port: {type: integer, description: "0: the agent's usual one"}
+        username: {type: string}
+        plug: {type: string}
+    NewOutlet:
+      type: object
+      description: An outlet of a power distribution unit
+      required: [agent, address, plug]
+      properties:
+        agent: {type: string, description: 'Of fence-agents, without `fence_`', examples: [apc_snmp]}
+        address: {type: string}
+        port: {type: integer, minimum: 0, maximum: 65535, description: "Default: the agent's usual one"}
+        username: {type: string}
+        password: {type: string, description: 'Or the SNMP community. Left out: that of an outlet of this host with the same agent, address, port and username; else none'}
+        plug: {type: string}
+    HostHardware:
+      type: object
+      required: [faults, correctedMemoryErrors, hugePagePoolBytes]
+      properties:
+        faults:
+          type: array
+          description: What its BMC has last named as failed or failing
+          items:
+            type: object
+            required: [kind, part]
+            properties:
+              kind: {type: string, enum: [power-supply, fan, heat, memory]}
+              part: {type: string}
+        correctedMemoryErrors: {type: integer, description: Within the last 24 hours}
+        hugePagePoolBytes: {type: integer, description: Memory that somebody has set aside as huge pages}
+    Qualification:
+      type: object
+      description: What was measured of a host on site. A figure that is absent was not measured.
+      required: [at, leaseWrites]
+      properties:
+        at: {type: string, format: date-time, description: Of the latest figure}
+        watchdogAskedMillis: {type: integer, description: The time that the watchdog reported}
+        watchdogResetMillis: {type: integer, description: 'From its last food to the reset; -1: none came'}
+        bmcAnswerMillis: {type: integer, description: One reading of the power}
+        powerOffMillis: {type: integer, description: From the command until the power read as off}
+        leaseWrites:
+          type: array
+          items:
+            type: object
+            required: [datastore, medianMicros, worstMicros]
+            properties:
+              datastore: {$ref: '#/components/schemas/Reference'}
+              medianMicros: {type: integer}
+              worstMicros: {type: integer}
+        preemptMillis: {type: integer, description: Until a SAN had taken this host's key out of its reservation}
+        moveBytesPerSecond: {type: integer}
+    QualifyReport:
+      type: object
+      required: [id, host, actor, began, result, steps]
+      properties:
+        id: {type: string, description: Also that of its task}
+        host: {type: string}
+        actor: {type: string}
+        began: {type: string, format: date-time}
+        ended: {type: string, format: date-time}
+        result: {type: string, enum: [running, passed, failed, interrupted]}
+        steps: {type: array, items: {$ref: '#/components/schemas/QualifyStep'}}
+    QualifyStep:
+      type: object
+      required: [kind, title, result, finding]
+      properties:
+        kind: {type: string, examples: [lease-writes, bmc, move, preemption, watchdog, power-off]}
+        title: {$ref: '#/components/schemas/Text'}
+        result: {type: string, enum: [running, passed, failed, skipped]}
+        finding: {$ref: '#/components/schemas/Text'}
     NewHost:
       type: object
       required: [name, address]
@@ -4278,6 +4452,11 @@ components:
             reservations: {type: boolean, description: The hosts reserve the LUN (SCSI-3)}
             thin: {type: boolean}
         sharedPath: {type: object, required: [path], properties: {path: {type: string}}}
+        nfs:
+          type: object
+          description: An export that the hosts mount by themselves. `sharedPath` says where
+          required: [server, export, version]
+          properties: {server: {type: string}, export: {type: string}, version: {type: string, description: 'Empty: 3 if the server has it, else the newest of version 4'}}
         space:
           type: object
           description: Of a shared directory, a SAN or a Ceph pool, as a host sees it. Below 10 % free an alarm is raised, below 5 % nothing new is made there.
@@ -4294,6 +4473,14 @@ components:
               state: {$ref: '#/components/schemas/PlaneState'}
               lastWriteMillis: {type: integer, description: How long its last lease write took; absent while it holds no lease}
               canBeLockedOut: {type: boolean, description: Only on a SAN with reservations; read from the LUN every 10 s}
+              mount:
+                type: object
+                description: On NFS, also where people have mounted it; absent while the host does not report it
+                required: [version, flaw, lockMillis]
+                properties:
+                  version: {type: string}
+                  flaw: {type: string, enum: [none, soft, lasting-locks], description: "`soft`: a write may be given up, and land later. `lasting-locks`: a dead host's locks stay until it boots"}
+                  lockMillis: {type: integer, description: "The server keeps a dead host's locks for so long; 0: no lock holds a start up"}
               paths:
                 type: array
                 description: To the LUN of a SAN; absent while the host does not report them
@@ -4365,7 +4552,7 @@ components:
     NewDatastore:
       type: object
       required: [name]
-      description: Exactly one of san, iscsi, ceph and sharedPath.
+      description: Exactly one of san, iscsi, ceph, nfs and sharedPath.
       properties:
         ceph:
           type: object
@@ -4391,6 +4578,14 @@ components:
             reservations: {type: boolean, description: "The hosts reserve the LUN (SCSI-3), so that a failed one can be locked out. It can't be changed later."}
             thin: {type: boolean, description: 'A disk takes room as its guest writes. False: each disk and snapshot takes the whole size at once. Default: true'}
         sharedPath: {type: object, required: [path], properties: {path: {type: string}}}
+        nfs:
+          type: object
+          description: An export that every host mounts by itself, with safe options
+          required: [server, export]
+          properties:
+            server: {type: string}
+            export: {type: string}
+            version: {type: string, enum: ['', '3', '4.0', '4.1', '4.2'], description: 'Default: 3 if the server has it, else the newest of version 4'}
     Disk:
       type: object
       required: [id, datastore, volume, sizeBytes, readOnly, format]
@@ -4424,7 +4619,9 @@ components:
         displayName: {type: string, description: 'As people write it; without one, the name'}
         folder: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/FolderReference'}], description: 'Null: it lies in none'}
         cluster: {$ref: '#/components/schemas/Reference'}
-        reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a start that leaves the reserve unproven}
+        reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a start or a growth that leaves the reserve unproven}
+        tuningWarning: {$ref: '#/components/schemas/Text', description: 'Only in the answer to a change: why the running guest does not have the new size or limits yet'}
+        withoutHugePages: {type: boolean, description: 'Only while it runs without the huge pages that it should have'}
         cpuCores: {type: integer}
         memoryBytes: {type: integer}
         disks: {type: array, items: {$ref: '#/components/schemas/Disk'}}
@@ -4439,6 +4636,7 @@ components:
         restart: {type: boolean, description: Whether HA is to bring it back after a failure}
         protection: {$ref: '#/components/schemas/Protection'}
         hardware: {$ref: '#/components/schemas/Hardware'}
+        limits: {$ref: '#/components/schemas/IoLimits'}
         next:
           description: What it becomes at its next start, where that differs
           oneOf:
@@ -4802,7 +5000,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:
@@ -4882,6 +5080,7 @@ components:
         nics: {type: array, items: {$ref: '#/components/schemas/Nic'}}
         boot: {$ref: '#/components/schemas/Boot'}
         hardware: {$ref: '#/components/schemas/NewHardware'}
+        limits: {$ref: '#/components/schemas/IoLimits'}
         cloudInit:
           type: object
           description: 'For images with cloud-init: it is told this by a small disk of its own (data source NoCloud)'
@@ -4913,7 +5112,7 @@ components:
         mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
     VmChange:
       type: object
-      description: What is left out stays. While it runs, another size is kept for its next start.
+      description: What is left out stays. A running VM grows at once within the maxima of its tuning. Any other size is kept for its next start.
       properties:
         name: {type: string}
         displayName: {$ref: '#/components/schemas/DisplayName'}
@@ -4923,6 +5122,7 @@ components:
         contact: {type: string, maxLength: 200, description: Whom to ask about it}
         schedule: {$ref: '#/components/schemas/PowerSchedule'}
         hardware: {$ref: '#/components/schemas/HardwareChange'}
+        limits: {$ref: '#/components/schemas/IoLimits'}
         cpuCores: {type: integer, minimum: 1}
         memoryBytes: {type: integer, minimum: 16777216}
         desired: {$ref: '#/components/schemas/RequestedState'}

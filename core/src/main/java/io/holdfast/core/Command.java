@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
+import io.holdfast.core.movement.MoveWay;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.volumes.Snapshot;
 import java.util.Collections;
@@ -171,7 +172,7 @@ public sealed interface Command {
             long run,
             long targetRun,
             HostId target,
-            String targetAddress,
+            MoveWay way,
             List<LeaseGeneration> generations)
             implements ToAgent {
         public MigrateVm {

@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PowerState;
@@ -39,6 +40,9 @@ public sealed interface Event {
     /** A BMC has told the GUID of its machine: 32 small hexadecimal digits, in the order in which it sent the bytes. */
     record BmcIdentified(Now now, HostId host, Bmc bmc, String guid) implements Event {}
 
+    /** A BMC has told all that is wrong with its host's hardware. */
+    record HardwareRead(Now now, HostId host, List<HardwareFault> faults) implements Event {}
+
     /**
      * The shell has checked the seals of the lease slots in a host's last report.
      *
@@ -62,6 +66,9 @@ public sealed interface Event {
     record CommandResult(
             Now now, HostId host, OperationId operation, Outcome outcome, String message, boolean nothingRunning)
             implements Event {}
+
+    /** A live move from this host took the management network, because the network for moves did not answer. */
+    record MoveFellBack(Now now, HostId host, String why) implements Event {}
 
     /** Answer to {@link Command.ProbePeer}. */
     record PeerProbed(Now now, HostId prober, HostId target, OperationId operation, PeerAnswer answer)

@@ -13,6 +13,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
@@ -73,6 +74,9 @@ public sealed interface Request {
 
     /** Only the BMC. */
     record SetBmc(HostId host, @Nullable Bmc bmc) implements Request {}
+
+    /** Figures that were just measured. Those that are 0 keep their former values. */
+    record QualifyHost(HostId host, Qualification measured) implements Request {}
 
     /** Enable, disable, or put into maintenance. */
     record SetAdminState(HostId host, AdminState admin) implements Request {}
@@ -195,6 +199,14 @@ public sealed interface Request {
 
     /** Devices only while it does not run. What else a running VM can't take is kept for its next start. */
     record ChangeVm(Vm vm) implements Request {}
+
+    /**
+     * A running VM becomes larger, within its {@code Tuning}. Its host is told afterwards, so that the room is kept.
+     */
+    record GrowVm(VmId vm, int cpuCores, long memoryBytes) implements Request {}
+
+    /** This run has surely not grown, and still has this size. The larger one waits for the next start. */
+    record GrowthRefused(VmId vm, long run, int cpuCores, long memoryBytes) implements Request {}
 
     /**
      * One more disk, also while it runs: its host is told afterwards, so that no proof ever misses that disk.

@@ -7,6 +7,7 @@ import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Bmc;
@@ -36,8 +37,10 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +74,11 @@ final class World {
     boolean diskWorkFails;
     String diskWorkSays = "";
     Predicate<Command> lost = command -> false;
+    /** Changes a report on its way. */
+    BiFunction<HostId, Report, Report> told = (host, report) -> report;
+
+    UnaryOperator<Hello> greeted = hello -> hello;
+    long bmcMillis = 250;
     Predicate<VmId> startFails = vm -> false;
     final TreeMap<HostId, FakeHost> hosts = new TreeMap<>();
     private final Map<VmId, FakeHost.Owner> owners = new HashMap<>();
@@ -137,10 +145,10 @@ final class World {
                 return;
             }
             host.connected = true;
-            feed(new Event.HostConnected(now(), host.id, host.hello()));
+            feed(new Event.HostConnected(now(), host.id, greeted.apply(host.hello())));
             host.heard(state.epoch(), state.stored().commit()); // From the Welcome.
         }
-        feed(new Event.HostReported(now(), host.id, host.report(nanos)));
+        feed(new Event.HostReported(now(), host.id, told.apply(host.id, host.report(nanos))));
     }
 
     /** A machine says Hello under a host's name; the manager's door lets it in, or not. */
@@ -534,7 +542,7 @@ final class World {
     }
 
     private void readPower(FakeHost host, Command.ReadPower read) {
-        after(host.bmcDead ? 1000 : 250, () -> {
+        after(host.bmcDead ? 1000 : bmcMillis, () -> {
             PowerState power = host.bmcDead
                     ? PowerState.UNREACHABLE
                     : host.bmcLying ? host.bmcLies : behindBmc(host).power ? PowerState.ON : PowerState.OFF;

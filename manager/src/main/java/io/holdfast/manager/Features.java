@@ -33,6 +33,8 @@ import io.holdfast.manager.pair.SetupProgram;
 import io.holdfast.manager.performance.PerformanceFeature;
 import io.holdfast.manager.performance.PerformanceHistory;
 import io.holdfast.manager.pki.LazyAuthority;
+import io.holdfast.manager.qualify.QualifyFeature;
+import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.readiness.ReadinessFeature;
 import io.holdfast.manager.renewal.CertificateRenewal;
@@ -93,8 +95,9 @@ record Features(
         VolumesFeature volumes = VolumesFeature.add(frame, repositories);
         BackupsFeature backups =
                 BackupsFeature.add(frame, backupRecords, repositories, volumes.maker(), readiness, settings.state());
-        SnapshotsFeature.add(frame, volumes);
-        ScreenRoutes screens = VmsFeature.add(frame, volumes, readiness);
+        AdmissionControl admission = new AdmissionControl(readiness);
+        SnapshotsFeature.add(frame, volumes, admission);
+        ScreenRoutes screens = VmsFeature.add(frame, volumes, readiness, admission);
         FolderRoutes.add(frame);
         SearchFeature.add(frame);
         MoveTask.add(frame);
@@ -104,6 +107,7 @@ record Features(
         NetworkFeature.add(frame, readiness.hosts().switches());
         ReadinessFeature.add(frame, readiness, performance, backups.queue()::beingBackedUp, settings.state());
         DrillsFeature.add(frame, readiness, ceph, management, leading::handOver);
+        QualifyFeature.add(frame, readiness, arbiter, ceph);
         SupportFeature.add(frame, readiness, status, management, story);
         // After all sources of alarms: one that is not listed yet would count as ended.
         NotifyFeature.add(frame, story, management::status);

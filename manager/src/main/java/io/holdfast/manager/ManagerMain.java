@@ -8,7 +8,7 @@ import io.holdfast.manager.leadership.BootClock;
 import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentLinkServer;
-import io.holdfast.manager.power.IpmitoolPower;
+import io.holdfast.manager.power.PowerDrivers;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.RecordJson;
@@ -180,7 +180,7 @@ public final class ManagerMain {
                 CLOCK,
                 new SqlLedger(database, new RecordJson(), box, System::currentTimeMillis),
                 database.kind(),
-                new IpmitoolPower(settings.ipmitool(), IpmitoolPower.TIME_LIMIT, System::nanoTime),
+                new PowerDrivers(settings.ipmitool(), System::nanoTime, Thread::startVirtualThread),
                 Manager.NETWORK,
                 end,
                 pair,

@@ -7,7 +7,7 @@ import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.leadership.BootClock;
 import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
-import io.holdfast.manager.power.IpmitoolPower;
+import io.holdfast.manager.power.PowerDrivers;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.DatabaseCopy;
 import io.holdfast.manager.store.RecordJson;
@@ -85,7 +85,7 @@ final class TrainingRun {
                                 () -> new Now(System.nanoTime(), System.currentTimeMillis()),
                                 ledger,
                                 database.kind(),
-                                new IpmitoolPower("true", LIMIT, System::nanoTime),
+                                new PowerDrivers("true", System::nanoTime, Thread::startVirtualThread),
                                 Manager.NETWORK,
                                 why -> {},
                                 pair,

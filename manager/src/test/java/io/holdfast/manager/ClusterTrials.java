@@ -73,8 +73,14 @@ final class ClusterTrials {
         trials.type("host set host1 --rack a1", "host1");
         trials.type("host list", "host1", "host3");
         trials.type("host show host1", "a1", "bmc-host1", "vmbr0");
+        trials.type("host power-on host3", "host3");
+        trials.then(typist -> typist.manager.measured("host1"));
+        trials.type("host show host1", "ipmi", "5.1 s", "0.4 ms", "900 MiB/s");
         trials.type("host maintenance host3 on --no-drain", "host3");
-        trials.type("host maintenance host3 off", "host3");
+        trials.type("host maintenance host3 on", "host3");
+        trials.type("qualify host3 --no-watchdog --no-power-off", "host3").untilTaken();
+        trials.type("qualify host3 --report", "host3");
+        trials.type("host maintenance host3 off", "host3").untilTaken();
         trials.type("host lift-hold host3", "host3");
         trials.type("ha status", "manager-1");
         trials.type("spare list");
@@ -148,7 +154,11 @@ final class ClusterTrials {
         trials.type("cluster add branch --reserve-hosts 0", "branch");
         trials.type("cluster set branch --starts-per-host 3", "branch");
         trials.type("cluster set branch --host-memory 3GiB --host-memory-per-vm 0", "branch");
-        trials.type("cluster show branch", "+ 2 %");
+        trials.type(
+                "cluster set branch --move-network 10.0.9.0/24 --move-streams 8 --move-pause-millis 5000 --hardware-action evacuate",
+                "branch");
+        trials.await("/clusters/branch", "/hardwareAction", "evacuate");
+        trials.type("cluster show branch", "+ 2 %", "10.0.9.0/24", "5000 ms");
         trials.type("cluster list", "default", "branch");
         trials.type("cluster show branch", "branch");
         trials.type("host add far --address 10.0.1.1 --cluster branch --network business=vmbr0:b0", "far");

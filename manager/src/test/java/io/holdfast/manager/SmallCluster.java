@@ -27,7 +27,7 @@ final class SmallCluster {
             panel.set(result.bmc(name), PowerState.ON);
             JsonNode host = created(manager.post("/hosts", """
                     {"name": "%s", "address": "10.0.0.%d", "networks": [{"name": "business", "bridge": "vmbr0", "uplinks": ["b0"]}],
-                     "bmc": {"address": "%s", "username": "admin", "password": "secret"}}""".formatted(name, number, result.bmc(name))));
+                     "bmc": {"address": "%s", "port": 623, "username": "admin", "password": "secret"}}""".formatted(name, number, result.bmc(name))));
             result.hosts.put(name, agents.add(host.path("id").asText()));
         }
         await().atMost(Duration.ofSeconds(30))

@@ -25,11 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Secrets are planted in the manager and in a host's log. The bundle tells of the cluster, and holds none of them. */
 class SupportBundleTest {
     /** The manager keeps these; the log has them bare. */
-    private static final List<String> KEPT = List.of("planted-bmc-pw", TwinRepository.PASSWORD, "planted-hook");
+    private static final List<String> KEPT =
+            List.of("planted-bmc-pw", TwinRepository.PASSWORD, "planted-hook", "planted-community");
 
     private static final String LOG = """
             lease of datastore shared renewed late
             ipmitool -P planted-bmc-pw failed
+            snmpget -c planted-community failed
             restic: wrong correct horse battery; rest:correct+horse+battery
             invalid header value: planted-hook
             Authorization: Bearer plantedStrangersToken
@@ -85,7 +87,8 @@ class SupportBundleTest {
     private static void plant(TestManager manager) {
         List<RestClient.Answer> answers = List.of(
                 manager.send("PATCH", "/hosts/host1", """
-                        {"bmc": {"address": "bmc-host1", "username": "admin", "password": "%s"}}""".formatted(KEPT.get(0))),
+                        {"bmc": {"address": "bmc-host1", "username": "admin", "password": "%s",
+                         "outlets": [{"agent": "apc_snmp", "address": "pdu1", "plug": "1", "password": "%s"}]}}""".formatted(KEPT.get(0), KEPT.get(3))),
                 manager.send("PUT", "/backup-repositories/nas", """
                         {"location": "/srv/backup", "password": "%s"}""".formatted(KEPT.get(1))),
                 manager.send("PUT", "/receivers/chat", """

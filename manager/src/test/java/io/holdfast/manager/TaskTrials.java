@@ -109,6 +109,7 @@ final class TaskTrials {
             case CLUSTER_START -> clusterStart();
             case SWITCH_ROLLOUT -> rollout();
             case DRILL -> drill();
+            case QUALIFY -> qualify();
             case IMPORT -> importUploaded();
             case BACKUP -> backup();
             case RESTORE -> newVm(world.backUp(world.stoppedVm()) + "/actions/restore", "{'name': '%s'}");
@@ -153,6 +154,10 @@ final class TaskTrials {
 
     /** Leaves no VM running, so that the next round has as many steps as this one. */
     void tidy() {
+        if (world.get("/hosts/host2/qualify").has("steps")
+                && world.get("/hosts/host2").path("maintenance").asBoolean()) {
+            world.must("POST", "/hosts/host2/actions/maintenance", "{'enabled': false}");
+        }
         for (JsonNode vm : world.get("/vms").path("items")) {
             if (vm.path("name").asText().startsWith("thing")
                     && vm.path("desired").asText().equals("started")) {
@@ -322,6 +327,16 @@ final class TaskTrials {
         String vm = world.runningVm();
         world.must("PATCH", "/vms/" + vm, "{'tags': ['allow-drill']}");
         return post("/clusters/default/drills", "{'kind': 'vm', 'target': '" + vm + "'}")
+                .orInterrupted();
+    }
+
+    /** {@link #tidy} ends the maintenance. */
+    private Trial qualify() {
+        tidy();
+        world.finish("POST", "/hosts/host2/actions/maintenance", "{'enabled': true}");
+        return post("/hosts/host2/qualify", "{}")
+                .then(() -> assertThat(world.get("/hosts/host2").at("/qualification/leaseWrites"))
+                        .isNotEmpty())
                 .orInterrupted();
     }
 

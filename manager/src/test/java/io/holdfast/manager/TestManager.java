@@ -1,7 +1,12 @@
 package io.holdfast.manager;
 
 import io.holdfast.core.Now;
+import io.holdfast.core.Request;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Qualification;
+import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
@@ -152,6 +157,15 @@ final class TestManager extends RestClient {
         } catch (IOException | GeneralSecurityException failure) {
             throw new IllegalStateException(failure);
         }
+    }
+
+    /** Stores figures of this host, as a qualification does. */
+    void measured(String host) {
+        HostId id = new HostId(get("/hosts/" + host).body().path("id").asText());
+        ClusterLoop loop = manager.clusters().of(id).orElseThrow();
+        var writes = new Qualification.LeaseWrites(loop.state().datastores().firstKey(), 400, 9000);
+        var figures = new Qualification(1, id.value(), 6000, 5100, 300, 0, List.of(writes), 0, 900L << 20);
+        Commits.store(loop, "QualifyHost", List.of(new Request.QualifyHost(id, figures)));
     }
 
     @Override

@@ -44,6 +44,14 @@ final class TwinAgents implements AutoCloseable {
     /** Hosts carry out the commands for which this holds, but say that they have failed. */
     volatile Predicate<Command> uncertain = _ -> false;
 
+    /** Hosts work on the commands for which this holds, until {@link #finishSlowWork}. */
+    volatile Predicate<Command> slow = _ -> false;
+
+    final List<Runnable> slowAnswers = new CopyOnWriteArrayList<>();
+
+    /** Why no host can mount an NFS export; empty: they can. */
+    volatile String mountFailure = "";
+
     /** False: no guest heeds its power button. */
     volatile boolean guestsShutDown;
 
@@ -89,6 +97,12 @@ final class TwinAgents implements AutoCloseable {
     AgentLink attach(AgentListener newListener) {
         detach();
         return join(newListener);
+    }
+
+    synchronized void finishSlowWork() {
+        slow = _ -> false;
+        slowAnswers.forEach(Runnable::run);
+        slowAnswers.clear();
     }
 
     /** A host tells every manager what it uses. */

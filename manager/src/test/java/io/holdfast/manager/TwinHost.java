@@ -14,6 +14,7 @@ import io.holdfast.protocol.agent.Layout;
 import io.holdfast.protocol.agent.LeaseObservation;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.ManagerMessage;
+import io.holdfast.protocol.agent.Measure;
 import io.holdfast.protocol.agent.MirrorStatus.Found;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.PeerAnswer;
@@ -31,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One host of {@link TwinAgents}; called with that object's lock held. */
@@ -158,6 +160,7 @@ final class TwinHost {
                     .setMachine(id)
                     .setKnowsHardware(true)
                     .setKnowsDiskWork(true)
+                    .setKnowsTuning(true)
                     .setKnowsFirmwareVolumes(true)
                     .setKnowsGuestDevices(true)
                     .build();
@@ -190,6 +193,12 @@ final class TwinHost {
     }
 
     final TwinSwitches switches = new TwinSwitches();
+
+    volatile BiConsumer<Measure, CommandResult.Builder> measures = (_, result) -> result.getMeasuredBuilder()
+            .setMedianMicros(400)
+            .setWorstMicros(2500)
+            .setSamples(100)
+            .setBytesPerSecond(1L << 30);
 
     /** What it reports besides. */
     volatile Report hardware = Report.getDefaultInstance();
@@ -226,6 +235,12 @@ final class TwinHost {
                         .setCapacityBytes(datastoreBytes)
                         .setFreeBytes(datastoreBytes - takenBytes)
                         .setHeld(!unmounted));
+                if (datastore.getSharedPath().hasNfs()) {
+                    report.getLeasesBuilder(report.getLeasesCount() - 1)
+                            .getNfsBuilder()
+                            .setVersion("4.2")
+                            .setLockMillis(90_000);
+                }
                 all.stream()
                         .filter(other -> other != this)
                         .forEach(other -> report.addObservations(observe(other, datastore.getDatastoreId())));
@@ -291,7 +306,11 @@ final class TwinHost {
         } else {
             carryOut(command, result.setOutcome(world.uncertain.test(command) ? Outcome.FAILED : Outcome.DONE));
         }
-        from.resulted(id, result.build());
+        if (world.slow.test(command)) {
+            world.slowAnswers.add(() -> from.resulted(id, result.build()));
+        } else {
+            from.resulted(id, result.build());
+        }
     }
 
     private void carryOut(Command command, CommandResult.Builder result) {
@@ -338,13 +357,18 @@ final class TwinHost {
                 result.getUsageBuilder().setHost(busy);
                 running.keySet().forEach(vm -> result.getUsageBuilder().putVms(vm, busy));
             }
+            case MEASURE -> measures.accept(command.getMeasure(), result);
             case SUPPORT_REPORT -> result.setToken(world.supportReport);
             case CEPH -> result.setCephStatus(world.ceph);
             case INSPECT_LUN -> result.setLun(world.lun);
             case STORAGE -> world.storage.answer(command.getStorage(), world.files, result);
             case PROBE_DATASTORE -> {
                 var probe = command.getProbeDatastore();
-                String place = probe.getDatastore().getSharedPath().getPath();
+                String place = TwinStorage.place(probe.getDatastore());
+                if (probe.getDatastore().getSharedPath().hasNfs() && !world.mountFailure.isEmpty()) {
+                    result.setOutcome(Outcome.FAILED).setMessage(world.mountFailure);
+                    return;
+                }
                 if (!probe.getWriteToken().isEmpty()) {
                     world.storage.layOut(probe.getDatastore());
                     world.write(place, probe.getWriteToken().toByteArray());

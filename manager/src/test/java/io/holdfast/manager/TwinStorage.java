@@ -27,14 +27,20 @@ final class TwinStorage {
 
     final Map<String, Area> areas = new ConcurrentHashMap<>();
 
+    /** An export is the same wherever it is mounted. */
+    static String place(Datastore datastore) {
+        var shared = datastore.getSharedPath();
+        return shared.hasNfs() ? shared.getNfs().getExport() : shared.getPath();
+    }
+
     void layOut(Datastore datastore) {
         if (datastore.hasSharedPath()) {
-            areas.putIfAbsent(datastore.getSharedPath().getPath(), new Area(datastore.getDatastoreId()));
+            areas.putIfAbsent(place(datastore), new Area(datastore.getDatastoreId()));
         }
     }
 
     synchronized void answer(StorageRequest asked, Set<String> files, CommandResult.Builder result) {
-        String path = asked.getDatastore().getSharedPath().getPath();
+        String path = place(asked.getDatastore());
         Area area = areas.get(path);
         StorageAnswer.Builder answer = result.getStorageBuilder();
         if (area == null) {

@@ -59,7 +59,7 @@ final class Typist implements AutoCloseable {
     private final boolean json;
     private final Path transcript;
     private final List<String> faults = new ArrayList<>();
-    private TestManager manager;
+    TestManager manager;
 
     /** @param transcript gets each command and what it has printed */
     Typist(BuiltCommandLine commandLine, Path folder, String language, boolean json, Path transcript)

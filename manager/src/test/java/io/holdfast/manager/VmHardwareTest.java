@@ -116,13 +116,13 @@ class VmHardwareTest {
 
         JsonNode without = manager.send("DELETE", "/vms/old/disks/disk0", "").body();
         assertThat(without.path("vacatedDisks").toString()).isEqualTo("[\"disk0\"]");
-        assertThat(addresses(without)).containsExactly("scsi-0:0:0:1", "pci-0000:05:00.0");
+        assertThat(addresses(without)).containsExactly("scsi-0:0:0:1", "pci-0000:06:00.0");
         assertThat(post("/vms/old/disks", disk + ", 'replaces': 'disk1'}")
                         .path("code")
                         .asText())
                 .isEqualTo("reject-plug-place");
         JsonNode whole = post("/vms/old/disks", disk + ", 'replaces': 'disk0'}");
-        assertThat(addresses(whole)).containsExactly("scsi-0:0:0:0", "scsi-0:0:0:1", "pci-0000:05:00.0");
+        assertThat(addresses(whole)).containsExactly("scsi-0:0:0:0", "scsi-0:0:0:1", "pci-0000:06:00.0");
 
         JsonNode clone = post("/vms", "{'name': '" + "c".repeat(63) + "', 'copyOf': 'old'}");
         assertThat(addresses(clone)).isEqualTo(addresses(whole));

@@ -207,6 +207,23 @@ final class VmTrials {
         trials.type("vm show heir", "uefi, TPM 2.0", "64");
         trials.type("vm delete safe --disks", "safe-disk0");
         trials.type("image delete debian.iso", "debian.iso");
+        trials.type("datastore add nas --nfs nas1:/vms --nfs-version 4.2", "nas");
+        trials.await("/datastores/nas", "/hosts/0/mount/version", "4.2");
+        trials.type("datastore show nas", "nfs nas1:/vms", "/var/lib/holdfast-mounts/", "1 m 30 s");
+        trials.type("datastore remove nas", "nas");
+        trials.type("datastore import nas --nfs nas1:/vms --former-hosts-off", "nas");
+        trials.type("datastore remove nas", "nas");
+        trials.type(
+                "vm create big --cpu 2 --memory 128MiB --disk shared:16MiB --max-cpu 4 --max-memory 1GiB --numa-nodes 2 --huge-pages --disk-iops 5000 --start",
+                "big");
+        trials.awaitVm("big", "running");
+        trials.type("vm set big --cpu 4 --memory 256MiB --disk-rate 50MiB --network-rate 10MiB/s", "big");
+        trials.await("/vms/big", "/cpuCores", "4");
+        trials.type("vm set big --cpu 2 --no-fast", "2 CPU, 256 MiB");
+        trials.type("vm show big", "NUMA", "1 GiB", "5000 IOPS", "50 MiB/s", "10 MiB/s");
+        trials.type("vm stop big --force", "big");
+        trials.awaitVm("big", "stopped");
+        trials.type("vm delete big --disks", "big");
         trials.type("datastore add third --path /srv/third", "third");
         trials.type("datastore remove third", "third");
         trials.type("datastore import third --path /srv/third --former-hosts-off --start", "third");

@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Rule;
@@ -146,7 +147,8 @@ final class FullCluster {
                     plain.datastores(),
                     dice.percent(5) ? List.of() : plain.networks(),
                     plain.admin(),
-                    "rack" + index / 2));
+                    "rack" + index / 2,
+                    Qualification.NONE));
         }
         long bytes = 18 * GIB * (count - (kind < 2 ? 2 : 1)) * dice.between(45, 95) / 100;
         int used = 1 + dice.below(2);

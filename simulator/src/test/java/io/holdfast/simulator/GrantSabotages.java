@@ -214,7 +214,8 @@ final class GrantSabotages {
                             state,
                             new LeaseMemory(
                                     known.ledSinceNanos(), known.granted(), TreePMap.empty(), known.neverHeld())),
-                    event);
+                    // The other hosts tell of their returns, too.
+                    Reports.changed(event, report -> Reports.withLeases(report, NoHomecoming::steady)));
         }
     }
 

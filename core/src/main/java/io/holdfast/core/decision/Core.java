@@ -16,6 +16,8 @@ import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.movement.MigrationPlanning;
+import io.holdfast.core.decision.placement.Emulation;
+import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.GuestHeartbeats;
@@ -24,6 +26,7 @@ import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.report.AlarmEnds;
 import io.holdfast.core.decision.report.Degradations;
+import io.holdfast.core.decision.report.FailingHardware;
 import io.holdfast.core.decision.report.ForgedRecords;
 import io.holdfast.core.decision.report.HostIdentity;
 import io.holdfast.core.decision.report.HostPlanes;
@@ -108,14 +111,12 @@ public final class Core {
                 }
             }
             case Event.SealsChecked checked -> ForgedRecords.checked(turn, checked);
-            case Event.CommandResult result -> {
-                if (turn.leading && !HostIdentity.spokenByAnother(turn, result.host())) {
-                    HostReports.result(turn, result);
-                }
-            }
+            case Event.CommandResult result -> HostReports.result(turn, result);
             case Event.PeerProbed probed -> SuspectProbing.probed(turn, probed);
             case Event.PowerRead read -> SuspectProbing.powerRead(turn, read);
             case Event.BmcIdentified read -> BmcIdentity.read(turn, read);
+            case Event.HardwareRead read -> FailingHardware.read(turn, read);
+            case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);
             case Event.PowerOffDone done -> SuspectProbing.powerOffDone(turn, done);
             case Event.LockOutDone done -> {
                 if (StorageFencing.done(turn, done)) {
@@ -160,6 +161,7 @@ public final class Core {
         Suspicions.restoreHolds(turn);
         Degradations.restore(turn);
         SharedVolumes.review(turn);
+        Emulation.review(turn);
         for (HostId host : turn.hosts().keySet()) {
             if (HostReports.ofAnotherBoot(turn, host)) {
                 continue;
@@ -191,15 +193,7 @@ public final class Core {
         for (HostId host : turn.suspects) {
             SuspectProbing.pursue(turn, host);
         }
-        for (var failover : turn.failovers.values()) {
-            for (HostId host : failover.hosts()) {
-                if (!turn.suspects.contains(host)
-                        && !turn.liveOn(host).isEmpty()
-                        && turn.hosts().containsKey(host)) {
-                    IsolationProofs.seekForIsolating(turn, host);
-                }
-            }
-        }
+        IsolationProofs.seekOnReportingHosts(turn);
         Recoveries.resendStarts(turn);
         Recoveries.tellReasons(turn);
         LiveMigrations.tick(turn);

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param knowsFirmwareVolumes it keeps UEFI variables and TPM state in a volume
  * @param knowsGuestDevices it knows disk buses and models of network cards
  * @param machineTypes of its QEMU, such as pc-q35-7.2; none: the agent knows neither machine versions nor slots
+ * @param knowsTuning it knows tuning, limits, NFS exports, and moves in several streams
  */
 public record Hello(
         String bootId,
@@ -33,7 +34,8 @@ public record Hello(
         boolean knowsDiskWork,
         boolean knowsGuestDevices,
         boolean knowsFirmwareVolumes,
-        Set<String> machineTypes) {
+        Set<String> machineTypes,
+        boolean knowsTuning) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -64,7 +66,8 @@ public record Hello(
                 true,
                 true,
                 true,
-                Set.of());
+                Set.of(),
+                true);
     }
 
     /** This Hello of an agent that has heard of this commit. */
@@ -93,7 +96,8 @@ public record Hello(
                 knowsDiskWork,
                 knowsGuestDevices,
                 knowsFirmwareVolumes,
-                types);
+                types,
+                knowsTuning);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -120,6 +124,7 @@ public record Hello(
                 false,
                 false,
                 false,
-                Set.of());
+                Set.of(),
+                false);
     }
 }

@@ -316,6 +316,9 @@ public record HostHealth(
         if (declared.memoryBytes() > 0 || facts == null) {
             return declared.memoryBytes();
         }
-        return facts.memoryBytes() - keeps.kept(facts.memoryBytes(), report == null ? 0 : report.serviceMemoryBytes());
+        long kept = keeps.kept(facts.memoryBytes(), report == null ? 0 : report.serviceMemoryBytes());
+        long pool = report == null ? 0 : report.hardware().hugePagePoolBytes();
+        // Not 0, which would say that its size is unknown.
+        return pool == 0 ? facts.memoryBytes() - kept : Math.max(1, facts.memoryBytes() - kept - pool);
     }
 }

@@ -2,6 +2,7 @@ package io.holdfast.core.health;
 
 import io.holdfast.core.inventory.DatastoreId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A host's own lease on one datastore, as the host reports it.
@@ -16,6 +17,8 @@ import java.util.List;
  * @param paths of a SAN; empty on other storage
  * @param noCarrier a renewal is overdue, and the host's link towards the storage has no carrier
  * @param readAfter the report's observations of this datastore come from a read that began then or later
+ * @param nfs null: it lies on no NFS, or the agent does not tell
+ * @param metadataPercent of a SAN: how much of the room for LVM's metadata is used; 0: unknown
  */
 public record LeaseStatus(
         DatastoreId datastore,
@@ -31,7 +34,9 @@ public record LeaseStatus(
         List<LunPath> paths,
         boolean noCarrier,
         LeaseLegs legs,
-        LeaderInstant readAfter) {
+        LeaderInstant readAfter,
+        @Nullable NfsMount nfs,
+        int metadataPercent) {
     public LeaseStatus {
         paths = List.copyOf(paths);
     }
@@ -64,7 +69,9 @@ public record LeaseStatus(
                 paths,
                 noCarrier,
                 LeaseLegs.ONE,
-                LeaderInstant.UNKNOWN);
+                LeaderInstant.UNKNOWN,
+                null,
+                0);
     }
 
     /** This lease with other legs, and another instant of the latest read. */
@@ -83,7 +90,9 @@ public record LeaseStatus(
                 paths,
                 noCarrier,
                 other,
-                read);
+                read,
+                nfs,
+                metadataPercent);
     }
 
     /** The storage leg holds. Only then can the host use the datastore, and tell what it reads there. */

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     0: the last did not say off
  * @param doubted the read that was asked last was asked after a sign of life that speaks against the row of offs
  * @param wrong the latest answer said off although it was doubted: the BMC errs, or speaks of another machine
- * @param offCommand the forced power-off that was sent last, or null
- * @param offSentNanos when it was sent
+ * @param offCommand the forced power-off that has not been answered yet, or null
+ * @param offSentNanos when the latest one was sent
  * @param offAcceptedNanos when the BMC had carried it out; 0: not
  */
 public record PowerLadder(
@@ -120,7 +120,7 @@ public record PowerLadder(
                 0,
                 false,
                 false,
-                offCommand,
+                null,
                 offSentNanos,
                 accepted ? nowNanos : 0);
     }

@@ -35,7 +35,8 @@ public record Report(
         long highestCommit,
         @Nullable LeaseProfile leaseProfile,
         long sentNanos,
-        long serviceMemoryBytes) {
+        long serviceMemoryBytes,
+        HostHardware hardware) {
     /** A report of a host without a manager or Ceph. */
     public Report(
             long sequence,
@@ -69,7 +70,8 @@ public record Report(
                 highestCommit,
                 leaseProfile,
                 sentNanos,
-                0);
+                0,
+                HostHardware.UNKNOWN);
     }
 
     /** A report of an agent that knows no grants. */
@@ -104,7 +106,8 @@ public record Report(
                 highestCommit,
                 leaseProfile,
                 0,
-                0);
+                0,
+                HostHardware.UNKNOWN);
     }
 
     /** A report that says nothing of the management network's interfaces, nor of commits. */
@@ -187,7 +190,8 @@ public record Report(
                 commit,
                 profile,
                 sent,
-                serviceMemoryBytes);
+                serviceMemoryBytes,
+                hardware);
     }
 
     /** The agent has read the slots of this datastore, and may have left out hosts that renew their leases. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param copy of the source of a live move; null: no memory is being copied, or the agent is too old to tell
  * @param layout null: not told
  * @param pausedMillis how long it has been {@link VmState#PAUSED}
+ * @param withoutHugePages it should have huge pages, and its host had too few
  */
 public record VmStatus(
         VmId vm,
@@ -19,7 +20,8 @@ public record VmStatus(
         GuestHeartbeat heartbeat,
         @Nullable MemoryCopy copy,
         @Nullable GuestLayout layout,
-        long pausedMillis) {
+        long pausedMillis,
+        boolean withoutHugePages) {
     /** A run of an agent that tells no more. */
     public VmStatus(
             VmId vm,
@@ -29,7 +31,7 @@ public record VmStatus(
             String detail,
             GuestHeartbeat heartbeat,
             @Nullable MemoryCopy copy) {
-        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0);
+        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0, false);
     }
 
     /** A run whose memory stays where it is. */

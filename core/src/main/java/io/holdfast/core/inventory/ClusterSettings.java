@@ -6,9 +6,11 @@ import io.holdfast.core.settings.Brake;
 import io.holdfast.core.settings.DegradedAction;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.settings.PlacementScore;
 import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.settings.ShutdownPolicy;
+import java.util.function.Consumer;
 
 /**
  * Settings of a cluster.
@@ -35,6 +37,8 @@ import io.holdfast.core.settings.ShutdownPolicy;
  * @param storageWaitMillis how long guests wait on a host that alone is silent on a datastore, and how long hosts are
  *     waited for that come back from a common outage
  * @param hostMemory what hosts keep for themselves
+ * @param moves how guests move live
+ * @param hardwareAction what happens to the VMs of a host whose hardware is failing
  */
 public record ClusterSettings(
         LeaseProfile lease,
@@ -55,7 +59,9 @@ public record ClusterSettings(
         ReservePolicy reserve,
         BalancingMode balancing,
         int storageWaitMillis,
-        HostMemory hostMemory) {
+        HostMemory hostMemory,
+        MoveSettings moves,
+        DegradedAction hardwareAction) {
     /** Each host that comes back begins {@link #storageWaitMillis} anew, but no more than so many waits are made. */
     public static final int MOST_STORAGE_WAITS = 10;
 
@@ -94,7 +100,9 @@ public record ClusterSettings(
                 ReservePolicy.DEFAULT,
                 BalancingMode.MANUAL,
                 30_000,
-                HostMemory.DEFAULT);
+                HostMemory.DEFAULT,
+                MoveSettings.DEFAULT,
+                DegradedAction.ALARM);
     }
 
     /** What a new cluster gets. */
@@ -116,362 +124,80 @@ public record ClusterSettings(
 
     /** These settings with other lease times. */
     public ClusterSettings withLease(LeaseProfile other) {
-        return new ClusterSettings(
-                other,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.lease = other);
     }
 
     /** These settings with another policy table. */
     public ClusterSettings withPolicy(PolicyTable other) {
-        return new ClusterSettings(
-                lease,
-                other,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.policy = other);
     }
 
     /** These settings with another HA mode. */
     public ClusterSettings withHaMode(HaMode other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                other,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.haMode = other);
     }
 
     /** These settings with or without the weaker bound for hosts without a watchdog. */
     public ClusterSettings withAcceptLeaseWithoutWatchdog(boolean other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                other,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.acceptLeaseWithoutWatchdog = other);
     }
 
     /** These settings with another shutdown policy. */
     public ClusterSettings withShutdownPolicy(ShutdownPolicy other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                other,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.shutdownPolicy = other);
     }
 
     /** These settings with another limit of starts per host. */
     public ClusterSettings withStartsPerHost(int other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                other,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.startsPerHost = other);
     }
 
     /** These settings with another placement score. */
     public ClusterSettings withScore(PlacementScore other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                other,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.score = other);
     }
 
     /** These settings with something else done about degraded planes. */
     public ClusterSettings withDegradedAction(DegradedAction other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                other,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.degradedAction = other);
     }
 
     /** These settings with another number of missed reports before silence counts. */
     public ClusterSettings withMissedReports(int other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                other,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.missedReports = other);
     }
 
     /** These settings with another reserve. */
     public ClusterSettings withReserve(ReservePolicy other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                other,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.reserve = other);
     }
 
     /** These settings with another mode of load balancing. */
     public ClusterSettings withBalancing(BalancingMode other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                other,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.balancing = other);
     }
 
     /** These settings with another brake on mass failures. */
     public ClusterSettings withBrake(Brake other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                other,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.brake = other);
     }
 
     /** These settings with other overcommit ratios. */
     public ClusterSettings withOvercommit(double cpu, double memory) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpu,
-                memory,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> {
+            copy.cpuOvercommit = cpu;
+            copy.memoryOvercommit = memory;
+        });
     }
 
     /** These settings with another time after which a start is sent again. */
     public ClusterSettings withStartTimeoutMillis(int other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                other,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                hostMemory);
+        return with(copy -> copy.startTimeoutMillis = other);
     }
 
     /** These settings with another time for which storage is waited. */
     public ClusterSettings withStorageWaitMillis(int other) {
-        return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                other,
-                hostMemory);
+        return with(copy -> copy.storageWaitMillis = other);
     }
 
     /** How long a host or an uplink must be silent before that counts: the set number of reports. */
@@ -481,25 +207,92 @@ public record ClusterSettings(
 
     /** These settings with other memory kept by hosts. */
     public ClusterSettings withHostMemory(HostMemory other) {
+        return with(copy -> copy.hostMemory = other);
+    }
+
+    /** These settings with other live moves. */
+    public ClusterSettings withMoves(MoveSettings other) {
+        return with(copy -> copy.moves = other);
+    }
+
+    /** These settings with something else done about failing hardware. */
+    public ClusterSettings withHardwareAction(DegradedAction other) {
+        return with(copy -> copy.hardwareAction = other);
+    }
+
+    private ClusterSettings with(Consumer<Copy> change) {
+        Copy copy = new Copy(this);
+        change.accept(copy);
         return new ClusterSettings(
-                lease,
-                policy,
-                brake,
-                reportIntervalMillis,
-                missedReports,
-                connectGraceMillis,
-                cpuOvercommit,
-                memoryOvercommit,
-                startsPerHost,
-                startTimeoutMillis,
-                acceptLeaseWithoutWatchdog,
-                score,
-                shutdownPolicy,
-                haMode,
-                degradedAction,
-                reserve,
-                balancing,
-                storageWaitMillis,
-                other);
+                copy.lease,
+                copy.policy,
+                copy.brake,
+                copy.reportIntervalMillis,
+                copy.missedReports,
+                copy.connectGraceMillis,
+                copy.cpuOvercommit,
+                copy.memoryOvercommit,
+                copy.startsPerHost,
+                copy.startTimeoutMillis,
+                copy.acceptLeaseWithoutWatchdog,
+                copy.score,
+                copy.shutdownPolicy,
+                copy.haMode,
+                copy.degradedAction,
+                copy.reserve,
+                copy.balancing,
+                copy.storageWaitMillis,
+                copy.hostMemory,
+                copy.moves,
+                copy.hardwareAction);
+    }
+
+    /** Settings that are being changed. */
+    private static final class Copy {
+        LeaseProfile lease;
+        PolicyTable policy;
+        Brake brake;
+        int reportIntervalMillis;
+        int missedReports;
+        int connectGraceMillis;
+        double cpuOvercommit;
+        double memoryOvercommit;
+        int startsPerHost;
+        int startTimeoutMillis;
+        boolean acceptLeaseWithoutWatchdog;
+        PlacementScore score;
+        ShutdownPolicy shutdownPolicy;
+        HaMode haMode;
+        DegradedAction degradedAction;
+        ReservePolicy reserve;
+        BalancingMode balancing;
+        int storageWaitMillis;
+        HostMemory hostMemory;
+        MoveSettings moves;
+        DegradedAction hardwareAction;
+
+        Copy(ClusterSettings of) {
+            lease = of.lease;
+            policy = of.policy;
+            brake = of.brake;
+            reportIntervalMillis = of.reportIntervalMillis;
+            missedReports = of.missedReports;
+            connectGraceMillis = of.connectGraceMillis;
+            cpuOvercommit = of.cpuOvercommit;
+            memoryOvercommit = of.memoryOvercommit;
+            startsPerHost = of.startsPerHost;
+            startTimeoutMillis = of.startTimeoutMillis;
+            acceptLeaseWithoutWatchdog = of.acceptLeaseWithoutWatchdog;
+            score = of.score;
+            shutdownPolicy = of.shutdownPolicy;
+            haMode = of.haMode;
+            degradedAction = of.degradedAction;
+            reserve = of.reserve;
+            balancing = of.balancing;
+            storageWaitMillis = of.storageWaitMillis;
+            hostMemory = of.hostMemory;
+            moves = of.moves;
+            hardwareAction = of.hardwareAction;
+        }
     }
 }

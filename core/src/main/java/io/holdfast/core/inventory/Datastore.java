@@ -78,6 +78,21 @@ public record Datastore(
      */
     public record Chap(String user, String sealedPassword) {}
 
+    /**
+     * An export of an NFS server.
+     *
+     * @param version one of {@link #VERSIONS}
+     */
+    public record Nfs(String server, String export, String version) {
+        /** Empty: 3 if the server has it, else the newest of version 4. */
+        public static final List<String> VERSIONS = List.of("", "3", "4.0", "4.1", "4.2");
+
+        /** As mount writes it. */
+        public String source() {
+            return (server.contains(":") ? "[" + server + "]" : server) + ":" + export;
+        }
+    }
+
     /** Where the storage is. */
     public sealed interface Location {
         /**
@@ -100,8 +115,19 @@ public record Datastore(
 
         /**
          * A directory or block device that every host of the cluster sees under the same path; disks are files in it.
+         *
+         * @param nfs what the agents mount there; null: people mount the path
          */
-        record SharedPath(String path) implements Location {}
+        record SharedPath(String path, @Nullable Nfs nfs) implements Location {
+            public SharedPath(String path) {
+                this(path, null);
+            }
+
+            /** An export, at the path where agents mount it for this datastore. */
+            public static SharedPath mounted(DatastoreId datastore, Nfs nfs) {
+                return new SharedPath("/var/lib/holdfast-mounts/" + datastore.value(), nfs);
+            }
+        }
 
         /**
          * One LUN that every host reaches over several paths; disks are logical volumes of a volume group on it.

@@ -24,7 +24,8 @@ public record Hardware(
         String cpuModel,
         GuestDevices devices,
         String machineVersion,
-        List<String> bootDisks) {
+        List<String> bootDisks,
+        Tuning tuning) {
     public Hardware {
         drive = drive || disc != null;
         bootOrder = bootOrder.stream().distinct().toList();
@@ -43,7 +44,8 @@ public record Hardware(
                 CpuBaseline.HOST_MODEL,
                 GuestDevices.CLASSIC,
                 "",
-                List.of());
+                List.of(),
+                Tuning.NONE);
     }
 
     /** What every VM was before this could be chosen. */
@@ -89,22 +91,25 @@ public record Hardware(
     /** The same computer with another disc, or none, in its drive. */
     public Hardware with(@Nullable Disc other) {
         return new Hardware(
-                machine, firmware, drive, other, bootOrder, tpm, cpuModel, devices, machineVersion, bootDisks);
+                machine, firmware, drive, other, bootOrder, tpm, cpuModel, devices, machineVersion, bootDisks, tuning);
     }
 
     /** The same computer with other devices. */
     public Hardware withDevices(GuestDevices other) {
-        return new Hardware(machine, firmware, drive, disc, bootOrder, tpm, cpuModel, other, machineVersion, bootDisks);
+        return new Hardware(
+                machine, firmware, drive, disc, bootOrder, tpm, cpuModel, other, machineVersion, bootDisks, tuning);
     }
 
     /** The same computer in another version of its machine. */
     public Hardware withMachineVersion(String other) {
-        return new Hardware(machine, firmware, drive, disc, bootOrder, tpm, cpuModel, devices, other, bootDisks);
+        return new Hardware(
+                machine, firmware, drive, disc, bootOrder, tpm, cpuModel, devices, other, bootDisks, tuning);
     }
 
     /** The same computer, booted from other disks. */
     public Hardware withBootDisks(List<String> other) {
-        return new Hardware(machine, firmware, drive, disc, bootOrder, tpm, cpuModel, devices, machineVersion, other);
+        return new Hardware(
+                machine, firmware, drive, disc, bootOrder, tpm, cpuModel, devices, machineVersion, other, tuning);
     }
 
     /** Every agent can start it, however old. */
@@ -137,5 +142,11 @@ public record Hardware(
         return bootOrder.stream()
                 .takeWhile(device -> device != BootDevice.DISK)
                 .anyMatch(device -> device == BootDevice.CDROM);
+    }
+
+    /** The same computer, tuned in another way. */
+    public Hardware withTuning(Tuning other) {
+        return new Hardware(
+                machine, firmware, drive, disc, bootOrder, tpm, cpuModel, devices, machineVersion, bootDisks, other);
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param bmc its management controller, if it has one
  * @param leaseSlot its slot in every lease area, 0..249; in a request -1, the core assigns it
  * @param rack name of its rack, as a person has given it; empty: not known
+ * @param qualification what was measured on site; only {@code Request.QualifyHost} changes it
  */
 public record Host(
         HostId id,
@@ -24,7 +25,8 @@ public record Host(
         List<DatastoreId> datastores,
         List<HostNetwork> networks,
         AdminState admin,
-        String rack) {
+        String rack,
+        Qualification qualification) {
     public Host {
         datastores = List.copyOf(datastores);
         networks = List.copyOf(networks);
@@ -42,19 +44,53 @@ public record Host(
             List<DatastoreId> datastores,
             List<HostNetwork> networks,
             AdminState admin) {
-        this(id, name, managementAddress, cpuCores, memoryBytes, bmc, leaseSlot, datastores, networks, admin, "");
+        this(
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                datastores,
+                networks,
+                admin,
+                "",
+                Qualification.NONE);
     }
 
     /** This host in another rack. */
     public Host withRack(String other) {
         return new Host(
-                id, name, managementAddress, cpuCores, memoryBytes, bmc, leaseSlot, datastores, networks, admin, other);
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                datastores,
+                networks,
+                admin,
+                other,
+                qualification);
     }
 
     /** This host with another administrative state. */
     public Host withAdmin(AdminState other) {
         return new Host(
-                id, name, managementAddress, cpuCores, memoryBytes, bmc, leaseSlot, datastores, networks, other, rack);
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                datastores,
+                networks,
+                other,
+                rack,
+                qualification);
     }
 
     /** This host with another BMC, or none. */
@@ -70,24 +106,75 @@ public record Host(
                 datastores,
                 networks,
                 admin,
-                rack);
+                rack,
+                qualification);
     }
 
     /** This host with other networks. */
     public Host withNetworks(List<HostNetwork> other) {
         return new Host(
-                id, name, managementAddress, cpuCores, memoryBytes, bmc, leaseSlot, datastores, other, admin, rack);
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                datastores,
+                other,
+                admin,
+                rack,
+                qualification);
     }
 
     /** This host with a lease slot. */
     public Host withLeaseSlot(int other) {
         return new Host(
-                id, name, managementAddress, cpuCores, memoryBytes, bmc, other, datastores, networks, admin, rack);
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                other,
+                datastores,
+                networks,
+                admin,
+                rack,
+                qualification);
     }
 
     /** This host with other datastores. */
     public Host withDatastores(List<DatastoreId> other) {
         return new Host(
-                id, name, managementAddress, cpuCores, memoryBytes, bmc, leaseSlot, other, networks, admin, rack);
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                other,
+                networks,
+                admin,
+                rack,
+                qualification);
+    }
+
+    /** This host with other measurements. */
+    public Host withQualification(Qualification other) {
+        return new Host(
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                datastores,
+                networks,
+                admin,
+                rack,
+                other);
     }
 }

@@ -131,7 +131,7 @@ public final class Slots {
         pci.give(devices, disks);
     }
 
-    /** In libvirt's order: bridges, cards, controllers, disks. */
+    /** In libvirt's order: bridges, cards, controllers, disks, the balloon. */
     private List<String> pciDevices() {
         DiskBus bus = vm.hardware().devices().diskBus();
         int sata = disks(vm).stream()
@@ -153,6 +153,9 @@ public final class Slots {
         devices.add("serial");
         if (bus == DiskBus.VIRTIO_BLK) {
             disks(vm).forEach(disk -> devices.add(disk.id()));
+        }
+        if (vm.hardware().tuning().fast()) {
+            devices.add("balloon");
         }
         // A PC keeps a slot free for one more bridge. Q35 has one SATA controller built in; more sit behind a bridge,
         // which stays for good: the guest numbers the buses after it anew without it.

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param contact whom to ask about it
  * @param displayName its name as people write it; empty: it has only its name
  * @param folder id of its folder; empty, or a folder that is gone: it lies in none
+ * @param limits on its disks and cards
  */
 public record Vm(
         VmId id,
@@ -41,7 +42,8 @@ public record Vm(
         List<Slot> slots,
         String contact,
         String displayName,
-        String folder) {
+        String folder,
+        IoLimits limits) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
 
@@ -92,7 +94,8 @@ public record Vm(
                 List.of(),
                 "",
                 "",
-                "");
+                "",
+                IoLimits.NONE);
     }
 
     /** A VM of the kind that all were once. */
@@ -242,6 +245,31 @@ public record Vm(
         return sized(running.cpuCores, running.memoryBytes, computer, wanted.equals(present) ? null : wanted);
     }
 
+    /** It has a tuning or limits. */
+    public boolean tuned() {
+        return !hardware.tuning().equals(Tuning.NONE) || !limits.equals(IoLimits.NONE);
+    }
+
+    /** Whether its run can take this size: it is no smaller, and within its {@link Tuning}. */
+    public boolean canGrowTo(int cores, long memory) {
+        Tuning tuning = hardware.tuning();
+        return cores >= cpuCores
+                && cores <= Math.max(cpuCores, tuning.maxCpuCores())
+                && memory >= memoryBytes
+                && memory <= Math.max(memoryBytes, tuning.maxMemoryBytes())
+                && (memory - memoryBytes) % Tuning.MEMORY_STEP_BYTES == 0;
+    }
+
+    /** This VM after its run has grown. What has grown is also that large at the next start. */
+    public Vm grownTo(int cores, long memory) {
+        Vm later = atNextStart();
+        return later.but()
+                .cpuCores(cores == cpuCores ? later.cpuCores : cores)
+                .memoryBytes(memory == memoryBytes ? later.memoryBytes : memory)
+                .build()
+                .waitingFor(sized(cores, memory, hardware, null));
+    }
+
     /** This VM with other words about it. */
     public Vm described(List<String> otherTags, String otherNotes) {
         return but().tags(otherTags).notes(otherNotes).build();
@@ -312,6 +340,7 @@ public record Vm(
         private String contact;
         private String displayName;
         private String folder;
+        private IoLimits limits;
 
         private Builder(Vm vm) {
             id = vm.id;
@@ -335,6 +364,7 @@ public record Vm(
             contact = vm.contact;
             displayName = vm.displayName;
             folder = vm.folder;
+            limits = vm.limits;
         }
 
         public Builder name(String other) {
@@ -432,6 +462,11 @@ public record Vm(
             return this;
         }
 
+        public Builder limits(IoLimits other) {
+            limits = other;
+            return this;
+        }
+
         public Vm build() {
             return new Vm(
                     id,
@@ -454,7 +489,8 @@ public record Vm(
                     slots,
                     contact,
                     displayName,
-                    folder);
+                    folder,
+                    limits);
         }
     }
 }

@@ -155,6 +155,24 @@ public enum Finding {
     WATCHDOG_LATE(
             "The watchdog resets the host only after {0} s, but the lease allows {1} s. Set a lease with a longer watchdogMillis.",
             "看门狗 {0} 秒后才复位主机，而租约只允许 {1} 秒。请增大租约参数 watchdogMillis。"),
+    WATCHDOG_MEASURED("The watchdog is armed. It was measured to reset the host after {0} s.", "看门狗已启用，实测 {0} 秒后复位主机。"),
+    WATCHDOG_NEVER(
+            "The watchdog did not reset the host when it was measured. Choose another one, and measure again: \"holdfast qualify {0}\".",
+            "实测中看门狗没有复位主机。请改用其他看门狗并重新测量：\"holdfast qualify {0}\"。"),
+    BMC_SLOW(
+            "The BMC was measured to answer after {0} s, near its time limit of {1} s. Set a longer limit.",
+            "实测 BMC 需要 {0} 秒才应答，已接近 {1} 秒的时限。请增大时限。"),
+    HARDWARE_FAILS("The host may soon fail: {0}. Empty it, and have the part replaced.", "主机可能即将故障：{0}。请清空主机并更换部件。"),
+    LEASE_SLOW(
+            "A write of the lease on {0} was measured to take {1} ms, and the storage counts as silent after {2} ms. Choose a longer lease profile.",
+            "实测 {0} 上的一次租约写入需要 {1} 毫秒，而 {2} 毫秒后存储即被视为无响应。请选择更长的租约配置。"),
+    MOUNT_UNSAFE("{0} is mounted unsafely: {1}.", "{0} 的挂载方式不安全：{1}。"),
+    MOUNT_LOCKS(
+            "The NFS server of {0} keeps the locks of a dead host for {1} s, and its guests start no sooner. Use NFS 3, or shorten the server's lease time.",
+            "{0} 的 NFS 服务器会将宕机主机的文件锁保留 {1} 秒，在此之前其虚拟机无法启动。请改用 NFS 3，或缩短服务器的租约时间。"),
+    MOVE_NETWORK_MISSING(
+            "The host has no address in {0}, so its live moves take the management network. Give it one.",
+            "主机在 {0} 中没有地址，热迁移将使用管理网络。请为其配置地址。"),
     LEASE_READ("The leases are written, and other hosts read them.", "租约正在写入，且其他主机可以读取。"),
     LEASE_ONE_LEG(
             "The leases have one leg: a pause of the storage of more than {0} s ends the guests here. Update the agents of all hosts. Then empty this host and reboot it, so that its lease keeper is the new one.",

@@ -16,6 +16,7 @@ public enum Topic {
     CERTIFICATE,
     // Of a host
     AGENT,
+    HARDWARE,
     BMC,
     WATCHDOG,
     LEASE,

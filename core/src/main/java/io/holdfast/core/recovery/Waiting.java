@@ -13,6 +13,7 @@ public record Waiting(Reason reason, List<String> arguments) {
     public enum Reason {
         NO_PROOF(Message.WAIT_NO_PROOF),
         WRITES_IN_FLIGHT(Message.WAIT_WRITES_IN_FLIGHT),
+        FILE_LOCKS(Message.WAIT_FILE_LOCKS),
         NO_HEALTHY_HOST(Message.WAIT_NO_HEALTHY_HOST),
         NO_HOST_REACHES_DATASTORE(Message.WAIT_NO_HOST_REACHES_DATASTORE),
         /** The host holds its leases, but has not yet shown this leader what the other hosts run. */

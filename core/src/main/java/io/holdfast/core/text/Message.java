@@ -223,6 +223,7 @@ public enum Message implements Wording {
     WAIT_START_OVERDUE("{0} has not confirmed the start; check libvirtd there", "{0} 迟迟未确认启动，请检查该主机的 libvirtd"),
     WAIT_HOSTS_BOOT("the cluster is coming up; more hosts are awaited for a minute", "集群正在恢复，等待其余主机上线（最多一分钟）"),
     WAIT_WRITES_IN_FLIGHT("writes of its last run may still be on their way", "上一次运行的写入可能尚未落盘"),
+    WAIT_FILE_LOCKS("the NFS server still keeps the locks of its former host", "NFS 服务器仍保留着其原主机的文件锁"),
     WAIT_DEPENDENCY("it starts after {0}, which is not ready", "须等待 {0} 就绪后再启动"),
     WAIT_HIGHER_PRIORITY("virtual machines of higher priority go first", "先启动优先级更高的虚拟机"),
     WAIT_HA_PAUSED("HA is paused in this cluster; resume it", "本集群的高可用已暂停；请恢复"),
@@ -272,6 +273,24 @@ public enum Message implements Wording {
             WARNING,
             "Host {0} has no armed watchdog, or one that resets it too late: if the host dies, its expired lease does not prove that its virtual machines have ended.",
             "主机 {0} 没有启用看门狗，或看门狗复位过慢：主机宕机后，租约过期不能证明其虚拟机已停止。"),
+    ALARM_HARDWARE(WARNING, "Host {0} may soon fail: {1}.", "主机 {0} 可能即将故障：{1}。"),
+    ALARM_NO_KVM(
+            WARNING,
+            "Host {0} has no KVM, but other hosts have. It takes no virtual machines. Turn virtualisation on in its setup (BIOS).",
+            "主机 {0} 没有 KVM，而其他主机有，因此不接收虚拟机。请在其设置（BIOS）中开启虚拟化。"),
+    ALARM_NFS_UNSAFE(WARNING, "Host {0} has mounted datastore {1} unsafely: {2}.", "主机 {0} 挂载数据存储 {1} 的方式不安全：{2}。"),
+    ALARM_SAN_METADATA(
+            WARNING,
+            "The list of volumes on SAN {0} fills more than half of its room. When that is full, no disk there can grow. Delete volumes, or move disks to another datastore.",
+            "SAN {0} 的卷元数据已占用一半以上的空间；占满后其上的磁盘都无法增长。请删除卷，或将磁盘迁移到其他数据存储。"),
+    ALARM_MOVE_NETWORK(
+            WARNING,
+            "A live move from host {0} took the management network, because the network for moves did not answer: {1}",
+            "迁移网络没有应答，主机 {0} 的一次热迁移改用了管理网络：{1}"),
+    ALARM_NO_HUGE_PAGES(
+            WARNING,
+            "{0} runs without huge pages, because host {1} had too few. Move it, or start it anew.",
+            "主机 {1} 的大页不足，{0} 正在不使用大页的情况下运行。请迁移或重新启动该虚拟机。"),
     ALARM_RAN_TWICE(
             ERROR,
             "Host {1} killed {0}, because another host had started it. Both may have written to its disks: check its file systems.",

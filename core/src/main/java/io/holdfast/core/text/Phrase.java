@@ -14,6 +14,17 @@ public enum Phrase implements Wording {
             "{0} cores and {1} MiB are needed; it has {2} cores and {3} MiB free", "需要 {0} 核、{1} MiB；仅剩 {2} 核、{3} MiB"),
     TARGET_AGAINST_RULE("the strict rule {0} forbids it", "严格规则 {0} 不允许"),
 
+    // What is wrong with a host's hardware or mounts
+    FAULT_POWER_SUPPLY("a power supply has failed ({0})", "电源故障（{0}）"),
+    FAULT_FAN("a fan has failed ({0})", "风扇故障（{0}）"),
+    FAULT_HEAT("it is too hot ({0})", "温度过高（{0}）"),
+    FAULT_MEMORY("its memory is faulty ({0})", "内存故障（{0}）"),
+    FAULT_CORRECTED("{0} or more memory errors were corrected within a day", "一天内纠正了至少 {0} 次内存错误"),
+    MOUNT_SOFT("a write may be given up, and land later. Mount it with \"hard\"", "写入可能被放弃却在之后落盘。请使用 \"hard\" 选项挂载"),
+    MOUNT_LASTING_LOCKS(
+            "the locks of a dead host would stop a failover. Mount it with \"nolock\", or use NFS 4",
+            "宕机主机的文件锁会阻止故障切换。请使用 \"nolock\" 选项挂载，或改用 NFS 4"),
+
     // What a peer found
     PEER_NOT_ASKED("the peer could not ask", "未能探测"),
     PEER_AGENT_ANSWERS("the agent answers", "代理有应答"),
@@ -165,6 +176,7 @@ public enum Phrase implements Wording {
     DID_ADD_HOST("added host", "添加主机"),
     DID_CHANGE_HOST("changed host", "修改主机"),
     DID_REMOVE_HOST("removed host", "移除主机"),
+    DID_QUALIFY_HOST("measured host", "测量主机"),
     DID_SET_BMC("changed the BMC of host", "更改 BMC：主机"),
     DID_ENABLE_HOST("enabled host", "启用主机"),
     DID_DISABLE_HOST("disabled host", "停用主机"),

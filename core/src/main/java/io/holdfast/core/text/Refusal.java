@@ -389,6 +389,36 @@ public enum Refusal implements Text {
     REJECT_ADOPT_NO_LEASE(
             "{0} runs on host {1}, which does not hold all of its leases now. Try again when it does.",
             "{0} 运行在主机 {1} 上，而该主机目前没有持有全部所需租约。待其持有后再重试。"),
+    REJECT_MEMORY_STEP(
+            "The memory of this virtual machine must be a multiple of {0} MiB, because of its huge pages, its NUMA nodes or its room to grow. Choose such a size.",
+            "由于使用大页、NUMA 节点或预留了扩容空间，此虚拟机的内存必须是 {0} MiB 的整数倍。请选择这样的大小。"),
+    REJECT_NUMA_CORES(
+            "{0} cores can't be shared evenly among {1} NUMA nodes. Choose a multiple of {1}.",
+            "{0} 个核心无法平均分配给 {1} 个 NUMA 节点。请选择 {1} 的整数倍。"),
+    REJECT_CANNOT_GROW(
+            "While it runs, {0} can only grow, and only up to {1} cores and {2} MiB, in steps of 128 MiB. Another size needs a new start.",
+            "{0} 运行期间只能扩容，最多到 {1} 核、{2} MiB，内存步长为 128 MiB。其他规格需要重新启动。"),
+    REJECT_GROW_NOT_NOW("{0} can't grow now: {1}", "{0} 现在无法扩容：{1}"),
+    REJECT_GROW_NO_ROOM(
+            "Host {1} has no room for {0} to grow: {2} cores and {3} MiB are free there. Move a virtual machine first.",
+            "主机 {1} 没有供 {0} 扩容的余量：仅剩 {2} 核、{3} MiB。请先迁移一台虚拟机。"),
+    REJECT_MOVE_NETWORK(
+            "\"{0}\" is no IPv4 network. Write it like this: 10.0.9.0/24.", "“{0}”不是 IPv4 网段。请按此格式填写：10.0.9.0/24。"),
+    REJECT_NFS(
+            "\"{0}\" is no NFS export. Name a server and a path, such as nas1:/export/vms.",
+            "“{0}”不是 NFS 导出目录。请填写服务器和路径，例如 nas1:/export/vms。"),
+    REJECT_NFS_VERSION(
+            "NFS has no version \"{0}\". Choose 3, 4.0, 4.1 or 4.2, or leave it out.",
+            "NFS 没有“{0}”版本。请选择 3、4.0、4.1 或 4.2，或留空。"),
+    REJECT_OUTLET(
+            "\"{0}\" is no outlet. Name the PDU's agent, its address and the plug, such as apc_snmp, pdu1 and 7.",
+            "“{0}”不是有效的插座。请填写 PDU 的代理程序、地址和插座号，例如 apc_snmp、pdu1 和 7。"),
+    REJECT_OUTLET_TAKEN(
+            "The outlet {0} already feeds host {1}. Look at the cables, and name each outlet once.",
+            "插座 {0} 已为主机 {1} 供电。请核对电源线，每个插座只能登记一次。"),
+    REJECT_OTHER_MACHINE(
+            "These figures are of another machine than the one that is {0} now. Measure again.",
+            "这些测量值不属于主机 {0} 当前的硬件。请重新测量。"),
     REJECT_NOT_LEADER("This manager does not lead; ask the one that does.", "本管理节点不是主节点；请访问主节点。");
 
     private final String english;

@@ -1,6 +1,7 @@
 package io.holdfast.core.volumes;
 
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.NetworkAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,10 @@ public record VolumeIdentity(String storage, String volume) {
     public static String storage(Datastore.Location location) {
         return switch (location) {
             case Datastore.Location.Iscsi iscsi -> iscsi.target().toLowerCase(Locale.ROOT);
-            case Datastore.Location.SharedPath shared -> path(shared.path());
+            case Datastore.Location.SharedPath shared ->
+                shared.nfs() instanceof Datastore.Nfs nfs
+                        ? "nfs:" + NetworkAddress.canonical(nfs.server()) + ":" + path(nfs.export())
+                        : path(shared.path());
             case Datastore.Location.San san -> "san:" + san.wwid().toLowerCase(Locale.ROOT);
             case Datastore.Location.Ceph ceph -> "ceph:" + ceph.fsid() + ":" + ceph.pool();
         };

@@ -152,6 +152,9 @@ public final class Permissions {
             operator          POST   /hosts/{host}/actions/maintenance               cluster  one
             operator          POST   /hosts/{host}/actions/shutdown                  cluster  one
             operator          POST   /hosts/{host}/actions/lift-hold                 cluster  one
+            operator          POST   /hosts/{host}/actions/power-on                  cluster  one
+            viewer            GET    /hosts/{host}/qualify                           cluster
+            administrator     POST   /hosts/{host}/qualify                                    one
             administrator     POST   /hosts/{host}/confirm-isolation                 cluster  two
 
             viewer            GET    /datastores                                     cluster

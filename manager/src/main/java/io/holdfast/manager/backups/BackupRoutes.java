@@ -105,7 +105,7 @@ public record BackupRoutes(
     }
 
     ClusterLoop cluster(Fields fields) {
-        return directory.cluster("cluster", fields.text("cluster", directory.usualCluster()));
+        return directory.clusterOf(fields);
     }
 
     /** The job begins when its task is stored, together with the answer and the entry of the audit. */
@@ -147,19 +147,21 @@ public record BackupRoutes(
         long readBefore = new RepositoryChecks(tasks).of(repository).wholeBefore();
         List<Vm> living = tasks.vms();
         Predicate<BackupHistory.Backup> wanted = vm == null ? backup -> true : history.of(vm, living);
-        Map<String, String> names =
-                living.stream().collect(Collectors.toMap(Lineage::of, Vm::name, (one, other) -> one));
+        Map<String, Vm> present =
+                living.stream().collect(Collectors.toMap(Lineage::of, each -> each, (one, other) -> one));
         BackupSettingsRoutes.items(
                 context,
                 IntStream.range(0, all.size())
                         .filter(index -> wanted.test(history.newestFirst().get(index)))
                         .mapToObj(index -> {
                             BackupHistory.Backup backup = history.newestFirst().get(index);
+                            Vm now = present.get(backup.lineage());
                             return view(all.get(index))
                                     .verified(backup.verified())
                                     .readBack(!backup.damaged() && backup.takenMillis() < readBefore)
                                     .lineage(backup.lineage())
-                                    .presentName(names.getOrDefault(backup.lineage(), ""));
+                                    .presentName(now == null ? "" : now.name())
+                                    .presentDisplayName(now == null ? "" : now.title());
                         }));
     }
 

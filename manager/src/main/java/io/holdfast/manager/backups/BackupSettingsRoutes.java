@@ -216,7 +216,7 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                 .failure(BackupText.shown(context, status.backup().failure()))
                 .testedAt(Texts.instant(status.test().atMillis()))
                 .testFailure(BackupText.shown(context, status.test().failure()))
-                .vm(References.of(vm.id().value(), vm.name()));
+                .vm(References.vm(vm));
     }
 
     private Api.BackupRepository withReadBack(Context context, Repository repository) {

@@ -13,11 +13,13 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.IoLimits;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
+import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
@@ -28,6 +30,7 @@ import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.GuestDeviceFields;
+import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.StoredBackup;
@@ -116,6 +119,8 @@ public final class VmDefinition {
                 .putArray("bootOrder");
         hardware.bootOrder().forEach(device -> order.add(Texts.code(device)));
         GuestDeviceFields.put(json.withObjectProperty("hardware"), hardware.devices());
+        json.withObjectProperty("hardware")
+                .set("tuning", TuningFields.view(hardware.tuning()).json());
         hardware.bootDisks().forEach(json.withObjectProperty("hardware").putArray("bootDisks")::add);
         ArrayNode slots = json.putArray("slots");
         for (Slot slot : Slots.of(vm).all()) {
@@ -185,7 +190,8 @@ public final class VmDefinition {
                 its.text("cpuModel"),
                 GuestDeviceFields.apply(its, GuestDevices.CLASSIC),
                 its.text("machineVersion", ""),
-                its.has("bootDisks") ? its.texts("bootDisks") : List.of());
+                its.has("bootDisks") ? its.texts("bootDisks") : List.of(),
+                TuningFields.OF_BACKUP.tuning(its, Tuning.NONE));
         List<Volume> volumes = new ArrayList<>();
         List<Disk> disks = new ArrayList<>();
         for (Fields disk : fields.objects("disks")) {
@@ -239,6 +245,7 @@ public final class VmDefinition {
                         .requested(RequestedState.STOPPED)
                         .displayName(name.equals(name()) ? vm.displayName() : "")
                         .folder(fields.text("folder", ""))
+                        .limits(TuningFields.OF_BACKUP.limits(fields, IoLimits.NONE))
                         .build(),
                 volumes);
     }

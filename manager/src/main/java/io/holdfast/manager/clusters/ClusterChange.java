@@ -7,6 +7,7 @@ import io.holdfast.core.settings.Brake;
 import io.holdfast.core.settings.DegradedAction;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.settings.PlacementScore;
 import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.settings.ShutdownPolicy;
@@ -58,6 +59,13 @@ public record ClusterChange(
         if (fields.has("degradedAction")) {
             DegradedAction action = fields.constant("degradedAction", DegradedAction.values());
             all.add(settings -> settings.withDegradedAction(action));
+        }
+        if (fields.has("hardwareAction")) {
+            DegradedAction action = fields.constant("hardwareAction", DegradedAction.values());
+            all.add(settings -> settings.withHardwareAction(action));
+        }
+        if (fields.object("moves") instanceof Fields moves) {
+            all.add(moves(moves));
         }
         if (fields.has("missedReports")) {
             int reports = fields.integer("missedReports");
@@ -126,6 +134,16 @@ public record ClusterChange(
         HostMemory _ = changed.apply(HostMemory.DEFAULT);
         fields.end();
         return settings -> settings.withHostMemory(changed.apply(settings.hostMemory()));
+    }
+
+    private static UnaryOperator<ClusterSettings> moves(Fields fields) {
+        Function<MoveSettings, MoveSettings> changed = present -> new MoveSettings(
+                fields.text("network", present.network()),
+                fields.integer("streams", present.streams()),
+                fields.integer("longestPauseMillis", present.longestPauseMillis()));
+        MoveSettings _ = changed.apply(MoveSettings.DEFAULT);
+        fields.end();
+        return settings -> settings.withMoves(changed.apply(settings.moves()));
     }
 
     private static UnaryOperator<ClusterSettings> reserve(Fields fields) {

@@ -63,11 +63,7 @@ public record ClusterPowerRoutes(
         for (Host host : awaited(state)) {
             Bmc bmc = host.bmc();
             if (bmc != null && !reports(state, host)) {
-                BmcAccess access = new BmcAccess(
-                        bmc.address(),
-                        bmc.port(),
-                        bmc.user(),
-                        ledger.secret(bmc.passwordReference()).orElse(""));
+                BmcAccess access = BmcAccess.of(bmc, ledger::secret);
                 // A BMC that is silent takes seconds, and has an alarm of its own.
                 workers.once(
                         "power-on",

@@ -101,7 +101,8 @@ record DatastoreImport(
         String header = found.seen().getDatastoreId();
         if (definitions == null) {
             DatastoreId id = header.isEmpty() ? asked.id() : new DatastoreId(header);
-            return new Datastore(id, asked.name(), asked.location(), asked.lockOutDriver(), asked.expiryProves());
+            return new Datastore(
+                    id, asked.name(), NfsFields.as(id, asked.location()), asked.lockOutDriver(), asked.expiryProves());
         }
         Definitions.Storage former = definitions.storage();
         Datastore.Location location = asked.location();
@@ -111,7 +112,8 @@ record DatastoreImport(
             driver = former.reserved() ? Datastore.SCSI_DRIVER : null;
         }
         DatastoreId id = header.isEmpty() ? former.id() : new DatastoreId(header);
-        return new Datastore(id, asked.name(), location, driver, asked.expiryProves(), former.inFlightMillis());
+        return new Datastore(
+                id, asked.name(), NfsFields.as(id, location), driver, asked.expiryProves(), former.inFlightMillis());
     }
 
     /** The volumes that are there. A host can't list the LUNs of a target, so there the definitions are believed. */

@@ -29,6 +29,7 @@ import io.holdfast.manager.link.SanWatch;
 import io.holdfast.manager.link.StorageRequests;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
@@ -42,7 +43,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -128,7 +128,7 @@ public final class DatastoreRoutes {
             return;
         }
         Fields fields = Fields.of(context.body());
-        ClusterLoop loop = directory.cluster("cluster", fields.text("cluster", "default"));
+        ClusterLoop loop = directory.clusterOf(fields);
         Datastore datastore = asked(loop, fields);
         SanFields.check(loop.state(), datastore, calls);
         requireBlank(loop.state(), datastore);
@@ -154,8 +154,8 @@ public final class DatastoreRoutes {
 
     /** The datastore of a request, under a new id. Refuses what is known to be wrong without a look at the storage. */
     private Datastore asked(ClusterLoop loop, Fields fields) {
-        Datastore named =
-                new Datastore(new DatastoreId(UUID.randomUUID().toString()), fields.text("name"), location(fields));
+        DatastoreId id = new DatastoreId(UUID.randomUUID().toString());
+        Datastore named = new Datastore(id, fields.text("name"), location(id, fields));
         fields.end();
         Datastore datastore = CephFields.checked(loop.state(), SanFields.withDriver(named, fields), calls);
         clusters.all().forEach(other -> refuseTaken(other.state(), datastore, other == loop));
@@ -197,13 +197,13 @@ public final class DatastoreRoutes {
             return;
         }
         Fields fields = Fields.of(context.body());
-        ClusterLoop loop = directory.cluster("cluster", fields.text("cluster", "default"));
+        ClusterLoop loop = directory.clusterOf(fields);
         boolean start = fields.flag("start", false);
         if (!fields.flag("formerHostsOff", false)) {
             throw StorageRefusals.unconfirmed();
         }
         Datastore asked;
-        if (Stream.of("iscsi", "sharedPath", "ceph", "san").anyMatch(fields::has)) {
+        if (Stream.of("iscsi", "sharedPath", "ceph", "san", "nfs").anyMatch(fields::has)) {
             asked = asked(loop, fields);
         } else {
             asked = Directory.datastoreIn(loop.state(), "name", fields.text("name"));
@@ -320,16 +320,22 @@ public final class DatastoreRoutes {
                         ProblemText.DATASTORE_NOT_WRITABLE,
                         datastore.name(),
                         dead.host(),
-                        dead.reason());
+                        NfsFields.reason(dead.reason()).asArgument());
             case DatastoreProbe.Finding.NotShared partly ->
                 throw ProblemException.about(
                         field(datastore),
                         ProblemText.DATASTORE_NOT_SHARED,
                         datastore.name(),
                         partly.writer(),
-                        partly.blind().entrySet().stream()
-                                .map(entry -> entry.getKey() + ": " + entry.getValue())
-                                .collect(Collectors.joining("; ")));
+                        Words.joined(partly.blind().entrySet().stream()
+                                        .map(entry -> Words.fill(
+                                                "reason",
+                                                "{0}: {1}",
+                                                "{0}：{1}",
+                                                entry.getKey(),
+                                                NfsFields.reason(entry.getValue())))
+                                        .toList())
+                                .asArgument());
         }
     }
 
@@ -338,7 +344,7 @@ public final class DatastoreRoutes {
             case Datastore.Location.Iscsi ignored -> "iscsi";
             case Datastore.Location.Ceph ignored -> "ceph";
             case Datastore.Location.San ignored -> "san.wwid";
-            case Datastore.Location.SharedPath ignored -> "sharedPath.path";
+            case Datastore.Location.SharedPath shared -> shared.nfs() == null ? "sharedPath.path" : "nfs";
         };
     }
 
@@ -369,7 +375,8 @@ public final class DatastoreRoutes {
                 datastores,
                 host.networks(),
                 host.admin(),
-                host.rack());
+                host.rack(),
+                host.qualification());
     }
 
     private void remove(Context context) {
@@ -428,16 +435,20 @@ public final class DatastoreRoutes {
         return new Datastore.Chap(user, box.seal(password));
     }
 
-    private Datastore.Location location(Fields fields) {
+    private Datastore.Location location(DatastoreId id, Fields fields) {
         @Nullable Fields iscsi = fields.object("iscsi");
         @Nullable Fields shared = fields.object("sharedPath");
         @Nullable Fields pool = fields.object("ceph");
         @Nullable Fields lun = fields.object("san");
-        if (Stream.of(iscsi, shared, pool, lun).filter(Objects::nonNull).count() > 1) {
+        @Nullable Fields export = fields.object("nfs");
+        if (Stream.of(iscsi, shared, pool, lun, export).filter(Objects::nonNull).count() > 1) {
             throw ProblemException.of(ProblemText.LOCATION);
         }
         if (pool != null) {
             return CephFields.read(pool, box);
+        }
+        if (export != null) {
+            return NfsFields.read(id, export);
         }
         if (lun != null) {
             return SanFields.read(lun);

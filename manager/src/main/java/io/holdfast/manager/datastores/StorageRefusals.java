@@ -3,6 +3,7 @@ package io.holdfast.manager.datastores;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.volumes.Definitions;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.agent.StorageAnswer;
 import org.jspecify.annotations.Nullable;
 
@@ -75,12 +76,13 @@ final class StorageRefusals {
     }
 
     static ProblemException unreached(Datastore asked, String why) {
-        return refusal(
-                asked,
+        Words words = Words.fill(
                 "datastore-unreached",
-                "Datastore %s was not imported: %s. Every connected host must reach the same storage. Mend that, then import it again.",
-                "未导入数据存储 %s：%s。每台已连接的主机都必须能访问同一存储。请排除问题后重新导入。",
-                why);
+                "Datastore {0} was not imported: {1}. Every connected host must reach the same storage. Mend that, then import it again.",
+                "未导入数据存储 {0}：{1}。每台已连接的主机都必须能访问同一存储。请排除问题后重新导入。",
+                asked.name(),
+                NfsFields.reason(why));
+        return ProblemException.said(409, words.code(), DatastoreRoutes.field(asked), words.english(), words.chinese());
     }
 
     static ProblemException missingDisk(String vm, String file) {

@@ -279,12 +279,7 @@ public final class DrillDesk {
     }
 
     private Optional<BmcAccess> access(Host host) {
-        return Optional.ofNullable(host.bmc())
-                .map(bmc -> new BmcAccess(
-                        bmc.address(),
-                        bmc.port(),
-                        bmc.user(),
-                        parts.ledger().secret(bmc.passwordReference()).orElse("")));
+        return Optional.ofNullable(host.bmc()).map(bmc -> BmcAccess.of(bmc, parts.ledger()::secret));
     }
 
     private ClusterLoop loop(DrillTarget target) {

@@ -25,6 +25,7 @@ import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.StartVm;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -156,14 +157,14 @@ public final class CommandRunner {
      * BMC refuses.
      */
     public BmcAccess access(Bmc bmc) {
-        String password = passwords.get(bmc.passwordReference());
-        if (password == null) {
-            password = ledger.secret(bmc.passwordReference()).orElse("");
-            if (!password.isEmpty()) {
-                passwords.put(bmc.passwordReference(), password);
-            }
-        }
-        return new BmcAccess(bmc.address(), bmc.port(), bmc.user(), password);
+        return BmcAccess.of(bmc, this::password);
+    }
+
+    private Optional<String> password(String reference) {
+        Optional<String> password =
+                Optional.ofNullable(passwords.get(reference)).or(() -> ledger.secret(reference));
+        password.ifPresent(known -> passwords.put(reference, known));
+        return password;
     }
 
     /**
@@ -186,6 +187,9 @@ public final class CommandRunner {
         Event.Outcome outcome = AgentReports.outcome(result.getOutcome());
         if (outcome != Event.Outcome.DONE) {
             LOG.info("{} at {} {}: {}", operation, host, outcome, result.getMessage());
+        }
+        if (result.getReasonCode().equals("fell-back")) {
+            loop.learn(now -> new Event.MoveFellBack(now, host, result.getMessage()));
         }
         loop.learn(now -> new Event.CommandResult(
                 now, host, operation, outcome, result.getMessage(), result.getNothingRunning()));

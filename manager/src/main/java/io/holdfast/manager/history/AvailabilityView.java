@@ -27,7 +27,9 @@ public final class AvailabilityView {
         Map<VmId, Api.Reference> references = new HashMap<>();
         List<Downtime> all = new ArrayList<>();
         for (Availability.OfVm vm : availability.vms()) {
-            Api.Reference reference = References.of(vm.vm().value(), vm.name());
+            Api.Reference reference = state.vms().containsKey(vm.vm())
+                    ? References.vm(state, vm.vm())
+                    : References.of(vm.vm().value(), vm.name());
             references.put(vm.vm(), reference);
             vms.add(new Api.Availability.VmsItem().vm(reference).sum(sum(vm.sum())));
             all.addAll(vm.downtimes());

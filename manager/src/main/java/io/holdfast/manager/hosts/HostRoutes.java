@@ -2,8 +2,10 @@ package io.holdfast.manager.hosts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
+import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Bmc;
@@ -23,12 +25,18 @@ import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.link.AgentLink;
+import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
+import io.holdfast.manager.problem.HardwareProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
+import io.holdfast.manager.tasks.TaskText;
+import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.InventoryView;
@@ -37,10 +45,8 @@ import io.holdfast.manager.view.RestViews;
 import io.holdfast.manager.view.StoryView;
 import io.javalin.http.Context;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -60,6 +66,8 @@ public final class HostRoutes {
     private final PowerMonitor monitor;
     private final AgentLink link;
     private final ArbiterPlacer placer;
+    private final Ledger ledger;
+    private final Tasks tasks;
 
     public HostRoutes(
             Clusters clusters,
@@ -69,7 +77,11 @@ public final class HostRoutes {
             PowerControl power,
             PowerMonitor monitor,
             AgentLink link,
-            ArbiterPlacer placer) {
+            ArbiterPlacer placer,
+            Ledger ledger,
+            Tasks tasks) {
+        this.tasks = tasks;
+        this.ledger = ledger;
         this.clusters = clusters;
         this.directory = directory;
         this.writes = writes;
@@ -95,6 +107,7 @@ public final class HostRoutes {
                 Route.post("/hosts/{host}/actions/maintenance", context -> maintenance(context, ceph)),
                 Route.post("/hosts/{host}/actions/shutdown", context -> shutdown(context, ceph)),
                 Route.post("/hosts/{host}/actions/lift-hold", this::liftHold),
+                Route.post("/hosts/{host}/actions/power-on", this::powerOn),
                 Route.post("/hosts/{host}/confirm-isolation", this::confirmIsolation));
     }
 
@@ -125,14 +138,16 @@ public final class HostRoutes {
         Fields fields = Fields.of(context.body());
         String name = fields.text("name");
         String address = Addresses.host(fields.path("address"), fields.text("address"));
-        ClusterLoop loop = directory.cluster("cluster", fields.text("cluster", "default"));
-        BmcInput bmc = BmcInput.read(fields.object("bmc"));
+        ClusterLoop loop = directory.clusterOf(fields);
+        BmcFields bmc = fields.object("bmc") instanceof Fields its ? BmcFields.read(its, null) : null;
         List<HostNetwork> networks = networks(fields);
         fields.end();
         HostId id = new HostId(UUID.randomUUID().toString());
-        Map<String, String> secrets = new HashMap<>();
-        Bmc stored = bmc == null ? null : bmc.stored(secrets);
-        PowerReading reading = bmc == null ? null : tried(name, bmc.access());
+        Host bare = new Host(id, name, address, 0, 0, null, -1, List.of(), List.of(), AdminState.ENABLED);
+        BmcFields.Tried tried = bmc == null ? null : tried(loop.state(), bare, bmc);
+        Map<String, String> secrets = tried == null ? Map.of() : tried.secrets();
+        Bmc stored = tried == null ? null : tried.bmc();
+        PowerReading reading = tried == null ? null : tried.reading();
         writes.submit(
                 context,
                 loop,
@@ -178,12 +193,16 @@ public final class HostRoutes {
         String address = fields.has("address") ? Addresses.host(fields.path("address"), fields.text("address")) : null;
         @Nullable String rack = fields.has("rack") ? fields.text("rack", "") : null;
         boolean bmcChanged = replaced || fields.has("bmc");
-        BmcInput bmc = BmcInput.read(fields.object("bmc"));
+        BmcAccess former = !replaced && bmcChanged && found.thing().bmc() instanceof Bmc old
+                ? BmcAccess.of(old, ledger::secret)
+                : null;
+        BmcFields bmc = fields.object("bmc") instanceof Fields its ? BmcFields.read(its, former) : null;
         @Nullable List<HostNetwork> networks = fields.has("networks") ? networks(fields) : null;
         fields.end();
-        Map<String, String> secrets = new HashMap<>();
-        Bmc stored = bmc == null ? null : bmc.stored(secrets);
-        PowerReading reading = bmc == null ? null : tried(found.thing().name(), bmc.access());
+        BmcFields.Tried tried = bmc == null ? null : tried(found.loop().state(), found.thing(), bmc);
+        Map<String, String> secrets = tried == null ? Map.of() : tried.secrets();
+        Bmc stored = tried == null ? null : tried.bmc();
+        PowerReading reading = tried == null ? null : tried.reading();
         writes.submit(
                 context,
                 found.loop(),
@@ -202,7 +221,8 @@ public final class HostRoutes {
                                     old.datastores(),
                                     networks == null ? old.networks() : networks,
                                     old.admin(),
-                                    rack == null ? old.rack() : rack);
+                                    rack == null ? old.rack() : rack,
+                                    old.qualification());
                             List<Request> requests = withNetworks(state, host.networks(), new Request.ChangeHost(host));
                             if (replaced) {
                                 requests.addFirst(new Request.ReplaceHost(id));
@@ -216,7 +236,9 @@ public final class HostRoutes {
         }
         if (reading != null) {
             monitor.seen(id, reading);
-            monitor.identifySoon(id, Objects.requireNonNull(stored));
+        }
+        if (stored != null) {
+            monitor.identifySoon(id, stored);
         }
     }
 
@@ -226,12 +248,14 @@ public final class HostRoutes {
         }
         var found = directory.host(context.pathParam("host"));
         HostId id = found.thing().id();
+        tasks.load();
         writes.submit(
                 context,
                 found.loop(),
                 WriteRequest.of(
                         "RemoveHost",
                         state -> {
+                            refuseWhileQualified(found.thing());
                             if (placer.placedOn(id)) {
                                 throw ProblemException.of(
                                         ProblemText.ARBITER_HERE, found.thing().name());
@@ -247,6 +271,12 @@ public final class HostRoutes {
         link.drop(id.value());
     }
 
+    private void refuseWhileQualified(Host host) {
+        if (tasks.underWay(TaskKind.QUALIFY, Task.Subject.of(host))) {
+            throw TaskText.BEING_QUALIFIED.refusal(host.name());
+        }
+    }
+
     private void maintenance(Context context, CephWatch ceph) {
         var found = directory.host(context.pathParam("host"));
         HostId id = found.thing().id();
@@ -255,6 +285,7 @@ public final class HostRoutes {
         boolean drain = fields.flag("drain", true);
         fields.end();
         AdminState admin = !enabled ? AdminState.ENABLED : drain ? AdminState.MAINTENANCE : AdminState.DISABLED;
+        tasks.load();
         StorageHostGuard guard = admin == AdminState.MAINTENANCE
                 ? StorageHostGuard.ask(ceph, found.loop().state())
                 : StorageHostGuard.NONE;
@@ -264,6 +295,9 @@ public final class HostRoutes {
                 WriteRequest.of(
                                 "SetAdminState",
                                 state -> {
+                                    if (admin != AdminState.MAINTENANCE) {
+                                        refuseWhileQualified(found.thing());
+                                    }
                                     guard.check(state, found.thing());
                                     return List.of(new Request.SetAdminState(id, admin));
                                 },
@@ -342,17 +376,35 @@ public final class HostRoutes {
                 .orElse(null);
     }
 
-    /**
-     * A wrong password is refused; silence is accepted, for a host may be added while its BMC's network is being
-     * repaired.
-     */
-    private PowerReading tried(String host, BmcAccess access) {
-        PowerReading reading = power.read(access);
-        if (reading.state() == PowerState.WRONG_PASSWORD) {
-            throw ProblemException.about(
-                    "bmc.password", ProblemText.BMC_WRONG_PASSWORD, access.toString(), host, reading.detail());
+    /** Another host's outlet, or a malformed one, is refused before it is asked. */
+    private BmcFields.Tried tried(State state, Host host, BmcFields bmc) {
+        Bmc untried = bmc.untried();
+        Request request = state.hosts().containsKey(host.id())
+                ? new Request.SetBmc(host.id(), untried)
+                : new Request.AddHost(host.withBmc(untried));
+        if (!bmc.wish().outlets().isEmpty() && RequestPreview.refusal(state, request) instanceof Rejected rejected) {
+            throw ProblemException.of(rejected);
         }
-        return reading;
+        return bmc.tried(power, host.name());
+    }
+
+    private void powerOn(Context context) {
+        var found = directory.host(context.pathParam("host"));
+        Host host = found.thing();
+        Fields.of(context.body()).end();
+        if (!(host.bmc() instanceof Bmc bmc)) {
+            throw ProblemException.of(HardwareProblem.POWER_ON_NO_BMC, host.name());
+        }
+        State state = found.loop().state();
+        if (!state.liveOn(host.id()).isEmpty() && !HostCalls.answering(state).contains(host)) {
+            throw ProblemException.of(HardwareProblem.POWER_ON_TOO_EARLY, host.name());
+        }
+        PowerReading reading = power.powerOn(BmcAccess.of(bmc, ledger::secret));
+        if (reading.state() != PowerState.ON) {
+            throw ProblemException.of(HardwareProblem.POWER_ON_FAILED, host.name(), reading.detail());
+        }
+        monitor.seen(host.id(), reading);
+        Writes.answer(context, answer(found.loop().state(), host.id(), 200));
     }
 
     /** The cluster's networks are all those that some host carries. */
@@ -387,28 +439,5 @@ public final class HostRoutes {
     private Answer answer(State state, HostId id, int status) {
         ObjectNode body = view.host(state, present(state, id));
         return new Answer(status, body.toString());
-    }
-
-    /** A BMC as the request gives it. */
-    private record BmcInput(BmcAccess access) {
-        static @Nullable BmcInput read(@Nullable Fields bmc) {
-            if (bmc == null) {
-                return null;
-            }
-            BmcAccess access = new BmcAccess(
-                    Addresses.host(bmc.path("address"), bmc.text("address")),
-                    bmc.integer("port", BmcAccess.DEFAULT_PORT),
-                    bmc.text("username"),
-                    bmc.text("password"));
-            bmc.end();
-            return new BmcInput(access);
-        }
-
-        /** The core's form; the password goes into the sealed store under a new reference. */
-        Bmc stored(Map<String, String> secrets) {
-            String reference = UUID.randomUUID().toString();
-            secrets.put(reference, access.password());
-            return new Bmc(Bmc.Kind.IPMI, access.address(), access.port(), access.username(), reference);
-        }
     }
 }

@@ -31,7 +31,9 @@ public final class HostsFeature {
                         frame.power(),
                         monitor,
                         frame.link(),
-                        arbiter)
+                        arbiter,
+                        frame.ledger(),
+                        frame.tasks())
                 .routes(ceph));
         HostCertificates certificates = new HostCertificates(frame.ledger(), frame.workers());
         frame.serve(

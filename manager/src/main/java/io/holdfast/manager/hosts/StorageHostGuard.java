@@ -16,11 +16,11 @@ import java.util.TreeMap;
  *
  * @param pools by the names of their datastores
  */
-record StorageHostGuard(Map<String, StorageHosts> pools) {
+public record StorageHostGuard(Map<String, StorageHosts> pools) {
     static final StorageHostGuard NONE = new StorageHostGuard(Map.of());
 
     /** Waits for Ceph, so it runs outside the cluster's loop. */
-    static StorageHostGuard ask(CephWatch ceph, State state) {
+    public static StorageHostGuard ask(CephWatch ceph, State state) {
         Map<String, StorageHosts> pools = new TreeMap<>();
         for (Datastore datastore : state.datastores().values()) {
             if (datastore.location() instanceof Datastore.Location.Ceph) {
@@ -31,7 +31,7 @@ record StorageHostGuard(Map<String, StorageHosts> pools) {
     }
 
     /** Runs inside the loop, so that only one of two simultaneous requests passes. */
-    void check(State state, Host host) {
+    public void check(State state, Host host) {
         pools.forEach((name, hosts) -> {
             if (!hosts.canSpare(state, host.id())) {
                 List<String> others = hosts.othersLeaving(state, host.id());

@@ -92,6 +92,21 @@ public final class Directory {
         return allowed.size() == 1 ? allowed.getFirst().cluster().id().value() : "default";
     }
 
+    /** The cluster that a body names, else the usual one. */
+    public ClusterLoop clusterOf(Fields fields) {
+        if (!fields.isNull("cluster")) {
+            return cluster("cluster", fields.text("cluster"));
+        }
+        List<String> names = Rights.present().among(clusters.states()).stream()
+                .map(state -> state.cluster().name())
+                .sorted()
+                .toList();
+        if (names.size() > 1 && !names.contains("default")) {
+            throw ProblemException.about("cluster", InventoryProblem.CLUSTER_NEEDED, String.join(", ", names));
+        }
+        return cluster("cluster", usualCluster());
+    }
+
     public Found<Host> host(String nameOrId) {
         return find(HOST, nameOrId, HOST::everything);
     }
@@ -163,7 +178,7 @@ public final class Directory {
     public ClusterLoop clusterOf(Fields fields, String folderField) {
         String folder = fields.text(folderField, "");
         if (fields.has("cluster") || isRoot(folder)) {
-            return cluster("cluster", fields.text("cluster", usualCluster()));
+            return clusterOf(fields);
         }
         return cluster("cluster", folder(folderField, folder).thing().cluster());
     }

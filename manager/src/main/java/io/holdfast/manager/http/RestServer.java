@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -138,6 +139,17 @@ public final class RestServer implements AutoCloseable {
             return;
         }
         Path folder = withoutLinks(console);
+        Path assets = folder.resolve("assets");
+        if (Files.isDirectory(assets)) {
+            // Their names hold a hash of their content, so each is compressed once and browsers may keep it.
+            config.staticFiles.add(files -> {
+                files.hostedPath = "/assets";
+                files.directory = assets.toString();
+                files.location = Location.EXTERNAL;
+                files.precompressMaxSize = 4 << 20;
+                files.headers = Map.of("Cache-Control", "max-age=31536000, immutable");
+            });
+        }
         config.staticFiles.add(folder.toString(), Location.EXTERNAL);
         Path index = folder.resolve("index.html");
         // Looked at by the supervisor, for which a page without its program would be a console that works.

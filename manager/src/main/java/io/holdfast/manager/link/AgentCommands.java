@@ -4,9 +4,12 @@ import io.holdfast.core.Command;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Datastore.Nfs;
 import io.holdfast.core.inventory.GuestDevices.NicModel;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.IoLimits;
 import io.holdfast.core.inventory.Slots;
+import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.volumes.Snapshot;
@@ -95,7 +98,10 @@ public final class AgentCommands {
                         .setRun(migrate.run())
                         .setTargetRun(migrate.targetRun())
                         .setTargetHostId(migrate.target().value())
-                        .setTargetAddress(withoutPort(migrate.targetAddress()))
+                        .setTargetAddress(withoutPort(migrate.way().address()))
+                        .setFallbackAddress(withoutPort(migrate.way().fallbackAddress()))
+                        .setStreams(migrate.way().streams())
+                        .setLongestPauseMillis(migrate.way().longestPauseMillis())
                         .addAllGenerations(generations(migrate.generations())));
             case Command.ResumeVm resume ->
                 result.setResumeVm(ResumeVm.newBuilder()
@@ -155,6 +161,17 @@ public final class AgentCommands {
                 .build();
     }
 
+    private static SharedPath sharedPath(io.holdfast.core.inventory.Datastore.Location.SharedPath shared) {
+        SharedPath.Builder result = SharedPath.newBuilder().setPath(shared.path());
+        if (shared.nfs() instanceof Nfs nfs) {
+            result.getNfsBuilder()
+                    .setServer(nfs.server())
+                    .setExport(nfs.export())
+                    .setVersion(nfs.version());
+        }
+        return result.build();
+    }
+
     private static StartVm start(Vm vm, long run, List<io.holdfast.core.placement.LeaseGeneration> generations) {
         StartVm.Builder result = StartVm.newBuilder()
                 .setVmId(vm.id().value())
@@ -167,6 +184,9 @@ public final class AgentCommands {
                         .setKernel(vm.boot().kernel())
                         .setInitrd(vm.boot().initrd())
                         .setCommandLine(vm.boot().commandLine()));
+        if (!vm.limits().equals(IoLimits.NONE)) {
+            result.setLimits(limits(vm));
+        }
         if (!vm.hardware().classic()) {
             result.setHardware(hardware(vm.hardware()));
         }
@@ -199,6 +219,9 @@ public final class AgentCommands {
                             case CDROM -> "cdrom";
                             case NETWORK -> "network";
                         }));
+        if (!hardware.tuning().equals(Tuning.NONE)) {
+            result.setTuning(tuning(hardware));
+        }
         if (!hardware.cpuModel().equals(CpuBaseline.HOST_MODEL)) {
             result.setCpuModel(CpuBaseline.nameOf(hardware.cpuModel()))
                     .addAllCpuFeatures(CpuBaseline.featuresOf(hardware.cpuModel()));
@@ -209,6 +232,27 @@ public final class AgentCommands {
         }
         var disc = hardware.disc();
         return (disc == null ? result : result.setDisc(disc(disc))).build();
+    }
+
+    /** The tuning as agents know it. */
+    public static io.holdfast.protocol.agent.Tuning tuning(io.holdfast.core.inventory.Hardware hardware) {
+        Tuning tuning = hardware.tuning();
+        return io.holdfast.protocol.agent.Tuning.newBuilder()
+                .setFast(tuning.fast())
+                .setHugePages(tuning.hugePages())
+                .setNumaNodes(tuning.numaNodes())
+                .setMaxCpuCores(tuning.maxCpuCores())
+                .setMaxMemoryBytes(tuning.maxMemoryBytes())
+                .build();
+    }
+
+    /** The limits as agents know them. */
+    public static io.holdfast.protocol.agent.IoLimits limits(Vm vm) {
+        return io.holdfast.protocol.agent.IoLimits.newBuilder()
+                .setDiskIops(vm.limits().diskIops())
+                .setDiskBytesPerSecond(vm.limits().diskBytesPerSecond())
+                .setNetworkBytesPerSecond(vm.limits().networkBytesPerSecond())
+                .build();
     }
 
     /** The devices as agents know them. */
@@ -384,8 +428,7 @@ public final class AgentCommands {
                         .setThin(san.thin())
                         .setInFlightMillis(datastore.inFlightMillis())
                         .setReserved(datastore.reserved()));
-            case Datastore.Location.SharedPath shared ->
-                result.setSharedPath(SharedPath.newBuilder().setPath(shared.path()));
+            case Datastore.Location.SharedPath shared -> result.setSharedPath(sharedPath(shared));
         }
         return result.build();
     }

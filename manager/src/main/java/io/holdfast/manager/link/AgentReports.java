@@ -4,6 +4,7 @@ import io.holdfast.core.Event;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.GuestLayout;
+import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
@@ -11,6 +12,7 @@ import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
 import io.holdfast.core.health.LunPath;
 import io.holdfast.core.health.MemoryCopy;
+import io.holdfast.core.health.NfsMount;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.SlotVm;
@@ -69,7 +71,8 @@ public final class AgentReports {
                 hello.getKnowsDiskWork(),
                 hello.getKnowsGuestDevices(),
                 hello.getKnowsFirmwareVolumes(),
-                Set.copyOf(hello.getMachineTypesList()));
+                Set.copyOf(hello.getMachineTypesList()),
+                hello.getKnowsTuning());
     }
 
     /** A report. */
@@ -98,7 +101,11 @@ public final class AgentReports {
                 report.getHighestCommit(),
                 report.hasLeaseProfile() ? profile(report.getLeaseProfile()) : null,
                 report.getSentNanos(),
-                Math.clamp(report.getServiceMemoryBytes(), 0, 1L << 50));
+                Math.clamp(report.getServiceMemoryBytes(), 0, 1L << 50),
+                new HostHardware(
+                        report.getHardware().getAddressesList(),
+                        report.getHardware().getCorrectedMemoryErrors(),
+                        Math.clamp(report.getHardware().getHugePagePoolBytes(), 0, 1L << 50)));
     }
 
     private static LeaseProfile profile(io.holdfast.protocol.agent.LeaseProfile told) {
@@ -151,7 +158,18 @@ public final class AgentReports {
                         lease.getFull(),
                         lease.getUnboundedWrites()),
                 new LeaderInstant(
-                        lease.getReadAfter().getEpoch(), lease.getReadAfter().getNanos()));
+                        lease.getReadAfter().getEpoch(), lease.getReadAfter().getNanos()),
+                lease.hasNfs() ? mount(lease.getNfs()) : null,
+                lease.getMetadataPercent());
+    }
+
+    private static NfsMount mount(io.holdfast.protocol.agent.NfsMount mount) {
+        NfsMount.Flaw flaw = switch (mount.getFlaw()) {
+            case SOFT -> NfsMount.Flaw.SOFT;
+            case LASTING_LOCKS -> NfsMount.Flaw.LASTING_LOCKS;
+            case SAFE, UNRECOGNIZED -> NfsMount.Flaw.NONE;
+        };
+        return new NfsMount(flaw, mount.getVersion(), Math.clamp(mount.getLockMillis(), 0, 3_600_000));
     }
 
     /** A host's paths to a LUN, as the core knows them. */
@@ -177,7 +195,8 @@ public final class AgentReports {
                                 vm.getMemoryCopy().getRemainingBytes())
                         : null,
                 vm.hasLayout() ? layout(vm.getLayout(), vms.get(new VmId(vm.getVmId()))) : null,
-                vm.getPausedMillis());
+                vm.getPausedMillis(),
+                vm.getWithoutHugePages());
     }
 
     private static GuestLayout layout(Layout layout, @Nullable Vm vm) {

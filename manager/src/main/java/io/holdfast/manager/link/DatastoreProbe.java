@@ -95,8 +95,8 @@ public record DatastoreProbe(HostCalls calls) {
         Map<String, String> blind = new LinkedHashMap<>();
         List<String> seeing = new ArrayList<>();
         answers.forEach((host, answer) -> {
-            CommandResult result = calls.await(answer);
-            String failure = calls.failure(result);
+            CommandResult result = HostCalls.await(answer, calls.limitFor(datastore));
+            String failure = HostCalls.failure(result, calls.limitFor(datastore));
             if (failure != null) {
                 blind.put(host.name(), failure);
             } else if (result == null || !result.getToken().equals(token)) {

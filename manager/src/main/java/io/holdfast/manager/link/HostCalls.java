@@ -1,6 +1,7 @@
 package io.holdfast.manager.link;
 
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
@@ -31,6 +32,9 @@ public final class HostCalls {
     private static final long LOOK_MILLIS = 20;
     /** A change of a SAN's volume group may have to wait until the lease of a dead host has expired. */
     private static final Duration SAN_LIMIT = Duration.ofSeconds(100);
+
+    /** A first mount may take a slow server 20 s. */
+    private static final Duration NFS_LIMIT = Duration.ofSeconds(30);
 
     private final AgentLink link;
     private final Duration timeLimit;
@@ -100,6 +104,9 @@ public final class HostCalls {
 
     /** How long a host may take to change something in this datastore. */
     public Duration limitFor(Datastore datastore) {
+        if (datastore.location() instanceof Datastore.Location.SharedPath shared && shared.nfs() != null) {
+            return NFS_LIMIT;
+        }
         return datastore.location() instanceof Datastore.Location.San ? SAN_LIMIT : timeLimit;
     }
 
@@ -110,7 +117,10 @@ public final class HostCalls {
 
     /** Has this host do something that may take longer than a look at a disk. */
     public Work work(State state, Host host, Command.Builder command, Duration limit) {
-        CommandResult result = await(ask(state, host, command), limit);
+        return outcome(host, await(ask(state, host, command), limit), limit);
+    }
+
+    static Work outcome(Host host, @Nullable CommandResult result, Duration limit) {
         String failure = failure(result, limit);
         return failure != null || result == null
                 ? new Work.Failed(
@@ -131,6 +141,12 @@ public final class HostCalls {
     /** A connected host that holds the leases of these datastores; null: none. */
     public static @Nullable Host reaching(State state, Datastore... datastores) {
         List<Host> all = allReaching(state, datastores);
+        // One in maintenance may be reset or switched off at any moment.
+        if (all.stream().anyMatch(host -> host.admin() != AdminState.MAINTENANCE)) {
+            all = all.stream()
+                    .filter(host -> host.admin() != AdminState.MAINTENANCE)
+                    .toList();
+        }
         // Not always the same one: it would carry every copy and upload, and a second try would fail as the first.
         return all.isEmpty() ? null : all.get(ThreadLocalRandom.current().nextInt(all.size()));
     }
@@ -163,7 +179,7 @@ public final class HostCalls {
      * Only its lease shows that a host has the storage, and not a bare mount point. A full filer refuses the lease too,
      * but a deletion may help there.
      */
-    private static boolean has(State state, Host host, Datastore datastore) {
+    static boolean has(State state, Host host, Datastore datastore) {
         var health = state.health().get(host.id());
         var lease = health == null ? null : health.lease(datastore.id());
         return lease != null
@@ -172,7 +188,7 @@ public final class HostCalls {
     }
 
     /** The connection of a host that lost its power stands for a while. */
-    private static boolean answers(State state, Host host) {
+    static boolean answers(State state, Host host) {
         var health = state.health().get(host.id());
         return health != null && health.suspicion() == null;
     }

@@ -1,182 +1,199 @@
 package io.holdfast.manager.power;
 
+import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.PowerState;
-import io.holdfast.manager.work.Deadline;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * IPMI by the kept tool {@code ipmitool}, one short process a question.
  *
- * <p>{@code -C 3} names the cipher suite, which spares the discovery that takes 10 s where a BMC does not offer it;
- * {@code -N 1 -R 1} ends a question to a dead BMC after 2 s; {@code -v} is needed because only the verbose output tells
- * a wrong password from silence. The password goes through the environment: a command line can be read by every user of
- * the machine.
+ * <p>{@code -C} names the cipher suite, which spares the discovery that takes 10 s where a BMC does not offer it.
+ * {@code -v} is needed because only the verbose output tells a wrong password from silence. The password goes through
+ * the environment: a command line can be read by every user of the machine.
  */
-public final class IpmitoolPower implements PowerControl {
-    /** A dead BMC is given up by ipmitool itself after 2.1 s (measured); beyond this the process is killed. */
-    public static final Duration TIME_LIMIT = Duration.ofSeconds(4);
-
+final class IpmitoolPower implements Controller {
     private static final Pattern SIXTEEN_BYTES = Pattern.compile("(?m)^( [0-9a-f]{2}){16}$");
+    private static final Pattern FAILURE = Pattern.compile("(?i)error|fail|unable|invalid|not |unsupported");
+    /** A question is 11 round trips. A dead BMC is given up after two such waits. */
+    private static final int PACKETS_IN_LIMIT = 10;
+
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Login FIRST = new Login(17, "OPERATOR");
+
+    private record Login(int suite, String role) {
+        Login otherSuite() {
+            return new Login(suite == 17 ? 3 : 17, role);
+        }
+    }
+
+    /** @param failure null: the command was carried out */
+    private record Answer(String text, @Nullable PowerReading failure) {}
+
+    /** What has worked last, by user, address and port. */
+    private final Map<String, Login> logins = new ConcurrentHashMap<>();
 
     private final String program;
-    private final Duration timeLimit;
-    private final LongSupplier nanos;
 
     /** @param program path or name of ipmitool */
-    public IpmitoolPower(String program, Duration timeLimit, LongSupplier nanos) {
-        this.nanos = nanos;
+    IpmitoolPower(String program) {
         this.program = program;
-        this.timeLimit = timeLimit;
     }
 
     @Override
-    public PowerReading read(BmcAccess bmc) {
-        return ask(bmc, "status");
+    public PowerReading read(BmcAccess bmc, Budget budget) {
+        return power(bmc, budget, "status");
     }
 
     @Override
-    public PowerReading powerOff(BmcAccess bmc) {
-        return ask(bmc, "off");
+    public PowerReading powerOff(BmcAccess bmc, Budget budget) {
+        return power(bmc, budget, "off");
     }
 
     @Override
-    public PowerReading powerOn(BmcAccess bmc) {
-        return ask(bmc, "on");
+    public PowerReading powerOn(BmcAccess bmc, Budget budget) {
+        return power(bmc, budget, "on");
     }
 
     /** Get System GUID (IPMI 2.0, section 22.14), raw: ipmitool's own command guesses at the order of the bytes. */
     @Override
-    public Optional<String> systemGuid(BmcAccess bmc) {
-        try {
-            return SIXTEEN_BYTES
-                    .matcher(run(bmc, "raw", "0x06", "0x37"))
-                    .results()
-                    .map(line -> line.group().replace(" ", ""))
-                    .findFirst();
-        } catch (IOException | TimeoutException silent) {
-            return Optional.empty();
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+    public Optional<String> systemGuid(BmcAccess bmc, Budget budget) {
+        return SIXTEEN_BYTES
+                .matcher(ask(bmc, budget, "raw", "0x06", "0x37").text())
+                .results()
+                .map(line -> line.group().replace(" ", ""))
+                .findFirst();
     }
 
-    private String run(BmcAccess bmc, String... command) throws IOException, InterruptedException, TimeoutException {
-        ProcessBuilder builder = new ProcessBuilder(
-                program,
-                "-v",
-                "-I",
-                "lanplus",
-                "-C",
-                "3",
-                "-N",
-                "1",
-                "-R",
-                "1",
-                "-H",
-                bmc.address(),
-                "-p",
-                Integer.toString(bmc.port()),
-                "-U",
-                bmc.username(),
-                "-E");
-        builder.command().addAll(List.of(command));
-        builder.redirectErrorStream(true);
-        builder.environment().put("IPMITOOL_PASSWORD", bmc.password());
-        builder.environment().put("LC_ALL", "C");
-        Process process = builder.start();
-        try {
-            process.getOutputStream().close();
-            return outputWithin(process);
-        } finally {
-            process.destroyForcibly();
-        }
+    @Override
+    public Optional<List<HardwareFault>> faults(BmcAccess bmc, Budget budget) {
+        return IpmiSensors.faults(ask(bmc, budget, "sdr", "elist").text());
     }
 
-    private PowerReading ask(BmcAccess bmc, String verb) {
-        long start = nanos.getAsLong();
+    private PowerReading power(BmcAccess bmc, Budget budget, String verb) {
+        Answer answer = ask(bmc, budget, "chassis", "power", verb);
+        if (answer.failure() != null) {
+            return answer.failure();
+        }
+        ToolRun said = new ToolRun(0, answer.text());
+        if (said.saysAny("chassis power is on", "chassis power control: up/on")) {
+            return budget.reading(PowerState.ON, "");
+        }
+        if (said.saysAny("chassis power is off", "chassis power control: down/off")) {
+            return budget.reading(PowerState.OFF, "");
+        }
+        return budget.reading(PowerState.ERROR, cause(said));
+    }
+
+    private Answer ask(BmcAccess bmc, Budget budget, String... command) {
         try {
-            return interpret(run(bmc, "chassis", "power", verb), millisSince(start));
-        } catch (IOException failure) {
-            return new PowerReading(
-                    PowerState.UNREACHABLE,
-                    program + " could not be run (" + failure.getMessage() + "): install the package ipmitool",
-                    millisSince(start));
+            ToolRun run = negotiate(bmc, budget, List.of(command));
+            return run.status() == 0 ? new Answer(run.text(), null) : new Answer("", failure(run, budget));
+        } catch (IOException missing) {
+            String detail = program + " could not be run (" + missing.getMessage() + "): install the package ipmitool";
+            return new Answer("", budget.reading(PowerState.UNREACHABLE, detail));
         } catch (TimeoutException silence) {
-            return new PowerReading(
-                    PowerState.UNREACHABLE, "no answer within " + timeLimit.toMillis() + " ms", millisSince(start));
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-            return new PowerReading(PowerState.UNREACHABLE, "interrupted", millisSince(start));
+            return new Answer("", budget.timeIsUp());
         }
     }
 
-    /**
-     * The output is read on a thread of its own: a process that hangs with its pipe open must not take the caller with
-     * it.
-     */
-    private String outputWithin(Process process) throws IOException, InterruptedException, TimeoutException {
-        try {
-            return Deadline.within("ipmitool-output", timeLimit, () -> {
-                try (var stream = process.getInputStream()) {
-                    return new String(stream.readNBytes(16_384), StandardCharsets.UTF_8);
-                }
-            });
-        } catch (ExecutionException failure) {
-            throw new IOException("its output could not be read", failure.getCause());
+    /** The first refusal is told, unless a later try has come further. */
+    private ToolRun negotiate(BmcAccess bmc, Budget budget, List<String> command) throws IOException, TimeoutException {
+        Login known = logins.get(bmc.toString());
+        Login login = known == null ? FIRST : known;
+        ToolRun run = patiently(bmc, login, budget, command);
+        // Some firmware gets suite 17 wrong in ways that look like a wrong password. A known suite spares that try.
+        if (noSession(run) && !silent(run) && !busy(run) && (known == null || refusal(run) == null)) {
+            ToolRun other = patiently(bmc, login.otherSuite(), budget, command);
+            if (!noSession(other) || refusal(other) != null || busy(other)) {
+                login = login.otherSuite();
+                run = other;
+            }
+        }
+        // By the standard an operator may switch the power. Some firmware wants more.
+        if (run.status() != 0 && !noSession(run) && run.saysAny("insufficient privilege")) {
+            login = new Login(login.suite(), "ADMINISTRATOR");
+            run = patiently(bmc, login, budget, command);
+        }
+        if (run.status() == 0) {
+            logins.put(bmc.toString(), login);
+        }
+        return run;
+    }
+
+    private ToolRun patiently(BmcAccess bmc, Login login, Budget budget, List<String> command)
+            throws IOException, TimeoutException {
+        List<String> line = new ArrayList<>(List.of(program, "-v", "-I", "lanplus", "-E", "-R", "1"));
+        long packetSeconds = Math.max(1, bmc.timeLimit().toSeconds() / PACKETS_IN_LIMIT);
+        line.addAll(List.of("-N", Long.toString(packetSeconds), "-C", Integer.toString(login.suite())));
+        line.addAll(List.of("-L", login.role(), "-U", bmc.username()));
+        line.addAll(List.of("-H", bmc.address(), "-p", Integer.toString(bmc.port())));
+        line.addAll(command);
+        for (Duration pause = FIRST_PAUSE; ; pause = pause.multipliedBy(2)) {
+            ToolRun run = ToolRun.of(line, Map.of("IPMITOOL_PASSWORD", bmc.password()), "", budget);
+            if (!busy(run) || !budget.pause(pause)) {
+                return run;
+            }
         }
     }
 
-    static PowerReading interpret(String output, long millis) {
-        String lower = output.toLowerCase(Locale.ROOT);
-        if (lower.contains("chassis power is on") || lower.contains("chassis power control: up/on")) {
-            return new PowerReading(PowerState.ON, "", millis);
+    private static boolean noSession(ToolRun run) {
+        return run.status() != 0 && run.saysAny("unable to establish");
+    }
+
+    private static boolean silent(ToolRun run) {
+        return run.saysAny("get auth capabilities error\n");
+    }
+
+    private static boolean busy(ToolRun run) {
+        return run.status() != 0
+                && run.saysAny("insufficient resources for", "node busy", "out of space", "initialization in progress");
+    }
+
+    private static PowerReading failure(ToolRun run, Budget budget) {
+        if (silent(run)) {
+            return budget.reading(PowerState.UNREACHABLE, "no answer");
         }
-        if (lower.contains("chassis power is off") || lower.contains("chassis power control: down/off")) {
-            return new PowerReading(PowerState.OFF, "", millis);
+        if (busy(run)) {
+            return budget.reading(PowerState.ERROR, "the BMC is busy, or has no free session: " + cause(run));
         }
-        String refusal = refusalIn(lower);
+        String refusal = refusal(run);
         if (refusal != null) {
-            return new PowerReading(PowerState.WRONG_PASSWORD, refusal, millis);
+            return budget.reading(PowerState.WRONG_PASSWORD, refusal);
         }
-        if (lower.contains("get auth capabilities error")
-                || lower.contains("get channel authentication capabilities")) {
-            return new PowerReading(PowerState.UNREACHABLE, "no answer", millis);
-        }
-        return new PowerReading(PowerState.ERROR, lastLine(output), millis);
+        boolean suites = run.saysAny("error in open session response");
+        return budget.reading(
+                PowerState.ERROR, (suites ? "the BMC takes neither cipher suite 17 nor 3: " : "") + cause(run));
     }
 
-    private static @Nullable String refusalIn(String lower) {
-        if (lower.contains("unauthorized name")) {
+    private static @Nullable String refusal(ToolRun run) {
+        if (run.saysAny("unauthorized name")) {
             return "the BMC does not know the user name";
         }
-        if (lower.contains("hmac is invalid")
-                || lower.contains("invalid integrity check")
-                || lower.contains("password")) {
+        if (run.saysAny("hmac is invalid", "invalid integrity check", "password")) {
             return "the BMC refuses the password";
         }
-        if (lower.contains("unauthorized role") || lower.contains("insufficient privilege")) {
+        if (run.saysAny("unauthorized role", "insufficient privilege", "set session privilege level to")) {
             return "the BMC's user may not control power (role administrator or operator needed)";
         }
         return null;
     }
 
-    private static String lastLine(String output) {
-        List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
-        return lines.isEmpty() ? "no answer" : lines.getLast().strip();
-    }
-
-    private long millisSince(long start) {
-        return Duration.ofNanos(nanos.getAsLong() - start).toMillis();
+    /** The last line says only that there is no session. The one before it says why. */
+    private static String cause(ToolRun run) {
+        List<String> lines = run.lines();
+        List<String> failures = lines.stream()
+                .filter(line -> FAILURE.matcher(line).find())
+                .filter(line -> !line.contains("Unable to establish") && !line.contains("Close Session"))
+                .toList();
+        return lines.isEmpty() ? "no answer" : (failures.isEmpty() ? lines : failures).getLast();
     }
 }

@@ -1,5 +1,7 @@
 package io.holdfast.manager.power;
 
+import io.holdfast.core.health.HardwareFault;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,4 +23,23 @@ public interface PowerControl {
 
     /** The system GUID as 32 small hexadecimal digits, in the order of the wire. Empty: the BMC does not tell. */
     Optional<String> systemGuid(BmcAccess bmc);
+
+    /**
+     * A reading for people, while nothing is urgent. It asks the BMC and every outlet. If only a part of them fails,
+     * the state is ON or OFF, and the detail names that part.
+     */
+    default PowerReading survey(BmcAccess bmc) {
+        return read(bmc);
+    }
+
+    /** All that is wrong with the hardware. Empty: it could not be read whole. This may take minutes. */
+    default Optional<List<HardwareFault>> faults(BmcAccess bmc) {
+        return Optional.empty();
+    }
+
+    /** Tries a new BMC and its outlets. It switches nothing. */
+    default Probed probe(BmcWish wish) {
+        BmcAccess access = wish.access();
+        return Probed.of(access, read(access));
+    }
 }

@@ -12,6 +12,10 @@ public enum InventoryProblem implements ProblemKind {
             409,
             "The display name {0} means more than one: {1}. Use one of these names.",
             "显示名称 {0} 对应多个对象：{1}。请改用其中一个名称。"),
+    CLUSTER_NEEDED(
+            404,
+            "No cluster is called default. Name one of these, on the command line with --cluster: {0}.",
+            "没有名为 default 的集群。请从以下集群中指定一个（命令行使用 --cluster）：{0}。"),
     FOLDER_NAME(422, "A folder can't be called {0}. Choose a name without a slash.", "文件夹不能命名为 {0}。请使用不含斜杠的名称。"),
     FOLDER_IN_ITSELF(
             409,

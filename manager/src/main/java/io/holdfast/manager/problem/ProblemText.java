@@ -58,8 +58,8 @@ public enum ProblemText implements ProblemKind {
     PARAMETER(400, "The parameter {0} is {1}, but must be {2}.", "参数 {0} 的值为 {1}，但必须是 {2}。"),
     LOCATION(
             400,
-            "A datastore needs exactly one of san, iscsi, ceph and sharedPath. Send one of them.",
-            "数据存储必须在 san、iscsi、ceph 和 sharedPath 中四选一。请只发送其中一个。"),
+            "A datastore needs exactly one of san, iscsi, ceph, nfs and sharedPath. Send one of them.",
+            "数据存储必须在 san、iscsi、ceph、nfs 和 sharedPath 中五选一。请只发送其中一个。"),
     LOCATION_TAKEN(
             409,
             "That storage already belongs to datastore {0} of cluster {1}, whatever the portal or the path by which it is reached. Use that datastore, or another storage.",

@@ -11,10 +11,12 @@ import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Rights;
+import io.holdfast.manager.problem.HardwareProblem;
 import io.holdfast.manager.problem.ProblemException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * because no failover may wait for a proof.
  */
 public final class AdmissionControl {
+    private static final Sentence WITHHELD = new Sentence(Phrase.GAP_WITHHELD, List.of());
+
     private final ReadinessDesk desk;
 
     public AdmissionControl(ReadinessDesk desk) {
@@ -38,6 +42,51 @@ public final class AdmissionControl {
 
     /** The same for any request that has this VM run. */
     public void admit(ClusterLoop loop, Vm vm, Request request, Consumer<Optional<Sentence>> start) {
+        admit(loop, request, start, why -> refused(loop.state(), vm, why));
+    }
+
+    /** The same for a running VM that takes more room. */
+    public void admit(ClusterLoop loop, Request.GrowVm growth, Consumer<Optional<Sentence>> store) {
+        String cluster = loop.state().cluster().name();
+        admit(
+                loop,
+                growth,
+                store,
+                why -> ProblemException.of(HardwareProblem.GROWTH_NEEDS_RESERVE, cluster, why.asArgument()));
+    }
+
+    /** The same for a start within a task. Roles on a group read its texts, so they name nothing else. */
+    public void admitInTask(ClusterLoop loop, Vm vm, Consumer<Optional<Sentence>> start) {
+        admit(
+                loop,
+                new Request.StartVm(vm.id()),
+                why -> start.accept(why.map(_ -> WITHHELD)),
+                _ -> refused(loop.state(), vm, WITHHELD));
+    }
+
+    /** Throws what {@link #admit} would throw for a start of this VM in a state that is yet to come. */
+    public void preview(State later, Vm vm) {
+        if (later.cluster().settings().reserve().admission() != ReservePolicy.Admission.WARN
+                && objection(later, new Request.StartVm(vm.id())) instanceof Sentence why) {
+            throw refused(later, vm, why);
+        }
+    }
+
+    private static ProblemException refused(State state, Vm vm, Sentence why) {
+        return ProblemException.of(Rejected.reject(
+                Rejected.Code.CONFLICT,
+                "vm",
+                Refusal.REJECT_RESERVE,
+                vm.name(),
+                why.asArgument(),
+                state.cluster().name()));
+    }
+
+    private void admit(
+            ClusterLoop loop,
+            Request request,
+            Consumer<Optional<Sentence>> start,
+            Function<Sentence, ProblemException> refusal) {
         State state = loop.state();
         if (state.cluster().settings().reserve().admission() == ReservePolicy.Admission.WARN) {
             start.accept(
@@ -50,13 +99,7 @@ public final class AdmissionControl {
         synchronized (this) {
             Sentence why = objection(loop.state(), request);
             if (why != null) {
-                throw ProblemException.of(Rejected.reject(
-                        Rejected.Code.CONFLICT,
-                        "vm",
-                        Refusal.REJECT_RESERVE,
-                        vm.name(),
-                        why.asArgument(),
-                        state.cluster().name()));
+                throw refusal.apply(why);
             }
             start.accept(Optional.empty());
         }
@@ -70,6 +113,6 @@ public final class AdmissionControl {
     /** An objection names hosts and other people's VMs, which a role on a group must not see. */
     private @Nullable Sentence objection(State state, Request request) {
         Sentence why = desk.objection(state, request);
-        return why == null || Rights.present().sees(state) ? why : new Sentence(Phrase.GAP_WITHHELD, List.of());
+        return why == null || Rights.present().sees(state) ? why : WITHHELD;
     }
 }

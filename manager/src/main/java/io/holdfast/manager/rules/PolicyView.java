@@ -36,7 +36,7 @@ public final class PolicyView {
         }
         return new Api.Policy()
                 .cluster(References.cluster(state))
-                .vm(References.of(vm.id().value(), vm.name()))
+                .vm(References.vm(vm))
                 .rows(rows);
     }
 

@@ -149,6 +149,9 @@ final class Search {
         Match best = better(better(null, Field.NAME, host.name()), Field.ADDRESS, host.managementAddress());
         if (host.bmc() instanceof Bmc bmc) {
             best = better(best, Field.ADDRESS, bmc.address());
+            for (Bmc.Outlet outlet : bmc.outlets()) {
+                best = better(best, Field.ADDRESS, outlet.address());
+            }
         }
         add(state, Kind.HOST, host.id().value(), host.name(), host.name(), best);
     }

@@ -4,13 +4,16 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.text.Sentence;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.Follower;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
@@ -20,6 +23,9 @@ import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.work.Workers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -29,22 +35,30 @@ import java.util.function.Predicate;
  */
 final class RevertWithRestart implements Follower {
     private static final Duration LOOK = Duration.ofMillis(200);
-    /** A run that has not ended by then has a failed host, and people should look at that first. */
-    private static final Duration STOP_LIMIT = Duration.ofMinutes(5);
+    /** A kill takes a moment, and the kernel then frees about a GiB in each second. */
+    private static final Duration KILL = Duration.ofSeconds(30);
 
     private static final Duration NO_LIMIT = Duration.ofNanos(Long.MAX_VALUE);
 
     private final ClusterLoop loop;
     private final Workers workers;
+    private final AdmissionControl admission;
     private final Snapshot snapshot;
     private final String actor;
     private volatile Progress progress = Progress.running(TaskText.STOPPING.of());
 
-    RevertWithRestart(ClusterLoop loop, Workers workers, Snapshot snapshot, String actor) {
+    RevertWithRestart(ClusterLoop loop, Workers workers, AdmissionControl admission, Snapshot snapshot, String actor) {
+        this.admission = admission;
         this.loop = loop;
         this.workers = workers;
         this.snapshot = snapshot;
         this.actor = actor;
+    }
+
+    /** Before the guest is ended: it must not stay down because the reserve refuses its start. */
+    void requireRoom() {
+        State state = loop.state();
+        admission.preview(RequestPreview.after(state, new Request.StopVm(snapshot.vm(), true, 0, true)), vm(state));
     }
 
     /**
@@ -78,7 +92,7 @@ final class RevertWithRestart implements Follower {
 
     private void carryOut(State asked) throws InterruptedException {
         try {
-            await(asked, STOP_LIMIT, state -> !live(state));
+            await(asked, stopLimit(vm(asked)), state -> !live(state));
             progress = Progress.running(TaskText.REVERTING.of());
             store(asked, "RevertToSnapshot", state -> {
                 if (highestRun(state) != highestRun(asked)) {
@@ -93,7 +107,14 @@ final class RevertWithRestart implements Follower {
             Progress reverted = SnapshotTask.progress(loop.state(), TaskKind.REVERT, snapshot.id(), snapshot.name());
             if (reverted.stage() == Progress.Stage.DONE) {
                 progress = Progress.running(TaskText.STARTING.of());
-                store(asked, "StartVm", _ -> new Request.StartVm(snapshot.vm()));
+                AtomicReference<Optional<Sentence>> warning = new AtomicReference<>(Optional.empty());
+                admission.admitInTask(loop, vm(loop.state()), objection -> {
+                    warning.set(objection);
+                    store(asked, "StartVm", _ -> new Request.StartVm(snapshot.vm()));
+                });
+                reverted = reverted.noting(Objects.requireNonNull(warning.get())
+                        .map(why -> Words.ofArgument(why.asArgument()))
+                        .orElse(reverted.note()));
                 await(asked, NO_LIMIT, state -> !state.recoveries().containsKey(snapshot.vm()));
                 reverted = live(loop.state()) ? reverted : Progress.failed(TaskText.NOT_STARTED.of(name(asked)));
             }
@@ -102,6 +123,18 @@ final class RevertWithRestart implements Follower {
             boolean leads = leads(asked, loop.state());
             progress = progress.endedAs(leads ? Progress.Stage.FAILED : Progress.Stage.INTERRUPTED, Words.of(failed));
         }
+    }
+
+    /** A run that has not ended by then has a failed host, and people should look at that first. */
+    private static Duration stopLimit(Vm vm) {
+        return KILL.plusMillis(vm.ha().shutdownGraceMillis()).plusSeconds(vm.memoryBytes() >> 30);
+    }
+
+    private Vm vm(State state) {
+        if (state.vms().get(snapshot.vm()) instanceof Vm vm) {
+            return vm;
+        }
+        throw ProblemException.of(Rejected.unknown(snapshot.vm()));
     }
 
     private void await(State asked, Duration limit, Predicate<State> reached) throws InterruptedException {

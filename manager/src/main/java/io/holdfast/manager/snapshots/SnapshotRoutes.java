@@ -8,6 +8,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
+import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
@@ -19,7 +20,10 @@ import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.NewTask;
+import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.DisplayNames;
@@ -33,7 +37,7 @@ import java.util.function.Function;
 
 /**
  * Snapshots of VMs. Where the VM runs, its host takes or deletes one before the answer. Where it is off, the core has a
- * run do it, and the answer says that it has begun.
+ * run do it, and the answer says that it has begun. So it does when a host needs minutes.
  */
 public final class SnapshotRoutes {
 
@@ -43,6 +47,7 @@ public final class SnapshotRoutes {
     private final FirmwareVolumes firmware;
     private final Tasks tasks;
     private final Workers workers;
+    private final AdmissionControl admission;
 
     public SnapshotRoutes(
             Directory directory,
@@ -50,7 +55,9 @@ public final class SnapshotRoutes {
             SnapshotWorks works,
             FirmwareVolumes firmware,
             Tasks tasks,
-            Workers workers) {
+            Workers workers,
+            AdmissionControl admission) {
+        this.admission = admission;
         this.workers = workers;
         this.tasks = tasks;
         this.firmware = firmware;
@@ -106,7 +113,8 @@ public final class SnapshotRoutes {
         NewTask task = SnapshotTask.of(TaskKind.SNAPSHOT, found.thing().id(), loop.state(), id, title)
                 .withId(id.value());
         SnapshotWorks.Store store = store(context, loop, Request.AddSnapshot.class, task);
-        boolean taken = SnapshotTask.taking(tasks, id, () -> works.take(loop, store, add));
+        boolean taken =
+                SnapshotTask.taking(tasks, id, () -> works.take(loop, store, add, later(context, loop, id.value())));
         answer(context, loop, id, taken ? 201 : 202, task);
     }
 
@@ -138,6 +146,18 @@ public final class SnapshotRoutes {
                         .begins(_ -> first.isInstance(request) ? task : null));
     }
 
+    /** Nobody waits for the answer any more, so the task tells a failure. */
+    private SnapshotWorks.Later later(Context context, ClusterLoop loop, String task) {
+        String actor = Doorkeeper.name(context);
+        return rest -> workers.once("long-snapshot", () -> {
+            try {
+                rest.accept((cause, request) -> Commits.store(loop, actor, cause, List.of(request)));
+            } catch (ProblemException failed) {
+                boolean _ = tasks.end(task, Progress.failed(Words.of(failed)));
+            }
+        });
+    }
+
     private void remove(Context context) {
         if (writes.replayed(context)) {
             return; // Repeated after a failover: it is gone because of this very request.
@@ -149,10 +169,12 @@ public final class SnapshotRoutes {
         var found = directory.snapshot(context.pathParam("vm"), context.pathParam("snapshot"));
         ClusterLoop loop = found.loop();
         SnapshotId id = found.thing().id();
+        String taskId = Writes.id(context);
         NewTask task = SnapshotTask.of(TaskKind.SNAPSHOT_DELETION, loop.state(), found.thing())
-                .withId(Writes.id(context));
+                .withId(taskId);
         try {
-            works.delete(loop, store(context, loop, Request.DeleteSnapshot.class, task), id);
+            works.delete(
+                    loop, store(context, loop, Request.DeleteSnapshot.class, task), id, later(context, loop, taskId));
         } catch (ProblemException refused) {
             // The former try's run may have ended just now.
             if (refused.status() != ProblemText.NOT_FOUND.status() || !deletedByFormerTry(context)) {
@@ -219,7 +241,8 @@ public final class SnapshotRoutes {
         if (restart
                 && found.loop().state().placements().get(found.thing().vm()) instanceof Placement placement
                 && placement.live()) {
-            var work = new RevertWithRestart(found.loop(), workers, found.thing(), Doorkeeper.name(context));
+            var work = new RevertWithRestart(found.loop(), workers, admission, found.thing(), Doorkeeper.name(context));
+            work.requireRoom();
             String task = Writes.id(context);
             writes.submit(
                     context,

@@ -1,6 +1,7 @@
 package io.holdfast.manager.snapshots;
 
 import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.volumes.VolumesFeature;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
 public final class SnapshotsFeature {
     private SnapshotsFeature() {}
 
-    public static void add(Frame frame, VolumesFeature volumes) {
+    public static void add(Frame frame, VolumesFeature volumes, AdmissionControl admission) {
         SnapshotTimer.start(frame.clusters(), volumes.snapshots(), frame.workers(), frame.tasks());
         List.of(TaskKind.SNAPSHOT, TaskKind.SNAPSHOT_DELETION, TaskKind.REVERT)
                 .forEach(kind -> frame.tasks().follow(kind, new SnapshotTask()));
@@ -19,7 +20,8 @@ public final class SnapshotsFeature {
                         volumes.snapshots(),
                         volumes.works().firmware(),
                         frame.tasks(),
-                        frame.workers())
+                        frame.workers(),
+                        admission)
                 .routes());
     }
 }

@@ -6,7 +6,11 @@ import io.holdfast.core.Request.AdoptRuns.Forgotten;
 import io.holdfast.core.backup.BackupStatus;
 import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.backup.Repository;
+import io.holdfast.core.inventory.Bmc;
+import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.inventory.Datastore.Location;
 import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
@@ -42,6 +46,23 @@ final class AddedFields {
             Field.of(Snapshot.class, "description", "\"\""),
             Field.of(Hardware.class, "machineVersion", "\"\""),
             Field.of(Hardware.class, "bootDisks", "[]"),
+            Field.of(
+                    Hardware.class,
+                    "tuning",
+                    "{\"fast\":false,\"hugePages\":false,\"numaNodes\":1,\"maxCpuCores\":0,\"maxMemoryBytes\":0}"),
+            Field.of(Vm.class, "limits", "{\"diskIops\":0,\"diskBytesPerSecond\":0,\"networkBytesPerSecond\":0}"),
+            Field.of(
+                    Host.class,
+                    "qualification",
+                    "{\"atMillis\":0,\"machine\":\"\",\"watchdogAskedMillis\":0,\"watchdogResetMillis\":0,"
+                            + "\"bmcAnswerMillis\":0,\"powerOffMillis\":0,\"leaseWrites\":[],\"preemptMillis\":0,"
+                            + "\"moveBytesPerSecond\":0}"),
+            Field.of(Bmc.class, "certificate", "\"\""),
+            Field.of(Bmc.class, "timeoutMillis", "20000"),
+            Field.of(Bmc.class, "outlets", "[]"),
+            Field.of(Location.SharedPath.class, "nfs", "null"),
+            Field.of(ClusterSettings.class, "moves", "{\"network\":\"\",\"streams\":4,\"longestPauseMillis\":2000}"),
+            Field.of(ClusterSettings.class, "hardwareAction", "\"ALARM\""),
             Field.of(RecoveryPlan.class, "maxAgeHours", "48"),
             Field.of(RecoveryPlan.class, "lineages", "{}"));
 

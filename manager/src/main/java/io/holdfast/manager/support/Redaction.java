@@ -3,6 +3,7 @@ package io.holdfast.manager.support;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
@@ -58,7 +59,7 @@ final class Redaction {
                 .toList();
     }
 
-    /** Knows the passwords of BMCs and receivers, and each sealed value of any stored record. */
+    /** Knows the passwords of BMCs, outlets and receivers, and each sealed value of any stored record. */
     static Redaction of(List<State> states, Ledger ledger, SecretBox box) {
         Set<String> known = new HashSet<>();
         RecordJson json = new RecordJson();
@@ -66,7 +67,7 @@ final class Redaction {
             for (Host host : state.hosts().values()) {
                 Bmc bmc = host.bmc();
                 if (bmc != null) {
-                    ledger.secret(bmc.passwordReference()).ifPresent(known::add);
+                    known.addAll(BmcAccess.of(bmc, ledger::secret).secrets().values());
                 }
             }
             state.datastores().values().forEach(datastore -> open(json.write(datastore), box, known));

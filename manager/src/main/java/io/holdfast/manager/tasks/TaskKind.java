@@ -24,6 +24,7 @@ public enum TaskKind {
     CLUSTER_START(Scope.CLUSTER, null, "Start cluster {0}", "启动集群 {0}"),
     SWITCH_ROLLOUT(Scope.CLUSTER, null, "Change switch {0} on the hosts", "在各主机上更改交换机 {0}"),
     DRILL(Scope.CLUSTER, null, "Drill a failure of {0}", "{0} 的故障演练"),
+    QUALIFY(Scope.CLUSTER, null, "Qualify host {0}", "验收测量主机 {0}"),
     IMPORT(Scope.GLOBAL, "POST /imports", "Import {0}", "导入 {0}"),
     BACKUP(Scope.GLOBAL, TaskKind.JOB, "Back up {0} to {1}", "将 {0} 备份到 {1}"),
     RESTORE(Scope.GLOBAL, TaskKind.JOB, "Restore {0} from {1}", "从 {1} 恢复 {0}"),

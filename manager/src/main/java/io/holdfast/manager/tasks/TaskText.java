@@ -51,6 +51,9 @@ public enum TaskText {
     NOT_CANCELLABLE(
             "The task \"{0}\" can't be cancelled: it has ended, or what it does can't be taken back.",
             "无法取消任务“{0}”：它已经结束，或其操作无法撤回。"),
+    BEING_QUALIFIED(
+            "Host {0} is being qualified, and may lose its power. Wait until that task has ended.",
+            "正在对主机 {0} 进行验收测量，它可能断电。请等待该任务结束。"),
     TOO_LONG("The field {0} has more than {1} characters. Shorten it.", "字段 {0} 超过 {1} 个字符。请缩短。"),
     NOT_ANNOUNCED("The manager itself follows the task \"{0}\". Only read it.", "任务“{0}”由管理节点自行跟踪，只能查看。");
 

@@ -252,7 +252,8 @@ public final class Tasks {
                 .orElseGet(() -> clusters.all().iterator().next());
     }
 
-    private void load() {
+    /** Reads the stored tasks, unless this leader has done so. {@link #underWay} knows none before. May wait. */
+    public void load() {
         if (leadership.leads()) {
             records.load(leadership.epoch());
         }

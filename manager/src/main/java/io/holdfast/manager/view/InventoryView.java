@@ -5,10 +5,12 @@ import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.NfsMount;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
@@ -66,6 +68,11 @@ public final class InventoryView {
                 .acceptWithoutWatchdog(settings.acceptLeaseWithoutWatchdog())
                 .shutdownPolicy(Texts.code(settings.shutdownPolicy()))
                 .degradedAction(Texts.code(settings.degradedAction()))
+                .hardwareAction(Texts.code(settings.hardwareAction()))
+                .moves(new Api.MoveSettings()
+                        .network(settings.moves().network())
+                        .streams(settings.moves().streams())
+                        .longestPauseMillis(settings.moves().longestPauseMillis()))
                 .haMode(Texts.code(settings.haMode()))
                 .reportIntervalMillis(settings.reportIntervalMillis())
                 .missedReports(settings.missedReports())
@@ -129,13 +136,10 @@ public final class InventoryView {
                 .rack(host.rack())
                 .initiator(InitiatorName.of(id))
                 .networks(host.networks().stream().map(InventoryView::network).toList())
-                .bmc(
-                        bmc == null
-                                ? null
-                                : new Api.Host.Bmc()
-                                        .address(bmc.address())
-                                        .port(bmc.port())
-                                        .username(bmc.user()))
+                .bmc(bmc == null ? null : MachineView.bmc(bmc))
+                .moveAddress(MoveWays.address(state.cluster().settings().moves(), health))
+                .hardware(MachineView.hardware(state, health))
+                .qualification(MachineView.qualification(state, host))
                 .state(word)
                 .stateSince(since(id + "/state", word))
                 .maintenance(host.admin() != AdminState.ENABLED)
@@ -346,8 +350,15 @@ public final class InventoryView {
                         .wwid(san.wwid())
                         .thin(san.thin())
                         .reservations(datastore.reserved()));
-            case Datastore.Location.SharedPath shared ->
+            case Datastore.Location.SharedPath shared -> {
                 result.sharedPath(new Api.Datastore.SharedPath().path(shared.path()));
+                if (shared.nfs() instanceof Datastore.Nfs nfs) {
+                    result.nfs(new Api.Datastore.Nfs()
+                            .server(nfs.server())
+                            .export(nfs.export())
+                            .version(nfs.version()));
+                }
+            }
         }
         LeaseProfile lease = state.cluster().settings().lease();
         result.inFlightMillis(datastore.inFlightMillis())
@@ -376,6 +387,12 @@ public final class InventoryView {
         LeaseStatus own = health.reporting() ? health.lease(datastore) : null;
         if (own != null && own.renews()) {
             result.lastWriteMillis(own.lastWriteMillis());
+        }
+        if (own != null && own.nfs() instanceof NfsMount mount) {
+            result.mount(new Api.Datastore.HostsItem.Mount()
+                    .version(mount.version())
+                    .flaw(Texts.code(mount.flaw()))
+                    .lockMillis(mount.lockMillis()));
         }
         if (own != null && !own.paths().isEmpty()) {
             result.paths(own.paths().stream()

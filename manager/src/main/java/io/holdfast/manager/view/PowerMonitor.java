@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * These readings never start a VM: when a host is suspect, the core asks the BMC itself.
  */
 public final class PowerMonitor {
-    /** At most so many processes at once; a question to a dead BMC takes 2 s. */
+    /** At most so many processes at once; a question to a dead BMC takes 4 s. */
     private static final int SIDE_BY_SIDE = 8;
 
     /** The questions of a round are spread out: a thousand processes at once would take the cores from a failover. */
@@ -40,9 +41,29 @@ public final class PowerMonitor {
     /** An address seldom changes its owner, and each question costs a BMC a session. */
     private static final long IDENTIFY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    /** BMCs lock a user out after some wrong passwords in a row, and people may need that user. */
+    private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /** Each outlet costs the start of a Python program. */
+    private static final long OUTLETS_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** Sensors keep a BMC busy for seconds. */
+    private static final long HEALTH_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final int HEALTH_SIDE_BY_SIDE = 4;
+
     private record Identified(Bmc bmc, Optional<String> guid, long nanos) {}
 
     private final Map<HostId, Identified> identified = new ConcurrentHashMap<>();
+    /** Instants before which a host is not asked again. */
+    private final Map<HostId, Long> readAgain = new ConcurrentHashMap<>();
+
+    private final Map<HostId, Long> healthAgain = new ConcurrentHashMap<>();
+    /** The BMC or an outlet fails, and the rest tells the power. */
+    private final Set<HostId> lame = ConcurrentHashMap.newKeySet();
+
+    private final Set<HostId> examining = ConcurrentHashMap.newKeySet();
+    private final Semaphore healthPlaces = new Semaphore(HEALTH_SIDE_BY_SIDE, true);
     private final Clusters clusters;
     private final PowerControl power;
     private final Function<Bmc, BmcAccess> access;
@@ -76,14 +97,29 @@ public final class PowerMonitor {
                 continue; // Two managers asking double what a BMC has to bear.
             }
             for (Host host : state.hosts().values()) {
-                if (host.bmc() != null && asking.add(host.id())) {
+                if (host.bmc() != null && due(readAgain, host.id()) && asking.add(host.id())) {
                     long waitMillis = APART_MILLIS * turn++;
                     workers.once("power-reading", () -> read(host.id(), waitMillis));
                 }
             }
         }
-        alarms.keySet().removeIf(host -> clusters.of(host).isEmpty());
-        identified.keySet().removeIf(host -> clusters.of(host).isEmpty());
+        Stream.of(alarms.keySet(), identified.keySet(), readAgain.keySet(), healthAgain.keySet(), lame)
+                .forEach(hosts -> hosts.removeIf(host -> clusters.of(host).isEmpty()));
+    }
+
+    private boolean due(Map<HostId, Long> instants, HostId host) {
+        Long instant = instants.get(host);
+        return instant == null || workers.nanos() - instant >= 0;
+    }
+
+    /** The BMC of now: it may have been changed or removed during a wait. Null: none is to be asked. */
+    private @Nullable Bmc bmcOf(HostId host) {
+        return clusters.of(host)
+                .map(ClusterLoop::state)
+                .filter(State::leading)
+                .map(state -> state.hosts().get(host))
+                .map(Host::bmc)
+                .orElse(null);
     }
 
     private void read(HostId host, long waitMillis) {
@@ -91,23 +127,14 @@ public final class PowerMonitor {
             Thread.sleep(waitMillis);
             places.acquire();
             try {
-                // The BMC of now: it may have been changed or removed during the wait.
-                Bmc bmc = clusters.of(host)
-                        .filter(_ -> !clusters.busy())
-                        .map(ClusterLoop::state)
-                        .filter(State::leading)
-                        .map(state -> state.hosts().get(host))
-                        .map(Host::bmc)
-                        .orElse(null);
-                if (bmc == null) {
+                Bmc bmc = bmcOf(host);
+                if (bmc == null || clusters.busy()) {
                     return;
                 }
                 PowerReading before = sightings.power(host);
-                PowerReading reading = power.read(access.apply(bmc));
-                seen(host, reading);
-                tellCore(host, before, reading);
-                if (reading.state() == PowerState.ON || reading.state() == PowerState.OFF) {
-                    identify(host, bmc);
+                PowerReading reading = power.survey(access.apply(bmc));
+                if (bmc.equals(bmcOf(host))) {
+                    surveyed(host, bmc, before, reading);
                 }
             } finally {
                 places.release();
@@ -116,6 +143,48 @@ public final class PowerMonitor {
             Thread.currentThread().interrupt();
         } finally {
             asking.remove(host);
+        }
+    }
+
+    private void surveyed(HostId host, Bmc bmc, @Nullable PowerReading before, PowerReading reading) {
+        boolean whole = reading.known() && reading.detail().isEmpty();
+        if (whole) {
+            lame.remove(host);
+        }
+        seen(host, reading);
+        tellCore(host, before, reading);
+        if (reading.state() == PowerState.WRONG_PASSWORD) {
+            readAgain.put(host, workers.nanos() + REFUSED_NANOS);
+        } else if (!bmc.outlets().isEmpty()) {
+            readAgain.put(host, workers.nanos() + OUTLETS_NANOS);
+        }
+        if (reading.known()) {
+            identify(host, bmc);
+        }
+        examineIfDue(host, bmc);
+    }
+
+    /** The fans of a server that is off stand still. */
+    private void examineIfDue(HostId host, Bmc bmc) {
+        PowerReading last = sightings.power(host);
+        if (last != null && last.state() == PowerState.ON && due(healthAgain, host) && examining.add(host)) {
+            workers.once("hardware-health", () -> examine(host, bmc));
+        }
+    }
+
+    private void examine(HostId host, Bmc bmc) {
+        healthPlaces.acquireUninterruptibly();
+        try {
+            if (!clusters.busy() && bmc.equals(bmcOf(host))) {
+                healthAgain.put(host, workers.nanos() + HEALTH_NANOS);
+                power.faults(access.apply(bmc))
+                        .filter(_ -> bmc.equals(bmcOf(host)))
+                        .ifPresent(faults -> clusters.of(host)
+                                .ifPresent(loop -> loop.learn(now -> new Event.HardwareRead(now, host, faults))));
+            }
+        } finally {
+            healthPlaces.release();
+            examining.remove(host);
         }
     }
 
@@ -132,9 +201,12 @@ public final class PowerMonitor {
         }
     }
 
-    /** Asks a BMC that has just been set for its machine; returns at once. */
+    /** Asks a BMC that has just been set for its machine and its health; returns at once. */
     public void identifySoon(HostId id, Bmc bmc) {
-        workers.once("power-reading", () -> identify(id, bmc));
+        workers.once("power-reading", () -> {
+            identify(id, bmc);
+            examineIfDue(id, bmc);
+        });
     }
 
     /** The core hears the GUID in every round, because the host that it names may connect later. */
@@ -158,10 +230,13 @@ public final class PowerMonitor {
             if (host == null) {
                 return;
             }
-            if (reading.state() == PowerState.ON || reading.state() == PowerState.OFF) {
-                clear(state, id);
-            } else {
+            if (reading.known() && !reading.detail().isEmpty()) {
+                lame.add(id);
+            }
+            if (!reading.known() || !reading.detail().isEmpty()) {
                 raise(state, host, reading);
+            } else if (!lame.contains(id)) {
+                clear(state, id);
             }
             live.wake();
         });
@@ -171,6 +246,9 @@ public final class PowerMonitor {
     public void forget(HostId id) {
         sightings.forgetPower(id);
         identified.remove(id);
+        readAgain.remove(id);
+        healthAgain.remove(id);
+        lame.remove(id);
         clusters.of(id).ifPresent(loop -> clear(loop.state(), id));
     }
 

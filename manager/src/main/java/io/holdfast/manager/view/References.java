@@ -34,7 +34,11 @@ public final class References {
 
     public static Api.Reference vm(State state, VmId id) {
         Vm vm = state.vms().get(id);
-        return of(id.value(), vm == null ? id.value() : vm.name());
+        return vm == null ? of(id.value(), id.value()) : vm(vm);
+    }
+
+    public static Api.Reference vm(Vm vm) {
+        return of(vm.id().value(), vm.name()).displayName(vm.displayName().isEmpty() ? null : vm.displayName());
     }
 
     /** The names of a cluster's networks and port groups. */

@@ -84,13 +84,14 @@ public final class VmSettings {
                 fields.flag("mayPowerOff", present.mayPowerOff()));
     }
 
-    /** Adds the words about it, and the fields of the schedule and of HA. */
+    /** Adds the words about it, its limits, and the fields of the schedule and of HA. */
     public static void put(ObjectNode into, Vm vm) {
         HaSettings ha = vm.ha();
         Api.Vm view = new Api.Vm(into)
                 .tags(vm.tags())
                 .notes(vm.notes())
                 .contact(vm.contact())
+                .limits(TuningFields.view(vm.limits()))
                 .priority(Texts.code(vm.priority()))
                 .nextWhen(Texts.code(ha.nextWhen()))
                 .delayMillis(ha.delayMillis())

@@ -97,6 +97,7 @@ public final class VmView {
                 .shutdown(shutdown(vm.shutdown()))
                 .heartbeat(heartbeat(state, vm, placement))
                 .weakProof(weakProof(state, placement))
+                .withoutHugePages(withoutHugePages(state, vm, placement) ? true : null)
                 .unverified(unverified == null ? null : Texts.of(unverified.message(), unverified.arguments()));
         samples.addTo(result, state, vm.id());
         return json;
@@ -220,6 +221,7 @@ public final class VmView {
                 .cpuModel(hardware.cpuModel())
                 .machineVersion(hardware.machineVersion())
                 .bootDisks(hardware.bootDisks())
+                .tuning(TuningFields.view(hardware.tuning()))
                 .bootOrder(hardware.bootOrder().stream().map(Texts::code).toList());
         GuestDeviceFields.put((ObjectNode) result.json(), hardware.devices());
         return result.disc(disc(state, hardware.disc()))
@@ -320,14 +322,24 @@ public final class VmView {
 
     /** What its guest says: `none` has not answered since its start, `hung` answers no more. */
     private static String heartbeat(State state, Vm vm, @Nullable Placement placement) {
-        VmStatus status = placement == null || !placement.live()
-                ? null
-                : status(PlaneView.health(state, placement.servingHost()).report(), vm, placement.servingRun());
+        VmStatus status = served(state, vm, placement);
         if (status == null || !status.heartbeat().answered()) {
             return "none";
         }
         long silentMillis = status.heartbeat().silentMillis();
         return silentMillis == 0 ? "answers" : silentMillis < vm.ha().hungAfterMillis() ? "silent" : "hung";
+    }
+
+    private static boolean withoutHugePages(State state, Vm vm, @Nullable Placement placement) {
+        return vm.hardware().tuning().hugePages()
+                && served(state, vm, placement) instanceof VmStatus status
+                && status.withoutHugePages();
+    }
+
+    private static @Nullable VmStatus served(State state, Vm vm, @Nullable Placement placement) {
+        return placement == null || !placement.live()
+                ? null
+                : status(PlaneView.health(state, placement.servingHost()).report(), vm, placement.servingRun());
     }
 
     private static boolean weakProof(State state, @Nullable Placement placement) {

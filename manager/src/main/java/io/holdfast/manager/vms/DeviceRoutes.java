@@ -291,6 +291,8 @@ public final class DeviceRoutes {
                                 Slots.of(state.vms().getOrDefault(vm.id(), vm)).get(disk.id())))
                         .setVmId(vm.id().value())
                         .setDevices(AgentCommands.devices(vm.hardware()))
+                        .setTuning(AgentCommands.tuning(vm.hardware()))
+                        .setLimits(AgentCommands.limits(state.vms().getOrDefault(vm.id(), vm)))
                         .setRun(run));
         CommandResult result = hosts.answer(state, host, command);
         Request takeBack = new Request.UnplugDisk(vm.id(), run, disk.id());

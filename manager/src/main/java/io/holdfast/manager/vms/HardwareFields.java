@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Slots;
+import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
@@ -15,6 +16,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.GuestDeviceFields;
+import io.holdfast.manager.view.TuningFields;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -54,7 +56,7 @@ final class HardwareFields {
                 && body.objects("disks").stream().limit(1).anyMatch(first -> first.has("volume"));
         GuestDevices devices =
                 ownKernel || adopted ? GuestDevices.CLASSIC.with(drivers) : GuestDevices.suiting(windows, drivers);
-        return changed(fields, result.withDevices(devices), CpuBaseline.of(cpus), state, cpus);
+        return changed(fields, result.withDevices(devices).withTuning(Tuning.FAST), CpuBaseline.of(cpus), state, cpus);
     }
 
     /** Of a new VM that begins with a template: what the fields do not name is as there. */
@@ -78,11 +80,15 @@ final class HardwareFields {
                 template.cpuModel(),
                 template.devices().with(drivers == null ? null : disc(drivers, state)),
                 template.machineVersion(),
-                List.of());
+                List.of(),
+                template.tuning());
         return changed(fields, result, state, cpus);
     }
 
-    /** This computer with the boot order, the TPM, the CPU model, the version and the devices that the fields name. */
+    /**
+     * This computer with the boot order, the TPM, the CPU model, the version, the devices and the tuning that the
+     * fields name.
+     */
     static Hardware changed(Fields fields, Hardware present, State state, List<CpuBaseline.HostCpu> cpus) {
         return changed(fields, present, present.cpuModel(), state, cpus);
     }
@@ -101,7 +107,8 @@ final class HardwareFields {
                 cpuModel(fields, usualModel, cpus),
                 GuestDeviceFields.apply(fields, present.devices()),
                 machineVersion(fields, present, state),
-                fields.has("bootDisks") ? fields.texts("bootDisks") : present.bootDisks());
+                fields.has("bootDisks") ? fields.texts("bootDisks") : present.bootDisks(),
+                TuningFields.OF_REQUEST.tuning(fields, present.tuning()));
         fields.end();
         return result;
     }

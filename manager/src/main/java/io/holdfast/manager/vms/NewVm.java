@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.IoLimits;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
@@ -23,6 +24,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
 import io.holdfast.manager.volumes.VolumeNames;
 import io.holdfast.manager.volumes.VolumeWorks;
@@ -183,18 +185,23 @@ public final class NewVm {
             }
         }
         Vm result = new Vm(
-                id,
-                name,
-                template == null ? fields.integer("cpuCores") : fields.integer("cpuCores", template.cpuCores()),
-                template == null ? fields.number("memoryBytes") : fields.number("memoryBytes", template.memoryBytes()),
-                disks,
-                nics,
-                from,
-                RequestedState.STOPPED,
-                VmSettings.priority(fields, model == null ? RestartPriority.MEDIUM : model.priority()),
-                -1,
-                VmSettings.ha(fields, model == null ? HaSettings.DEFAULT : model.ha()),
-                hardware);
+                        id,
+                        name,
+                        template == null ? fields.integer("cpuCores") : fields.integer("cpuCores", template.cpuCores()),
+                        template == null
+                                ? fields.number("memoryBytes")
+                                : fields.number("memoryBytes", template.memoryBytes()),
+                        disks,
+                        nics,
+                        from,
+                        RequestedState.STOPPED,
+                        VmSettings.priority(fields, model == null ? RestartPriority.MEDIUM : model.priority()),
+                        -1,
+                        VmSettings.ha(fields, model == null ? HaSettings.DEFAULT : model.ha()),
+                        hardware)
+                .but()
+                .limits(TuningFields.OF_REQUEST.limits(fields, model == null ? IoLimits.NONE : model.limits()))
+                .build();
         Vm placed = template == null ? result : template.placed(result);
         return model == null ? HardwareFields.withKnownBootDisks(placed, List.of()) : placed;
     }

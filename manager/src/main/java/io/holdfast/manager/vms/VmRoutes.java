@@ -1,6 +1,7 @@
 package io.holdfast.manager.vms;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
@@ -33,6 +34,7 @@ import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.volumes.RunChanges;
@@ -216,27 +218,33 @@ public final class VmRoutes {
         String folder =
                 fields.has("folder") ? Directory.destination(found.loop().state(), fields, "folder") : null;
         fields.end();
-        writes.submit(
-                context,
-                found.loop(),
-                WriteRequest.of(
-                        "ChangeVm",
-                        state -> {
-                            Vm present = state.vms().get(id);
-                            if (present == null) {
-                                return List.of();
-                            }
-                            Vm next = changed(fields, state, present);
-                            return List.of(new Request.ChangeVm(
-                                    folder == null
-                                            ? next
-                                            : next.but().folder(folder).build()));
-                        },
-                        state -> answer(state, id, 200)));
+        Function<State, List<Request>> change = state -> {
+            Vm present = state.vms().get(id);
+            if (present == null) {
+                return List.of();
+            }
+            Vm next = changed(fields, state, present);
+            return List.of(new Request.ChangeVm(
+                    folder == null ? next : next.but().folder(folder).build()));
+        };
+        if (!LiveTuning.concerns(fields, found.thing())) {
+            writes.submit(context, found.loop(), WriteRequest.of("ChangeVm", change, state -> answer(state, id, 200)));
+        } else if (!writes.replayed(context)) {
+            Api.Vm warnings = new LiveTuning(context, found.loop(), writes, runs, admission)
+                    .carryOut(fields, found.thing(), change);
+            writes.submit(context, found.loop(), WriteRequest.of("VmTuned", _ -> List.of(), state -> {
+                Api.Vm vm = new Api.Vm(view.vm(state, present(state, id)));
+                vm.setAll(warnings);
+                return new Answer(200, vm.toString());
+            }));
+        }
     }
 
     private Vm changed(Fields fields, State state, Vm present) {
-        Vm next = VmSettings.apply(fields, present.atNextStart());
+        Vm next = VmSettings.apply(fields, present.atNextStart())
+                .but()
+                .limits(TuningFields.OF_REQUEST.limits(fields, present.limits()))
+                .build();
         Fields hardware = fields.object("hardware");
         return hardware == null
                 ? next
@@ -380,10 +388,14 @@ public final class VmRoutes {
 
     /** A VM as it is after a write. */
     static Answer answer(VmView view, State state, VmId id, int status) {
+        return new Answer(status, view.vm(state, present(state, id)).toString());
+    }
+
+    private static Vm present(State state, VmId id) {
         Vm vm = state.vms().get(id);
         if (vm == null) {
             throw ProblemException.of(ProblemText.NOT_FOUND, "virtual machine", id.value());
         }
-        return new Answer(status, view.vm(state, vm).toString());
+        return vm;
     }
 }

@@ -12,8 +12,8 @@ import io.holdfast.manager.volumes.VolumesFeature;
 public final class VmsFeature {
     private VmsFeature() {}
 
-    public static ScreenRoutes add(Frame frame, VolumesFeature volumes, ReadinessDesk readiness) {
-        AdmissionControl admission = new AdmissionControl(readiness);
+    public static ScreenRoutes add(
+            Frame frame, VolumesFeature volumes, ReadinessDesk readiness, AdmissionControl admission) {
         DiskLook look = new DiskLook(frame.calls());
         VmView view = frame.views().vms();
         frame.tasks().follow(TaskKind.START, new StartTask());

@@ -4,6 +4,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
@@ -18,12 +19,14 @@ import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostCalls.Work;
+import io.holdfast.manager.link.LongCall;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.protocol.agent.ChangeDisc;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.PlugDevice;
+import io.holdfast.protocol.agent.TuneVm;
 import io.holdfast.protocol.agent.UnplugDevice;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -43,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * stored. Only what QEMU opens is stored before QEMU gets it, so that nobody can delete it meanwhile.
  */
 public final class RunChanges {
+    /** A host takes huge pages before it answers. The command line waits for 120 s, and may need two calls. */
+    private static final Duration TUNING_LIMIT = Duration.ofSeconds(55);
+
     private final Writes writes;
     private final HostCalls hosts;
     /** One change of a VM at a time: its host and its record must see them in the same order. */
@@ -81,7 +87,7 @@ public final class RunChanges {
             writes.carryOut(context, loop, "ResizeVolume", resize);
             return;
         }
-        Duration limit = hosts.limitFor(VolumeRoutes.datastore(state, volume));
+        Datastore datastore = VolumeRoutes.datastore(state, volume);
         BiFunction<Vm, Run, Work> grow = (vm, run) -> {
             Disk disk = vm.disks().stream()
                     .filter(volume::is)
@@ -91,7 +97,13 @@ public final class RunChanges {
                     .setVmId(vm.id().value())
                     .setRun(run.number())
                     .setDisk(AgentCommands.disk(disk));
-            return hosts.work(loop.state(), run.host(), Command.newBuilder().setGrowDisk(command), limit);
+            return new LongCall(
+                            hosts,
+                            loop::state,
+                            run.host(),
+                            Command.newBuilder().setGrowDisk(command),
+                            List.of(datastore))
+                    .await(hosts.limitFor(datastore));
         };
         hostFirst(context, loop, owner.id(), resize, grow, (_, _) -> {});
     }
@@ -110,6 +122,8 @@ public final class RunChanges {
                                         .setVmId(id.value())
                                         .setRun(run.number())
                                         .setDevices(AgentCommands.devices(vm.hardware()))
+                                        .setTuning(AgentCommands.tuning(vm.hardware()))
+                                        .setLimits(AgentCommands.limits(vm))
                                         .setSlot(AgentCommands.slot(
                                                 Slots.of(vm).get(card(vm, nic).mac())))
                                         .setNic(AgentCommands.nic(card(vm, nic))))),
@@ -121,6 +135,18 @@ public final class RunChanges {
                                         .setVmId(id.value())
                                         .setRun(run.number())
                                         .setNic(AgentCommands.nic(card(vm, nic))))));
+    }
+
+    /** Has this run take the size and the limits of this record. */
+    public Work tune(State state, Placement placement, Vm vm) {
+        TuneVm.Builder tune = TuneVm.newBuilder()
+                .setVmId(vm.id().value())
+                .setRun(placement.servingRun())
+                .setCpuCores(vm.cpuCores())
+                .setMemoryBytes(vm.memoryBytes())
+                .setLimits(AgentCommands.limits(vm));
+        Host host = Objects.requireNonNull(state.hosts().get(placement.servingHost()));
+        return hosts.work(state, host, Command.newBuilder().setTuneVm(tune), TUNING_LIMIT);
     }
 
     /** The card as the core stores it. */

@@ -2,6 +2,7 @@ package io.holdfast.manager.volumes;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -13,14 +14,18 @@ import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
+import io.holdfast.manager.link.LongCall;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.SnapshotRun;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +35,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class SnapshotWorks {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWorks.class);
-    /** Freezing a guest may take 80 s, and thawing it again 10 s. The command line waits for 120 s. */
+    /**
+     * Freezing a guest may take 80 s, and thawing it again 10 s. The command line waits for 120 s. Large disks take
+     * longer, while their host lives.
+     */
     private static final Duration LIMIT = Duration.ofSeconds(110);
 
     private final HostCalls hosts;
@@ -60,45 +68,70 @@ public final class SnapshotWorks {
 
     /** The same for one with words about it. */
     public boolean take(ClusterLoop loop, Store store, Request.AddSnapshot add) {
+        return take(loop, store, add, null);
+    }
+
+    /** Runs the rest of long work elsewhere, so that a request gets its answer. */
+    @FunctionalInterface
+    public interface Later {
+        void goOn(Consumer<Store> rest);
+    }
+
+    /** The same for a caller that can't wait for ever. False also when its host is still at it. */
+    public boolean take(ClusterLoop loop, Store store, Request.AddSnapshot add, @Nullable Later later) {
         SnapshotId id = add.id();
         if (!claimed.add(id)) {
             throw ProblemException.of(ProblemText.BUSY);
         }
+        boolean handedOver = false;
         try {
-            return takeClaimed(loop, store, add);
+            boolean firstTry = !loop.state().snapshots().containsKey(id);
+            if (firstTry) {
+                store.carryOut("AddSnapshot", add);
+            }
+            Snapshot snapshot = loop.state().snapshots().get(id);
+            if (snapshot == null || snapshot.inRun()) {
+                return false;
+            }
+            if (snapshot.stage() == Snapshot.Stage.READY) {
+                return true;
+            }
+            if (snapshot.stage() == Snapshot.Stage.DELETING) {
+                throw left(loop.state(), snapshot); // A former try under the same key has failed.
+            }
+            LongCall call = ask(loop, snapshot, snapshot.vm());
+            if (later == null || call == null || !call.outlasts(LIMIT)) {
+                finishTaking(loop, store, snapshot, call, firstTry);
+                return true;
+            }
+            later.goOn(other -> {
+                try {
+                    finishTaking(loop, other, snapshot, call, firstTry);
+                } finally {
+                    claimed.remove(id);
+                }
+            });
+            handedOver = true;
+            return false;
         } finally {
-            claimed.remove(id);
+            if (!handedOver) {
+                claimed.remove(id);
+            }
         }
     }
 
-    private boolean takeClaimed(ClusterLoop loop, Store store, Request.AddSnapshot add) {
-        SnapshotId id = add.id();
-        boolean firstTry = !loop.state().snapshots().containsKey(id);
-        if (firstTry) {
-            store.carryOut("AddSnapshot", add);
-        }
-        Snapshot snapshot = loop.state().snapshots().get(id);
-        if (snapshot == null || snapshot.inRun()) {
-            return false;
-        }
-        if (snapshot.stage() == Snapshot.Stage.READY) {
-            return true;
-        }
-        if (snapshot.stage() == Snapshot.Stage.DELETING) {
-            throw left(loop.state(), snapshot); // A former try under the same key has failed.
-        }
+    private void finishTaking(
+            ClusterLoop loop, Store store, Snapshot snapshot, @Nullable LongCall call, boolean firstTry) {
+        HostCalls.Work work = outcome(call);
         boolean frozen;
-        boolean untouched = false;
         try {
-            HostCalls.Work work = ask(loop.state(), snapshot, snapshot.vm());
-            untouched = firstTry && work instanceof HostCalls.Work.Failed failed && failed.refused();
             frozen = frozen(loop.state(), snapshot, work);
         } catch (ProblemException failed) {
-            discard(loop, store, id, failed, untouched);
+            boolean untouched = firstTry && work instanceof HostCalls.Work.Failed refusal && refusal.refused();
+            discard(loop, store, snapshot.id(), failed, untouched);
             throw failed;
         }
-        store.carryOut("FinishSnapshot", new Request.FinishSnapshot(id, frozen));
-        return true;
+        store.carryOut("FinishSnapshot", new Request.FinishSnapshot(snapshot.id(), frozen));
     }
 
     /**
@@ -152,13 +185,28 @@ public final class SnapshotWorks {
 
     /** Gives a snapshot up, and its space back: before this returns where the VM runs, else by a run. */
     public void delete(ClusterLoop loop, Store store, SnapshotId id) {
+        delete(loop, store, id, null);
+    }
+
+    /** The same for a caller that can't wait for ever. */
+    public void delete(ClusterLoop loop, Store store, SnapshotId id, @Nullable Later later) {
         store.carryOut("DeleteSnapshot", new Request.DeleteSnapshot(id));
         Snapshot snapshot = loop.state().snapshots().get(id);
         if (snapshot == null || snapshot.inRun()) {
             return;
         }
+        LongCall call = ask(loop, snapshot, snapshot.vm());
+        if (later != null && call != null && call.outlasts(LIMIT)) {
+            later.goOn(other -> finishDeleting(loop, other, snapshot, call));
+        } else {
+            finishDeleting(loop, store, snapshot, call);
+        }
+    }
+
+    private static void finishDeleting(ClusterLoop loop, Store store, Snapshot snapshot, @Nullable LongCall call) {
+        SnapshotId id = snapshot.id();
         try {
-            boolean ignored = frozen(loop.state(), snapshot, ask(loop.state(), snapshot, snapshot.vm()));
+            boolean ignored = frozen(loop.state(), snapshot, outcome(call));
         } catch (ProblemException failed) {
             store.carryOut("SnapshotBrokeOff", new Request.SnapshotBrokeOff(id, String.valueOf(failed.getMessage())));
             throw failed;
@@ -171,26 +219,34 @@ public final class SnapshotWorks {
         State state = loop.state();
         // Without the disk the host would have nothing to do, and say that it is done.
         if (state.vms().get(heir) instanceof Vm vm && vm.disks().stream().anyMatch(disk::sameVolume)) {
-            boolean ignored = frozen(state, snapshot, ask(state, snapshot.onlyIn(List.of(disk)), heir));
+            boolean ignored = frozen(state, snapshot, outcome(ask(loop, snapshot.onlyIn(List.of(disk)), heir)));
             store.carryOut("ForgetLeftover", new Request.ForgetLeftover(snapshot.id(), disk));
         }
     }
 
-    /** Has the host of this VM do what the snapshot's stage says. */
-    private HostCalls.Work ask(State state, Snapshot snapshot, VmId id) {
+    /** Has the host of this VM do what the snapshot's stage says. Null: it runs on none. */
+    private @Nullable LongCall ask(ClusterLoop loop, Snapshot snapshot, VmId id) {
+        State state = loop.state();
         Vm vm = state.vms().get(id);
         Placement placement = state.placements().get(id);
         Host host =
                 placement == null || !placement.live() ? null : state.hosts().get(placement.servingHost());
         if (vm == null || placement == null || host == null) {
-            return new HostCalls.Work.NoHost();
+            return null;
         }
         Command.Builder command = Command.newBuilder()
                 .setSnapshotRun(SnapshotRun.newBuilder()
                         .setVmId(vm.id().value())
                         .setRun(placement.servingRun())
                         .setWork(AgentCommands.work(snapshot.work(vm))));
-        return hosts.work(state, host, command, LIMIT);
+        List<Datastore> datastores = vm.writableDatastores().stream()
+                .map(each -> Objects.requireNonNull(state.datastores().get(each)))
+                .toList();
+        return new LongCall(hosts, loop::state, host, command, datastores);
+    }
+
+    private static HostCalls.Work outcome(@Nullable LongCall call) {
+        return call == null ? new HostCalls.Work.NoHost() : call.await(LIMIT);
     }
 
     /** True: the guest was frozen for it. @throws ProblemException it was not done */

@@ -113,7 +113,7 @@ public final class VolumeRoutes {
             return;
         }
         Fields fields = Fields.of(context.body());
-        ClusterLoop loop = directory.cluster("cluster", fields.text("cluster", directory.usualCluster()));
+        ClusterLoop loop = directory.clusterOf(fields);
         State state = loop.state();
         DatastoreId datastore = Directory.datastoreIn(state, "datastore", fields.text("datastore"))
                 .id();

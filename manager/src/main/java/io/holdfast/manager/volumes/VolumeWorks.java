@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -13,6 +14,7 @@ import io.holdfast.manager.http.FrontDoor;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
+import io.holdfast.manager.link.LongCall;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.work.Workers;
@@ -24,6 +26,7 @@ import io.holdfast.protocol.agent.MakeSeed;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -111,7 +114,7 @@ public final class VolumeWorks {
                                     .setDatastore(AgentCommands.datastore(datastore))
                                     .setFile(volume.file())
                                     .putAllContents(seed));
-            CommandResult made = work(state, volume, command);
+            CommandResult made = work(loop, volume, command);
             return new Request.FinishVolume(
                     volume.id(), volume.format(), made.getDiskContent().getSizeBytes(), "");
         } catch (ProblemException failed) {
@@ -157,16 +160,20 @@ public final class VolumeWorks {
                 DeleteVolume.Builder delete = DeleteVolume.newBuilder()
                         .setDatastore(AgentCommands.datastore(VolumeRoutes.datastore(state, volume)))
                         .setFile(volume.file());
-                CommandResult unused = work(state, volume, Command.newBuilder().setDeleteVolume(delete));
+                CommandResult unused = work(loop, volume, Command.newBuilder().setDeleteVolume(delete));
             }
         } finally {
             removing.remove(volume.id());
         }
     }
 
-    private CommandResult work(State state, Volume volume, Command.Builder command) {
+    private CommandResult work(ClusterLoop loop, Volume volume, Command.Builder command) {
+        State state = loop.state();
         Datastore datastore = VolumeRoutes.datastore(state, volume);
-        return switch (hosts.work(state, datastore, command)) {
+        HostCalls.Work work = HostCalls.reaching(state, datastore) instanceof Host host
+                ? new LongCall(hosts, loop::state, host, command, List.of(datastore)).await(hosts.limitFor(datastore))
+                : new HostCalls.Work.NoHost();
+        return switch (work) {
             case HostCalls.Work.Done done -> done.result();
             case HostCalls.Work.NoHost none ->
                 throw ProblemException.of(ProblemText.VOLUME_NO_HOST, volume.name(), datastore.name());

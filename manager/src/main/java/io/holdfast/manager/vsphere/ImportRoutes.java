@@ -121,7 +121,7 @@ public final class ImportRoutes {
     }
 
     private ClusterLoop cluster(Fields fields) {
-        return directory.cluster("cluster", fields.text("cluster", directory.usualCluster()));
+        return directory.clusterOf(fields);
     }
 
     /** Everything that would keep the VM from being added is refused before the first byte is copied. */

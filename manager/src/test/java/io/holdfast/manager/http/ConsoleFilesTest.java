@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,42 @@ final class ConsoleFilesTest {
             assertThat(get(server, "/assets/index.js").body()).isEqualTo("start()");
             assertThat(get(server, "/hosts").body()).isEqualTo("<html>");
             assertThat(get(server, "/assets/missing.js").statusCode()).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void scriptsComeCompressedAndMayBeKeptButThePageMayNot() throws Exception {
+        String program = "start();".repeat(1000);
+        Files.writeString(Files.createDirectories(folder.resolve("assets")).resolve("index.js"), program);
+        Files.writeString(folder.resolve("index.html"), "<html>");
+        try (RestServer server = new RestServer(
+                        new InetSocketAddress("127.0.0.1", 0),
+                        List.of(),
+                        List.of(),
+                        socket -> {},
+                        gate(),
+                        () -> "",
+                        folder,
+                        null);
+                HttpClient client = HttpClient.newHttpClient()) {
+            HttpResponse<String> plain = get(server, "/assets/index.js");
+            HttpRequest asked = HttpRequest.newBuilder(plain.uri())
+                    .header("Accept-Encoding", "gzip")
+                    .build();
+            var packed = client.send(asked, HttpResponse.BodyHandlers.ofInputStream());
+
+            assertThat(plain.body()).isEqualTo(program);
+            assertThat(packed.headers().allValues("Content-Encoding")).containsExactly("gzip");
+            assertThat(new GZIPInputStream(packed.body())).hasContent(program);
+            assertThat(packed.headers().allValues("Content-Type").toString()).contains("javascript");
+            assertThat(packed.headers().allValues("Cache-Control")).containsExactly("max-age=31536000, immutable");
+            for (String path : List.of("/", "/assets/missing.js")) {
+                assertThat(get(server, path)
+                                .headers()
+                                .allValues("Cache-Control")
+                                .toString())
+                        .doesNotContain("immutable");
+            }
         }
     }
 

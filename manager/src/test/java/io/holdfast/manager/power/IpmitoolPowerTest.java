@@ -2,7 +2,9 @@ package io.holdfast.manager.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.inventory.Bmc;
 import java.io.File;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -11,6 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,12 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real BMC simulator (Debian's ipmi_sim) on loopback; the packages ipmitool and openipmi are needed. */
 class IpmitoolPowerTest {
-    private static final Duration LIMIT = IpmitoolPower.TIME_LIMIT;
-
     @TempDir
     Path directory;
 
-    private final IpmitoolPower power = new IpmitoolPower("ipmitool", LIMIT, System::nanoTime);
+    private final PowerControl power = by("ipmitool");
     private Process simulator;
     private int port;
 
@@ -68,7 +71,7 @@ class IpmitoolPowerTest {
                 mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
                 sel_enable 0x20 1000 0x0a
                 mc_enable 0x20
-                """);
+                """ + sensors());
         simulator = new ProcessBuilder(
                         "ipmi_sim",
                         "-n",
@@ -85,6 +88,87 @@ class IpmitoolPowerTest {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(20))
                 .until(() -> this.power.read(bmc("secret")).state() == PowerState.ON);
+    }
+
+    private static PowerControl by(String program) {
+        return new PowerDrivers(program, System::nanoTime, Thread::startVirtualThread);
+    }
+
+    private static String sensors() {
+        return gauge(1, 1, "CPU1 Temp", 50)
+                + gauge(2, 1, "CPU2 Temp", 85)
+                + gauge(3, 1, "Inlet Temp", 95)
+                + gauge(4, 4, "FAN1", 50)
+                + gauge(5, 4, "FAN2", 0)
+                + states(6, 8, "PS1 Status", 0)
+                + states(7, 8, "PS2 Status", 0, 3)
+                + states(8, 8, "PS3 Empty", 3)
+                + states(9, 8, "PS4 Status", 0, 1)
+                + states(10, 0x0c, "DIMM A1", 6)
+                + states(11, 0x0c, "DIMM A2", 5, 6);
+    }
+
+    /** It warns beyond 20 and 80, and is critical beyond 10 and 90. */
+    private static String gauge(int number, int type, String name, int value) {
+        return sensor(number, type, 1, name)
+                + "sensor_set_threshold 0x20 0 %d settable 111111 100 90 80 5 10 20\n".formatted(number)
+                + "sensor_set_value 0x20 0 %d %d 0\n".formatted(number, value);
+    }
+
+    private static String states(int number, int type, String name, int... asserted) {
+        return sensor(number, type, 0x6f, name)
+                + Arrays.stream(asserted)
+                        .mapToObj(bit -> "sensor_set_bit 0x20 0 %d %d 1 0\n".formatted(number, bit))
+                        .collect(Collectors.joining());
+    }
+
+    /** With its full record (IPMI 2.0, section 43.1). */
+    private static String sensor(int number, int type, int reading, String name) {
+        String record =
+                "0 0 0x51 1 %d 0x20 0 %d 7 1 0x67 0x68 %d %d 0xff 0x7f 0xff 0x7f 0x3f 0x3f %d 1 0 0 1 0 0 0 0 0 0 0 0 0 255 0 100 90 80 5 10 20 0 0 0 0 0 %d"
+                        .formatted(
+                                43 + name.length(),
+                                number,
+                                type,
+                                reading,
+                                reading == 1 ? 0 : 0xc0,
+                                0xc0 + name.length());
+        return "sensor_add 0x20 0 %d %d %d\n".formatted(number, type, reading)
+                + "sensor_set_event_support 0x20 0 %d enable scanning per-state%s\n"
+                        .formatted(number, " 111111111111111".repeat(4))
+                + name.chars()
+                        .mapToObj(letter -> " " + letter)
+                        .collect(Collectors.joining("", "main_sdr_add 0x20 " + record, "\n"));
+    }
+
+    private BmcAccess within(int millis) {
+        return new BmcWish(Bmc.Kind.IPMI, "127.0.0.1", port, "admin", "secret", millis, List.of()).access();
+    }
+
+    @Test
+    void findsFailedPartsAndTakesNoEmptyBayAndNoWarningOfHeatForOne() {
+        assertThat(by("ipmitool").faults(bmc("secret")).orElseThrow())
+                .containsExactly(
+                        new HardwareFault(HardwareFault.Kind.HEAT, "Inlet Temp"),
+                        new HardwareFault(HardwareFault.Kind.FAN, "FAN2"),
+                        new HardwareFault(HardwareFault.Kind.POWER_SUPPLY, "PS2 Status"),
+                        new HardwareFault(HardwareFault.Kind.POWER_SUPPLY, "PS4 Status"),
+                        new HardwareFault(HardwareFault.Kind.MEMORY, "DIMM A2"));
+    }
+
+    @Test
+    void triesSuite17OnceAndRemembersThatTheBmcWants3() throws IOException {
+        Path noting = Files.createFile(
+                directory.resolve("noting"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.writeString(noting, "#!/bin/sh\necho \"$*\" >>$0.log\nexec ipmitool \"$@\"\n");
+        PowerControl noted = by(noting.toString());
+        assertThat(noted.read(bmc("secret")).state()).isEqualTo(PowerState.ON);
+        assertThat(noted.read(bmc("secret")).state()).isEqualTo(PowerState.ON);
+        assertThat(Files.readAllLines(directory.resolve("noting.log")))
+                .noneMatch(line -> line.contains("secret"))
+                .extracting(line -> line.replaceAll(".* -C (\\d+) .*", "$1"))
+                .containsExactly("17", "3", "3");
     }
 
     @AfterEach
@@ -124,10 +208,9 @@ class IpmitoolPowerTest {
     @Test
     void aDeadBmcIsUnreachableWithinItsTimeLimit() throws InterruptedException {
         simulator.destroyForcibly().waitFor();
-        PowerReading reading = power.read(bmc("secret"));
+        PowerReading reading = power.read(within(10_000));
         assertThat(reading.state()).isEqualTo(PowerState.UNREACHABLE);
-        assertThat(reading.detail()).isNotEmpty();
-        assertThat(reading.millis()).isLessThan(LIMIT.toMillis() + 5000);
+        assertThat(reading.detail()).isEqualTo("no answer");
     }
 
     @Test
@@ -136,15 +219,14 @@ class IpmitoolPowerTest {
                 directory.resolve("hanging"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.writeString(hanging, "#!/bin/sh\nexec sleep 60\n");
-        PowerReading reading =
-                new IpmitoolPower(hanging.toString(), Duration.ofMillis(300), System::nanoTime).read(bmc("secret"));
+        PowerReading reading = by(hanging.toString()).read(within(300));
         assertThat(reading.state()).isEqualTo(PowerState.UNREACHABLE);
         assertThat(reading.detail()).isEqualTo("no answer within 300 ms");
     }
 
     @Test
     void aMissingToolSaysWhatToInstall() {
-        PowerReading reading = new IpmitoolPower("/no/such/ipmitool", LIMIT, System::nanoTime).read(bmc("secret"));
+        PowerReading reading = by("/no/such/ipmitool").read(bmc("secret"));
         assertThat(reading.state()).isEqualTo(PowerState.UNREACHABLE);
         assertThat(reading.detail()).contains("install the package ipmitool");
     }

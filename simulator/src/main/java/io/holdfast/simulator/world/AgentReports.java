@@ -82,7 +82,9 @@ final class AgentReports {
                     List.of(),
                     overdue && !agent.host.oldAgent && storage.noCarrier(agent.host.index),
                     legs(storage, lease, now),
-                    agent.grants.readAfter(agent.readBegan[storage.index])));
+                    agent.grants.readAfter(agent.readBegan[storage.index]),
+                    null,
+                    0));
         }
         return result;
     }

@@ -38,6 +38,9 @@ final class HostVerdicts {
      */
     private static final long HEARD_NANOS = 1_000_000_000L;
 
+    /** A few late reports give a verdict, but they shall cost no guest. */
+    private static final long STOPS_AFTER_NANOS = 2_500_000_000L;
+
     private HostVerdicts() {}
 
     static void judge(StepDraft turn, HostId host, LeaseView leases) {
@@ -183,7 +186,7 @@ final class HostVerdicts {
 
     /** Rows (fault, ok, …): what is to leave is stopped through the mailbox. */
     private static void affectPartitioned(StepDraft turn, HostId host, LeaseView leases) {
-        if (turn.haPaused()) {
+        if (turn.haPaused() || !turn.health(host).silentLong(turn.nanos(), STOPS_AFTER_NANOS)) {
             return;
         }
         boolean leaving = false;

@@ -45,7 +45,6 @@ public final class SuspectProbing {
     /** A wrong password is not tried often: BMCs lock users out. */
     private static final long POWER_AGAIN_PASSWORD_NANOS = 30_000_000_000L;
 
-    private static final long POWER_ANSWER_LOST_NANOS = 5_000_000_000L;
     private static final long EARLY_NANOS = 30_000_000_000L;
 
     private SuspectProbing() {}
@@ -170,7 +169,7 @@ public final class SuspectProbing {
             return;
         }
         PowerLadder power = suspicion.power();
-        boolean pending = power.asked() != null && turn.nanos() - power.askedNanos() < POWER_ANSWER_LOST_NANOS;
+        boolean pending = power.asked() != null && turn.nanos() - power.askedNanos() < bmc.answerLostNanos();
         if (pending || turn.nanos() - power.answeredNanos() < pause(turn, host, suspicion)) {
             return;
         }

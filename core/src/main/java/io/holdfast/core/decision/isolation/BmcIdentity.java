@@ -1,12 +1,15 @@
 package io.holdfast.core.decision.isolation;
 
 import io.holdfast.core.Event;
+import io.holdfast.core.Now;
+import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.text.Message;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -54,6 +57,22 @@ public final class BmcIdentity {
                 .filter(facts -> spellings.contains(facts.machine().replace("-", "")))
                 .map(HostFacts::host)
                 .toList();
+    }
+
+    /**
+     * This GUID is that of this host and of no other. Boards of one make may all tell the same, also in another
+     * cluster.
+     */
+    public static boolean onlyOf(Collection<State> clusters, Now now, HostId host, String guid) {
+        return clusters.stream()
+                .flatMap(each -> owners(new StepDraft(each, now), guid).stream())
+                .toList()
+                .equals(List.of(host));
+    }
+
+    /** The BMC of this host has spoken of another machine. */
+    public static boolean distrusted(State state, Now now, HostId host) {
+        return SignsOfLife.distrusted(new StepDraft(state, now), host);
     }
 
     private static String inOrder(String digits, int[] order) {

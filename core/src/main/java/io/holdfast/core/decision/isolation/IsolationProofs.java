@@ -15,13 +15,16 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
+import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.isolation.ProofAttempt;
+import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.settings.LeaseProfile;
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * cover <b>every</b> writable disk of a VM wins.
  */
 public final class IsolationProofs {
+    private static final long HAND_OVER_WAIT_MILLIS = 120_000;
+
     private IsolationProofs() {}
 
     /**
@@ -60,11 +65,24 @@ public final class IsolationProofs {
         }
     }
 
+    /** For the failovers of hosts that are not suspect. */
+    public static void seekOnReportingHosts(StepDraft turn) {
+        for (var failover : turn.failovers.values()) {
+            for (HostId host : failover.hosts()) {
+                if (!turn.suspects.contains(host)
+                        && !turn.liveOn(host).isEmpty()
+                        && turn.hosts().containsKey(host)) {
+                    seekForIsolating(turn, host);
+                }
+            }
+        }
+    }
+
     /**
      * A host that reports, but has lost a datastore: its own word for each end is the usual proof; a process that
      * cannot die is ended by its watchdog, and then by the expired lease.
      */
-    public static void seekForIsolating(StepDraft turn, HostId host) {
+    private static void seekForIsolating(StepDraft turn, HostId host) {
         LeaseView leases = null;
         for (VmId vm : turn.liveOn(host)) {
             var recovery = turn.recoveries.get(vm);
@@ -117,7 +135,7 @@ public final class IsolationProofs {
     private static List<Proof> forRun(StepDraft turn, Placement placement, LeaseView leases, LeaseView runs) {
         Proof ended = endedBySlot(turn, placement, runs);
         if (ended != null) {
-            return List.of(ended);
+            return awaitsHandOver(turn, placement, leases) ? List.of() : List.of(ended);
         }
         Vm vm = turn.vms().get(placement.vm());
         if (vm == null) {
@@ -174,7 +192,8 @@ public final class IsolationProofs {
 
     /**
      * A run that is listed under a later generation is parked. It can never write again unless its placement gets that
-     * generation. Waking is better than restarting, so this counts only when the leader can't reach the host.
+     * generation. Waking is better than restarting, so this counts only when the leader can't reach the host. When it
+     * reaches hardly any, the fault is its own, and it waits longer.
      */
     private static boolean parkedOutOfReach(StepDraft turn, Placement placement) {
         HostId host = placement.host();
@@ -186,9 +205,24 @@ public final class IsolationProofs {
                 && Grants.parks(turn, host)
                 && !turn.haPaused()
                 && turn.now.millisSince(suspicion.sinceNanos())
-                        >= turn.settings().storageWaitMillis()
+                        >= (suspicion.verdict() == Verdict.MANAGER_SIDE ? ClusterSettings.MOST_STORAGE_WAITS : 1L)
+                                * turn.settings().storageWaitMillis()
                 && !Homecoming.awaits(turn, host)
                 && RestartPlanning.anotherHostTakes(turn, vm, host);
+    }
+
+    /**
+     * The keeper has told of the end of a live move's source. Only the agent knows whether that was a hand-over, and
+     * without its word the guest at the target loses its memory. So an agent that hangs is waited for.
+     */
+    private static boolean awaitsHandOver(StepDraft turn, Placement source, LeaseView leases) {
+        return turn.moves().get(source.vm()) instanceof Move move
+                && move.stage() == Move.Stage.MIGRATING
+                && !source.host().equals(move.target())
+                && turn.health(source.host()).suspicion() instanceof Suspicion suspicion
+                && suspicion.verdict() == Verdict.AGENT_DOWN
+                && turn.now.millisSince(suspicion.sinceNanos()) < HAND_OVER_WAIT_MILLIS
+                && !leases.stale(LeaseInForce.of(turn, source.host()).lossMillis());
     }
 
     /** Such an end is no failure: the guest waits at the target of its live move. */
@@ -251,9 +285,12 @@ public final class IsolationProofs {
     /** The host's watchdog was armed in its last report, and resets it within W. */
     public static boolean watchdogCounts(StepDraft turn, HostId host) {
         HostFacts facts = turn.facts().get(host);
+        Qualification measured = LeaseInForce.measured(turn, host);
         return facts != null
                 && facts.watchdogArmed()
-                && facts.watchdogTimeoutMillis() <= LeaseInForce.of(turn, host).watchdogMillis();
+                && measured.watchdogResetMillis() != Qualification.NEVER
+                && measured.realWatchdogMillis(facts.watchdogTimeoutMillis())
+                        <= LeaseInForce.of(turn, host).watchdogMillis();
     }
 
     /**

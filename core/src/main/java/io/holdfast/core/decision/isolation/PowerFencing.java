@@ -75,8 +75,10 @@ public final class PowerFencing {
     private static boolean powerOffDue(StepDraft turn, HostId host, Suspicion suspicion) {
         PowerLadder power = suspicion.power();
         boolean saysOn = power.last() == PowerState.ON && power.answeredNanos() > suspicion.sinceNanos();
-        boolean sentLately = power.offSentNanos() != 0 && turn.nanos() - power.offSentNanos() < AGAIN_NANOS;
-        return turn.host(host).bmc() != null && saysOn && !sentLately && !SignsOfLife.distrusted(turn, host);
+        Bmc bmc = turn.host(host).bmc();
+        long again = bmc != null && power.offCommand() != null ? bmc.answerLostNanos() : AGAIN_NANOS;
+        boolean sentLately = power.offSentNanos() != 0 && turn.nanos() - power.offSentNanos() < again;
+        return bmc != null && saysOn && !sentLately && !SignsOfLife.distrusted(turn, host);
     }
 
     private static void powerOff(StepDraft turn, HostId host, Suspicion suspicion) {

@@ -53,6 +53,7 @@ final class MigrationReasons {
         wants.lostNetworks();
         wants.brokenRules();
         wants.degraded();
+        wants.failingHardware();
         wants.returns();
         wants.failbacks();
         return wants.result;
@@ -196,6 +197,24 @@ final class MigrationReasons {
                             && health.degradedFor(vm, turn.nanos(), EVACUATES_AFTER_NANOS)
                             && soundHostFor(vm)
                             && vm.nics().stream().noneMatch(nic -> switchHasFailed(nic.network()))) {
+                        want(id, Move.Why.DEGRADED, null);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Where the cluster says so, a host with failing parts is emptied. Heat in the whole room moves nobody. */
+    private void failingHardware() {
+        if (turn.settings().hardwareAction() != DegradedAction.EVACUATE) {
+            return;
+        }
+        for (HostId host : HostCapacity.failing(turn)) {
+            boolean lasts = HostCapacity.hardwareFaults(turn, host).stream()
+                    .anyMatch(alarm -> turn.wall() - alarm.sinceWallMillis() >= EVACUATES_AFTER_NANOS / 1_000_000);
+            if (lasts && turn.health(host).reporting()) {
+                for (VmId id : turn.liveOn(host)) {
+                    if (turn.vms().get(id) instanceof Vm vm && soundHostFor(vm)) {
                         want(id, Move.Why.DEGRADED, null);
                     }
                 }

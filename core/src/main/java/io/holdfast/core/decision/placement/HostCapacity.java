@@ -1,5 +1,6 @@
 package io.holdfast.core.decision.placement;
 
+import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
@@ -21,7 +22,9 @@ import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.PlanHost;
 import io.holdfast.core.placement.PlanVm;
 import io.holdfast.core.recovery.Waiting;
+import io.holdfast.core.text.Message;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +52,39 @@ public final class HostCapacity {
         if (!report.libvirtConnected() || !report.inventoryComplete()) {
             return "INCOMPLETE";
         }
-        return null;
+        return Emulation.barred(turn, host.id()) ? "EMULATES" : null;
     }
 
     /**
-     * A host to which VMs may go that run well elsewhere. One that has flapped is the last choice: it takes only those
-     * that have no other place.
+     * A host to which VMs may go that run well elsewhere. One that has flapped, or whose hardware fails, is the last
+     * choice: it takes only those that have no other place.
      */
     public static boolean welcomes(StepDraft turn, Host host) {
-        return whyNotEligible(turn, host) == null && turn.health(host.id()).holdUntilNanos() == 0;
+        return whyNotEligible(turn, host) == null
+                && turn.health(host.id()).holdUntilNanos() == 0
+                && hardwareFaults(turn, host.id()).isEmpty();
+    }
+
+    /** The alarms about failing parts of this host. */
+    public static Collection<Alarm> hardwareFaults(StepDraft turn, HostId host) {
+        if (turn.alarms().isEmpty()) {
+            return List.of();
+        }
+        String first = Message.ALARM_HARDWARE.name() + "/" + host.value() + "/";
+        return turn.alarms().subMap(first, first + Character.MAX_VALUE).values();
+    }
+
+    /** The hosts with failing parts. */
+    public static List<HostId> failing(StepDraft turn) {
+        if (turn.alarms().isEmpty()) {
+            return List.of();
+        }
+        String first = Message.ALARM_HARDWARE.name() + "/";
+        return turn.alarms().subMap(first, first + Character.MAX_VALUE).values().stream()
+                .map(alarm ->
+                        new HostId(alarm.subject().substring(0, alarm.subject().lastIndexOf('/'))))
+                .distinct()
+                .toList();
     }
 
     /** Hosts that have flapped, for each of these VMs: the last choice, not a forbidden one. */
@@ -126,9 +153,12 @@ public final class HostCapacity {
         return turn.health(host.id()).memoryForVms(host, facts, turn.settings().hostMemory());
     }
 
-    /** Memory that a VM takes of its host. */
+    /** Memory that a VM takes of its host. Huge pages are never shared, so they count against an overcommit in full. */
     public static long demand(StepDraft turn, Vm vm) {
-        return turn.settings().hostMemory().demand(vm);
+        long bytes = turn.settings().hostMemory().demand(vm);
+        return vm.hardware().tuning().hugePages()
+                ? (long) (bytes * Math.max(1, turn.settings().memoryOvercommit()))
+                : bytes;
     }
 
     /**
@@ -178,15 +208,23 @@ public final class HostCapacity {
     }
 
     /**
-     * For each of these VMs, the hosts whose agents would ignore its machine version and its slots. They are the last
-     * choice: other addresses are better than no guest.
+     * For each of these VMs, the hosts whose agents would ignore its machine version and its slots, or its tuning and
+     * its limits. They are the last choice: other addresses are better than no guest.
      */
     public static Map<VmId, List<HostId>> changeHardware(StepDraft turn, List<PlanVm> vms) {
         List<HostId> hosts = MachineVersions.unaware(turn.health.values());
+        List<HostId> untuned = turn.health.values().stream()
+                .filter(host -> host.hello() instanceof Hello hello && !hello.knowsTuning())
+                .map(HostHealth::host)
+                .toList();
         Map<VmId, List<HostId>> result = new HashMap<>();
-        for (PlanVm planned : hosts.isEmpty() ? List.<PlanVm>of() : vms) {
+        for (PlanVm planned : hosts.isEmpty() && untuned.isEmpty() ? List.<PlanVm>of() : vms) {
             Vm vm = turn.vms().get(planned.id());
-            if (vm != null && !vm.hardware().machineVersion().isEmpty()) {
+            if (vm != null && !untuned.isEmpty() && vm.tuned()) {
+                result.put(vm.id(), untuned);
+            } else if (vm != null
+                    && !hosts.isEmpty()
+                    && !vm.hardware().machineVersion().isEmpty()) {
                 result.put(vm.id(), hosts);
             }
         }

@@ -5,7 +5,9 @@ import io.holdfast.core.health.FormerLease;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
 import java.util.List;
@@ -21,6 +23,9 @@ public final class LeaseInForce {
     /** A watchdog that can't keep W lengthens E for its host, up to this time. Intel's can't keep 3 s. */
     private static final int SLOWEST_WATCHDOG_MILLIS = 12_000;
 
+    /** One that was measured to be later than it says lengthens E up to this time. */
+    private static final int SLOWEST_MEASURED_MILLIS = 120_000;
+
     private LeaseInForce() {}
 
     /** The times by which every decision about this host must count. */
@@ -31,9 +36,25 @@ public final class LeaseInForce {
                 ? turn.settings().lease()
                 : former.profile().orLonger(turn.settings().lease());
         int watchdog = facts == null ? 0 : facts.watchdogTimeoutMillis();
-        return watchdog > lease.watchdogMillis() && watchdog <= SLOWEST_WATCHDOG_MILLIS
-                ? lease.withWatchdog(watchdog)
+        if (watchdog > Math.max(lease.watchdogMillis(), SLOWEST_WATCHDOG_MILLIS)) {
+            return lease;
+        }
+        long real = measured(turn, host).realWatchdogMillis(watchdog);
+        return real > lease.watchdogMillis() && real <= SLOWEST_MEASURED_MILLIS
+                ? lease.withWatchdog((int) real)
                 : lease;
+    }
+
+    /** What was measured of the machine that is this host now. */
+    public static Qualification measured(StepDraft turn, HostId id) {
+        Host host = turn.hosts().get(id);
+        HostFacts facts = turn.facts().get(id);
+        // While a replacement is awaited the machine is unknown, and the former one may still run.
+        boolean same = host != null
+                && facts != null
+                && (facts.machine().isEmpty()
+                        || facts.machine().equals(host.qualification().machine()));
+        return same && host != null ? host.qualification() : Qualification.NONE;
     }
 
     /** The cluster is about to get this profile. */

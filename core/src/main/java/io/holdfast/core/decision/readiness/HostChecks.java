@@ -3,12 +3,16 @@ package io.holdfast.core.decision.readiness;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseLegs;
+import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.NfsMount;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.UplinkStatus;
@@ -17,6 +21,7 @@ import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.placement.Plan;
 import io.holdfast.core.placement.PlanHost;
 import io.holdfast.core.readiness.Check;
@@ -26,6 +31,7 @@ import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +54,7 @@ final class HostChecks {
     private final ManagerFacts facts;
     private final Host host;
     private final FailureAhead failure;
+    private final Qualification measured;
     private final List<Check> lines = new ArrayList<>();
 
     HostChecks(StepDraft turn, ManagerFacts facts, Host host, FailureAhead failure) {
@@ -55,17 +62,26 @@ final class HostChecks {
         this.facts = facts;
         this.host = host;
         this.failure = failure;
+        this.measured = LeaseInForce.measured(turn, host.id());
     }
 
     List<Check> all() {
         HostHealth health = turn.health(host.id());
         Report report = health.reporting() ? health.report() : null;
         agent(health);
+        HostCapacity.hardwareFaults(turn, host.id())
+                .forEach(alarm -> add(
+                        Topic.HARDWARE,
+                        Mark.WARNING,
+                        Finding.HARDWARE_FAILS,
+                        alarm.arguments().get(1)));
         bmc(report != null);
         if (report != null) {
             watchdog(report.watchdog());
             leases();
+            report.leases().forEach(this::storage);
             uplinks(report.uplinks());
+            moveNetwork(health);
         }
         room();
         if (report != null) {
@@ -79,7 +95,7 @@ final class HostChecks {
             clock();
             version(health.hello());
             if (health.hello() != null && health.hello().accelerator().equals("tcg")) {
-                add(Topic.CPU, Mark.WARNING, Finding.HOST_EMULATES);
+                add(Topic.CPU, Emulation.barred(turn, host.id()) ? Mark.PROBLEM : Mark.WARNING, Finding.HOST_EMULATES);
             }
         }
         return lines;
@@ -110,6 +126,14 @@ final class HostChecks {
             add(Topic.BMC, Mark.UNKNOWN, Finding.BMC_UNASKED);
         } else if (power.state() == PowerState.ON && SignsOfLife.distrusted(turn, host.id())) {
             add(Topic.BMC, without, Finding.BMC_DISTRUSTED, host.name());
+        } else if (power.state() == PowerState.ON
+                && 2 * measured.bmcAnswerMillis() > host.bmc().timeoutMillis()) {
+            add(
+                    Topic.BMC,
+                    Mark.WARNING,
+                    Finding.BMC_SLOW,
+                    seconds(measured.bmcAnswerMillis()),
+                    seconds(host.bmc().timeoutMillis()));
         } else if (power.state() == PowerState.ON) {
             add(Topic.BMC, Mark.OK, Finding.BMC_ANSWERS, ago(power));
         } else if (power.state() == PowerState.OFF) {
@@ -137,11 +161,15 @@ final class HostChecks {
         int allowed = LeaseInForce.of(turn, host.id()).watchdogMillis();
         // A BMC does not make up for it: that dies with the host's power.
         Mark without = turn.settings().acceptLeaseWithoutWatchdog() ? Mark.WARNING : Mark.PROBLEM;
-        String after = seconds(watchdog.timeoutMillis());
+        String after = seconds(measured.realWatchdogMillis(watchdog.timeoutMillis()));
         if (!watchdog.armed()) {
             add(Topic.WATCHDOG, without, Finding.WATCHDOG_MISSING);
+        } else if (measured.watchdogResetMillis() == Qualification.NEVER) {
+            add(Topic.WATCHDOG, without, Finding.WATCHDOG_NEVER, host.name());
         } else if (!IsolationProofs.watchdogCounts(turn, host.id())) {
             add(Topic.WATCHDOG, without, Finding.WATCHDOG_LATE, after, seconds(allowed));
+        } else if (measured.watchdogResetMillis() > 0 && !watchdog.software()) {
+            add(Topic.WATCHDOG, Mark.OK, Finding.WATCHDOG_MEASURED, seconds(measured.watchdogResetMillis()));
         } else {
             add(Topic.WATCHDOG, Mark.OK, watchdog.software() ? Finding.WATCHDOG_SOFT : Finding.WATCHDOG_ARMED, after);
         }
@@ -195,6 +223,38 @@ final class HostChecks {
             }
         }
         add(Topic.LEASE, Mark.OK, Finding.LEASE_READ);
+    }
+
+    /** Only what is wrong gets a line. */
+    private void storage(LeaseStatus lease) {
+        String name = turn.name(lease.datastore());
+        if (lease.nfs() instanceof NfsMount mount) {
+            if (mount.danger() instanceof String danger) {
+                add(Topic.LEASE, Mark.PROBLEM, Finding.MOUNT_UNSAFE, name, danger);
+            } else if (mount.lockMillis() > LeaseInForce.of(turn, host.id()).expiryMillis()) {
+                add(Topic.LEASE, Mark.WARNING, Finding.MOUNT_LOCKS, name, seconds(mount.lockMillis()));
+            }
+        }
+        int loss = turn.settings().lease().lossMillis();
+        for (Qualification.LeaseWrites writes : measured.leaseWrites()) {
+            // A lease counts from the start of one write to the end of the next. The measurement saw an idle host.
+            if (writes.datastore().equals(lease.datastore()) && 4 * writes.worstMicros() > 1000L * loss) {
+                add(
+                        Topic.LEASE,
+                        Mark.WARNING,
+                        Finding.LEASE_SLOW,
+                        name,
+                        Long.toString(writes.worstMicros() / 1000),
+                        Integer.toString(loss));
+            }
+        }
+    }
+
+    private void moveNetwork(HostHealth health) {
+        MoveSettings moves = turn.settings().moves();
+        if (!moves.network().isEmpty() && MoveWays.address(moves, health) == null) {
+            add(Topic.UPLINKS, Mark.WARNING, Finding.MOVE_NETWORK_MISSING, moves.network());
+        }
     }
 
     /** The worst network is told. A bond counts as many cables as it has members that carry. */

@@ -8,6 +8,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.Now;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.HostHealth;
@@ -20,6 +21,7 @@ import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -33,9 +35,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Stands in for the hosts, BMCs and storage in a {@link WhatIf}. The times here are assumed, not measured. */
+/**
+ * Stands in for the hosts, BMCs and storage in a {@link WhatIf}. The times here are assumed, unless a host has measured
+ * its own.
+ */
 final class PlayedCluster {
     private static final long START_MILLIS = 1000;
     private static final long BMC_MILLIS = 300;
@@ -46,7 +52,9 @@ final class PlayedCluster {
     private final Map<HostId, PlayedHost> hosts = new TreeMap<>();
     private final List<LeaseObservation> slots = new ArrayList<>();
     private final Set<VmId> guestAgents = new HashSet<>();
+    private final Map<HostId, Qualification> measured = new HashMap<>();
     private final Map<VmId, Vm> vms;
+
     private final ManagerFacts facts;
 
     /** Hosts that are silent now stay silent. */
@@ -55,7 +63,9 @@ final class PlayedCluster {
         vms = turn.vms();
         for (HostHealth health : turn.health.values()) {
             Report report = health.report();
+            measured.put(health.host(), LeaseInForce.measured(turn, health.host()));
             if (report != null && health.reporting()) {
+
                 PlayedHost host = new PlayedHost(report, vms, Grants.given(turn, health.host()));
                 hosts.put(health.host(), host);
                 // A start may be younger than the last report.
@@ -82,6 +92,7 @@ final class PlayedCluster {
     }
 
     void suffer(Outage outage) {
+
         hosts.forEach((id, host) -> {
             if (outage.hosts().contains(id)) {
                 host.suffer(outage);
@@ -98,6 +109,7 @@ final class PlayedCluster {
 
     /** The reports after so many more milliseconds. */
     List<Event> reports(Now now, long millis, LeaseProfile lease, long epoch) {
+
         hosts.values().forEach(host -> host.pass(millis, lease));
         slots.replaceAll(slot -> later(slot, millis, lease));
         List<Event> result = new ArrayList<>();
@@ -145,12 +157,38 @@ final class PlayedCluster {
                 stop.graceMillis() == Command.StopVm.NEVER_KILLS
                         ? requireNonNull(vms.get(stop.vm())).ha().shutdownGraceMillis()
                         : stop.force() ? 0 : stop.graceMillis();
-            case Command.MigrateVm move -> requireNonNull(vms.get(move.vm())).memoryBytes() / MOVED_BYTES_PER_MILLI;
+            case Command.MigrateVm move -> requireNonNull(vms.get(move.vm())).memoryBytes() / movedPerMilli(move);
             case Command.ProbePeer probe -> reachable(probe.target()) ? 0 : probe.timeoutMillis();
-            case Command.ToBmc ignored -> power(command.host()) == PowerState.UNREACHABLE ? SILENCE_MILLIS : BMC_MILLIS;
+            case Command.ToBmc ignored ->
+                power(command.host()) == PowerState.UNREACHABLE ? SILENCE_MILLIS : bmcMillis(command);
             case Command.ToAgent ignored -> 0;
+            case Command.LockOut lock ->
+                lock.datastore().reserved() ? measured(lock.host()).preemptMillis() : 0;
             case Command.ToStorage ignored -> 0;
         };
+    }
+
+    private Qualification measured(HostId host) {
+        return measured.getOrDefault(host, Qualification.NONE);
+    }
+
+    private long bmcMillis(Command command) {
+        Qualification its = measured(command.host());
+        int millis = command instanceof Command.PowerOff && its.powerOffMillis() > 0
+                ? its.powerOffMillis()
+                : its.bmcAnswerMillis();
+        return millis > 0 ? millis : BMC_MILLIS;
+    }
+
+    /** The slower of the two hosts sets the pace. */
+    private long movedPerMilli(Command.MigrateVm move) {
+        return LongStream.of(
+                        measured(move.host()).moveBytesPerSecond(),
+                        measured(move.target()).moveBytesPerSecond())
+                .filter(speed -> speed > 0)
+                .map(speed -> Math.ceilDiv(speed, 1000))
+                .min()
+                .orElse(MOVED_BYTES_PER_MILLI);
     }
 
     /** Carries a command out. Returns the answer, or null where none comes. */

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.readiness;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
@@ -180,6 +181,7 @@ final class PlayedHost {
                 last.highestCommit(),
                 last.leaseProfile(),
                 last.sentNanos(),
-                last.serviceMemoryBytes());
+                last.serviceMemoryBytes(),
+                HostHardware.UNKNOWN);
     }
 }

@@ -46,13 +46,14 @@ public final class ReserveCheck {
     /**
      * Why the reserve would not be proven after a person's request. Changes nothing.
      *
-     * @return null if the reserve would be proven, if the request starts no VM, or if the core refuses it anyway
+     * @return null if the reserve would be proven, if the request starts and grows no VM, or if the core refuses it
+     *     anyway
      */
     public static @Nullable Sentence objection(State state, Now now, Request request) {
         StepDraft turn = new StepDraft(state, now);
         if (!turn.settings().reserve().wanted()
                 || Requests.handle(turn, "", request) != null
-                || wanted(turn.vms()) <= wanted(state.vms())) {
+                || (!(request instanceof Request.GrowVm) && wanted(turn.vms()) <= wanted(state.vms()))) {
             return null;
         }
         Reserve reserve = new ReserveProof(Occupancy.of(turn), ReserveProof.MOST_WORK, 1).run();

@@ -192,7 +192,8 @@ public final class WhatIf {
                                         ? settings.brake().windowMillis()
                                         : 0)
                 || (state.leading()
-                        && !state.working.readyNanos().isEmpty()
+                        && !(state.working.readyNanos().isEmpty()
+                                && state.working.inFlightUntil().isEmpty())
                         && !state.recoveries().isEmpty())) {
             if (steps > MOST_STEPS || millis > MOST_MILLIS) {
                 return false;

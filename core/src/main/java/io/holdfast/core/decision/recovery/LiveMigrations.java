@@ -7,6 +7,7 @@ import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.HostHealth;
@@ -77,6 +78,18 @@ public final class LiveMigrations {
         if (UnfinishedDisks.overlay(turn, vm.disks()) != null) {
             return Message.MOVE_READS_BACKUP;
         }
+        return unsteady(turn, placement);
+    }
+
+    /** Why the run of this VM can't be changed now; null: it can. */
+    public static @Nullable Message busy(StepDraft turn, VmId id) {
+        Message obstacle = obstacle(turn, id);
+        return obstacle == Message.MOVE_NOT_LIVE || obstacle == Message.MOVE_READS_BACKUP
+                ? unsteady(turn, Objects.requireNonNull(turn.placements().get(id)))
+                : obstacle;
+    }
+
+    private static @Nullable Message unsteady(StepDraft turn, Placement placement) {
         boolean runs = turn.health(placement.host()).reporting()
                 && state(turn, placement) == VmState.RUNNING
                 && placement.leasesStillHeld(turn.health(placement.host()))
@@ -182,7 +195,7 @@ public final class LiveMigrations {
                             source.run(),
                             placement.run(),
                             placement.host(),
-                            turn.host(placement.host()).managementAddress(),
+                            MoveWays.between(turn, source.host(), placement.host()),
                             source.generations()));
         } else if (move.stage() == Move.Stage.RESUMING) {
             to(

@@ -229,9 +229,12 @@ public final class RestartPlanning {
                 hosts);
     }
 
-    /** Hosts on which something that this VM uses is seen to be degraded, even if that does not count yet. */
+    /**
+     * Hosts with failing hardware, or on which something that this VM uses is seen to be degraded, even if that does
+     * not count yet.
+     */
     public static List<HostId> degradedFor(StepDraft turn, Vm vm) {
-        List<HostId> result = new ArrayList<>();
+        List<HostId> result = new ArrayList<>(HostCapacity.failing(turn));
         for (HostHealth health : turn.health.values()) {
             if (!health.soundFor(vm)) {
                 result.add(health.host());

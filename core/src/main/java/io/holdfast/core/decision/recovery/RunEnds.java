@@ -39,6 +39,9 @@ public final class RunEnds {
         VmId vm = placement.vm();
         turn.stops = turn.stops.minus(RunKey.of(placement));
         WritesInFlight.ended(turn, vm, told);
+        if (told == null) {
+            FileLocks.left(turn, placement);
+        }
         // A guest that obeys the power button looks like one that has shut down of its own accord.
         boolean obeyed = Shutdowns.ended(turn, placement, told) && told == EndCause.GUEST_SHUTDOWN;
         EndCause cause = obeyed ? EndCause.COMMANDED : told;

@@ -85,6 +85,8 @@ final class StartOrder {
         HostId host = Objects.requireNonNull(recovery.plannedHost());
         if (WritesInFlight.possible(turn, recovery.vm())) {
             hold(turn, recovery, new Waiting(Waiting.Reason.WRITES_IN_FLIGHT, List.of()));
+        } else if (FileLocks.hold(turn, recovery.vm())) {
+            hold(turn, recovery, new Waiting(Waiting.Reason.FILE_LOCKS, List.of()));
         } else if (starting.getOrDefault(host, 0) >= turn.settings().startsPerHost()) {
             hold(turn, recovery, new Waiting(Waiting.Reason.BOOT_STORM, List.of()));
         } else if (start(turn, recovery, host)) {

@@ -69,8 +69,14 @@ public final class StorageLoss {
         }
         int renewing = 0;
         int failing = 0;
+        long calmMillis = (turn.nanos() - turn.leases.returnedNanos(lease.datastore())) / MILLI;
         for (HostHealth other : turn.health.values()) {
             LeaseStatus its = other.reporting() ? other.lease(lease.datastore()) : null;
+            if (its != null && !other.host().equals(host) && its.legs().sincePauseMillis() > 0) {
+                // A short pause may fall between two reports.
+                calmMillis =
+                        Math.min(calmMillis, its.legs().sincePauseMillis() + turn.now.millisSince(other.heardNanos()));
+            }
             if (its != null && fresh(turn, its) && !its.noCarrier()) {
                 renewing++;
             } else if (its != null) {
@@ -82,7 +88,6 @@ public final class StorageLoss {
                 ? lease.ageMillis()
                 : turn.now.millisSince(
                         turn.leases.neverHeld().getOrDefault(HostCapacity.key(host, lease.datastore()), turn.nanos()));
-        long calmMillis = (turn.nanos() - turn.leases.returnedNanos(lease.datastore())) / MILLI;
         long waitMillis = turn.settings().storageWaitMillis();
         if (renewing >= failing && cutOff(lease, calmMillis) && anotherWentOn(turn, lease)) {
             leave(turn, host, lease.datastore(), Message.SEEN_NO_CARRIER);

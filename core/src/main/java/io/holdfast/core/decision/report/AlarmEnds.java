@@ -68,10 +68,18 @@ public final class AlarmEnds {
                                 (report, part) ->
                                         report.vms().stream().noneMatch(run -> run.state() == VmState.PARKED));
             case ALARM_GUEST_PAUSED -> !PausedGuests.lasts(turn, new VmId(alarm.subject()));
+            case ALARM_NO_HUGE_PAGES -> !MissingHugePages.lasts(turn, new VmId(alarm.subject()));
+            case ALARM_NFS_UNSAFE ->
+                reports(
+                        turn,
+                        alarm,
+                        (report, datastore) -> lease(report, datastore).allMatch(UnsafeMounts::safe));
+            case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));
             case ALARM_VM_LEFT_OUT -> leftOutEnded(turn, alarm);
             case ALARM_STOP_STUCK -> !StuckStops.lasts(turn, new VmId(alarm.subject()));
-            case ALARM_RAN_TWICE, ALARM_FORGED_RECORD -> turn.wall() - alarm.sinceWallMillis() > DAY_MILLIS;
+            case ALARM_RAN_TWICE, ALARM_FORGED_RECORD, ALARM_MOVE_NETWORK ->
+                turn.wall() - alarm.sinceWallMillis() > DAY_MILLIS;
             default -> false;
         };
     }

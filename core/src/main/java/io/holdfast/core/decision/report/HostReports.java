@@ -9,6 +9,7 @@ import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.placement.DatastoreSpace;
+import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.DiskWork;
@@ -124,6 +125,9 @@ public final class HostReports {
                 before == null ? 0 : before.slotKey(),
                 known != null && known.granted(),
                 known != null && known.graced()));
+        if (before == null || !before.accelerator().equals(hello.accelerator())) {
+            Emulation.review(turn);
+        }
         if (report != null) {
             // Not at the Hello: the first report may show that the database is an old one, and that the VMs live
             // elsewhere.
@@ -223,6 +227,9 @@ public final class HostReports {
         StorageLoss.reported(turn, host, fresh ? null : last, report);
         HostPlanes.uplinks(turn, host, report);
         Degradations.reported(turn, host, report);
+        FailingHardware.reported(turn, host, report);
+        UnsafeMounts.reported(turn, host, report);
+        SanMetadata.reported(turn, report);
         if (fresh || FailoverStory.openFor(turn, host) != null) {
             keepSurvivors(turn, host, report);
         }
@@ -300,6 +307,9 @@ public final class HostReports {
 
     /** The answer to a command. */
     public static void result(StepDraft turn, Event.CommandResult event) {
+        if (!turn.leading || HostIdentity.spokenByAnother(turn, event.host())) {
+            return;
+        }
         for (VmId vm : turn.liveOn(event.host())) {
             Recovery recovery = turn.recoveries.get(vm);
             if (recovery != null && event.operation().equals(recovery.operation())) {

@@ -12,11 +12,14 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.movement.HostMaintenance;
+import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
+import io.holdfast.core.decision.report.FailingHardware;
 import io.holdfast.core.decision.report.HostIdentity;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
@@ -25,6 +28,7 @@ import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
@@ -57,7 +61,7 @@ final class HostRequests {
         if (rejected == null) {
 
             turn.put(turn.cluster().withNextLeaseSlot(slot + 1));
-            turn.put(host.withLeaseSlot(slot));
+            turn.put(host.withLeaseSlot(slot).withQualification(Qualification.NONE));
             turn.put(HostHealth.unknown(host.id(), turn.nanos()));
         }
         return rejected;
@@ -86,7 +90,9 @@ final class HostRequests {
         if (before == null) {
             return Rejected.unknown(host.id());
         }
-        Host changed = SwitchRequests.keepPortGroups(turn, before, host).withLeaseSlot(before.leaseSlot());
+        Host changed = SwitchRequests.keepPortGroups(turn, before, host)
+                .withLeaseSlot(before.leaseSlot())
+                .withQualification(before.qualification());
         Rejected rejected = Rejected.first(Validation.host(turn, host), InUse.host(turn, before, changed));
         if (rejected != null) {
             return rejected;
@@ -135,6 +141,7 @@ final class HostRequests {
                 turn.clear(alarm.message(), alarm.subject());
             }
         }
+        Emulation.review(turn);
         return null;
     }
 
@@ -143,12 +150,25 @@ final class HostRequests {
         if (host == null) {
             return Rejected.unknown(set.host());
         }
-        Rejected rejected = Validation.bmc(turn, host, set.bmc());
+        Rejected rejected = BmcValidation.check(turn, host, set.bmc());
         if (rejected == null) {
             turn.put(host.withBmc(set.bmc()));
             trustBmcAgain(turn, host.id());
         }
         return rejected;
+    }
+
+    static @Nullable Rejected qualify(StepDraft turn, Request.QualifyHost qualify) {
+        Host host = turn.hosts().get(qualify.host());
+        if (host == null) {
+            return Rejected.unknown(qualify.host());
+        }
+        HostFacts facts = turn.facts().get(host.id());
+        if (facts == null || !facts.machine().equals(qualify.measured().machine())) {
+            return reject(Rejected.Code.CONFLICT, "machine", Refusal.REJECT_OTHER_MACHINE, host.name());
+        }
+        turn.put(host.withQualification(qualify.measured().over(host.qualification())));
+        return null;
     }
 
     private static void trustBmcAgain(StepDraft turn, HostId host) {
@@ -159,6 +179,7 @@ final class HostRequests {
                 Message.ALARM_POWER_OFF_HIT)) {
             turn.clear(alarm, host.value());
         }
+        FailingHardware.forget(turn, host);
     }
 
     static @Nullable Rejected setAdmin(StepDraft turn, HostId id, AdminState admin) {

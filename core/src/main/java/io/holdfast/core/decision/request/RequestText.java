@@ -1,16 +1,24 @@
 package io.holdfast.core.decision.request;
 
+import io.holdfast.core.About;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Phrase;
+import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.SnapshotId;
 
 /**
  * What an operator has done, for the timeline.
  *
  * @param subject name of what it was done to
  */
-record RequestText(Phrase what, String subject) {
+record RequestText(Phrase what, String subject, About about) {
+    private RequestText(Phrase what, String subject) {
+        this(what, subject, About.CLUSTER);
+    }
+
     /** Its subject has a name only before it is carried out. */
     static boolean removes(Request request) {
         return request instanceof Request.RemoveHost
@@ -34,17 +42,17 @@ record RequestText(Phrase what, String subject) {
             case Request.SwitchApplied applied ->
                 new RequestText(Phrase.DID_APPLY_SWITCH, applied.name() + " (" + turn.name(applied.host()) + ")");
             case Request.SwitchFailed failed -> new RequestText(Phrase.DID_STOP_SWITCH, failed.name());
-            case Request.AddHost add ->
-                new RequestText(Phrase.DID_ADD_HOST, add.host().name());
+            case Request.AddHost add -> of(turn, Phrase.DID_ADD_HOST, add.host().id());
             case Request.ChangeHost change ->
-                new RequestText(Phrase.DID_CHANGE_HOST, change.host().name());
-            case Request.RemoveHost remove -> new RequestText(Phrase.DID_REMOVE_HOST, turn.name(remove.host()));
-            case Request.SetBmc set -> new RequestText(Phrase.DID_SET_BMC, turn.name(set.host()));
-            case Request.SetAdminState set -> new RequestText(admin(set), turn.name(set.host()));
+                of(turn, Phrase.DID_CHANGE_HOST, change.host().id());
+            case Request.RemoveHost remove -> of(turn, Phrase.DID_REMOVE_HOST, remove.host());
+            case Request.SetBmc set -> of(turn, Phrase.DID_SET_BMC, set.host());
+            case Request.QualifyHost measured -> of(turn, Phrase.DID_QUALIFY_HOST, measured.host());
+            case Request.GrowVm grow -> of(turn, Phrase.DID_CHANGE_VM, grow.vm());
+            case Request.GrowthRefused refused -> of(turn, Phrase.DID_CHANGE_VM, refused.vm());
+            case Request.SetAdminState set -> of(turn, admin(set), set.host());
             case Request.ShutDownHost down ->
-                new RequestText(
-                        down.reboot() ? Phrase.DID_ANNOUNCE_REBOOT : Phrase.DID_ANNOUNCE_SHUTDOWN,
-                        turn.name(down.host()));
+                of(turn, down.reboot() ? Phrase.DID_ANNOUNCE_REBOOT : Phrase.DID_ANNOUNCE_SHUTDOWN, down.host());
             case Request.ShutDownCluster down -> new RequestText(Phrase.DID_SHUT_DOWN_CLUSTER, down.clusterNameAgain());
             case Request.StartCluster ignored ->
                 new RequestText(Phrase.DID_START_CLUSTER, turn.cluster().name());
@@ -53,7 +61,7 @@ record RequestText(Phrase what, String subject) {
             case Request.ImportVolumes found ->
                 new RequestText(Phrase.DID_IMPORT_VOLUMES, turn.name(found.datastore()));
             case Request.ImportVm found ->
-                new RequestText(Phrase.DID_IMPORT_VM, found.machine().vm().name());
+                of(turn, Phrase.DID_IMPORT_VM, found.machine().vm().id());
             case Request.ChangeDatastore change ->
                 new RequestText(Phrase.DID_CHANGE_DATASTORE, change.datastore().name());
             case Request.RemoveDatastore remove ->
@@ -74,70 +82,75 @@ record RequestText(Phrase what, String subject) {
                 new RequestText(Phrase.DID_DELETE_VOLUME, VolumeRequests.name(turn, delete.volume()));
             case Request.ForgetVolume forget ->
                 new RequestText(Phrase.DID_FORGET_VOLUME, VolumeRequests.name(turn, forget.volume()));
-            case Request.AddSnapshot add ->
-                new RequestText(Phrase.DID_ADD_SNAPSHOT, SnapshotRequests.name(turn, add.id()));
-            case Request.DescribeSnapshot words ->
-                new RequestText(Phrase.DID_DESCRIBE_SNAPSHOT, SnapshotRequests.name(turn, words.snapshot()));
-            case Request.FinishSnapshot finish ->
-                new RequestText(Phrase.DID_FINISH_SNAPSHOT, SnapshotRequests.name(turn, finish.snapshot()));
-            case Request.SnapshotBrokeOff broken ->
-                new RequestText(Phrase.DID_BREAK_SNAPSHOT, SnapshotRequests.name(turn, broken.snapshot()));
-            case Request.DeleteSnapshot delete ->
-                new RequestText(Phrase.DID_DELETE_SNAPSHOT, SnapshotRequests.name(turn, delete.snapshot()));
-            case Request.ForgetSnapshot forget ->
-                new RequestText(Phrase.DID_FORGET_SNAPSHOT, SnapshotRequests.name(turn, forget.snapshot()));
-            case Request.ForgetLeftover forget ->
-                new RequestText(Phrase.DID_FORGET_SNAPSHOT, SnapshotRequests.name(turn, forget.snapshot()));
-            case Request.RevertToSnapshot revert ->
-                new RequestText(Phrase.DID_REVERT, SnapshotRequests.name(turn, revert.snapshot()));
-            case Request.GiveUpRevert giveUp ->
-                new RequestText(Phrase.DID_GIVE_UP_REVERT, SnapshotRequests.name(turn, giveUp.snapshot()));
+            case Request.AddSnapshot add -> of(turn, Phrase.DID_ADD_SNAPSHOT, add.id());
+            case Request.DescribeSnapshot words -> of(turn, Phrase.DID_DESCRIBE_SNAPSHOT, words.snapshot());
+            case Request.FinishSnapshot finish -> of(turn, Phrase.DID_FINISH_SNAPSHOT, finish.snapshot());
+            case Request.SnapshotBrokeOff broken -> of(turn, Phrase.DID_BREAK_SNAPSHOT, broken.snapshot());
+            case Request.DeleteSnapshot delete -> of(turn, Phrase.DID_DELETE_SNAPSHOT, delete.snapshot());
+            case Request.ForgetSnapshot forget -> of(turn, Phrase.DID_FORGET_SNAPSHOT, forget.snapshot());
+            case Request.ForgetLeftover forget -> of(turn, Phrase.DID_FORGET_SNAPSHOT, forget.snapshot());
+            case Request.RevertToSnapshot revert -> of(turn, Phrase.DID_REVERT, revert.snapshot());
+            case Request.GiveUpRevert giveUp -> of(turn, Phrase.DID_GIVE_UP_REVERT, giveUp.snapshot());
             case Request.PutSnapshotPlan put ->
-                new RequestText(Phrase.DID_PLAN_SNAPSHOTS, turn.name(put.plan().vm()));
-            case Request.RemoveSnapshotPlan remove ->
-                new RequestText(Phrase.DID_UNPLAN_SNAPSHOTS, turn.name(remove.vm()));
-            case Request.SnapshotPlanFailed failed ->
-                new RequestText(Phrase.DID_CHECK_SNAPSHOTS, turn.name(failed.vm()));
-            case Request.AddVm add ->
-                new RequestText(Phrase.DID_ADD_VM, add.vm().name());
+                of(turn, Phrase.DID_PLAN_SNAPSHOTS, put.plan().vm());
+            case Request.RemoveSnapshotPlan remove -> of(turn, Phrase.DID_UNPLAN_SNAPSHOTS, remove.vm());
+            case Request.SnapshotPlanFailed failed -> of(turn, Phrase.DID_CHECK_SNAPSHOTS, failed.vm());
+            case Request.AddVm add -> of(turn, Phrase.DID_ADD_VM, add.vm().id());
             case Request.ChangeVm change ->
-                new RequestText(Phrase.DID_CHANGE_VM, change.vm().name());
+                of(turn, Phrase.DID_CHANGE_VM, change.vm().id());
             case Request.PlugDisk plug ->
                 device(turn, plug.vm(), " + ", plug.disk().id());
             case Request.UnplugDisk unplug -> device(turn, unplug.vm(), " − ", unplug.disk());
             case Request.PlugNic plug ->
                 device(turn, plug.vm(), " + ", plug.nic().mac());
             case Request.UnplugNic unplug -> device(turn, unplug.vm(), " − ", unplug.mac());
-            case Request.RemoveVm remove -> new RequestText(Phrase.DID_REMOVE_VM, turn.name(remove.vm()));
-            case Request.StartVm start -> new RequestText(Phrase.DID_START_VM, turn.name(start.vm()));
-            case Request.FollowSchedule follow -> new RequestText(Phrase.DID_FOLLOW_SCHEDULE, turn.name(follow.vm()));
-            case Request.StopVm stop -> new RequestText(Phrase.DID_STOP_VM, turn.name(stop.vm()));
-            case Request.SetRequestedState set -> new RequestText(requested(set), turn.name(set.vm()));
+            case Request.RemoveVm remove -> of(turn, Phrase.DID_REMOVE_VM, remove.vm());
+            case Request.StartVm start -> of(turn, Phrase.DID_START_VM, start.vm());
+            case Request.FollowSchedule follow -> of(turn, Phrase.DID_FOLLOW_SCHEDULE, follow.vm());
+            case Request.StopVm stop -> of(turn, Phrase.DID_STOP_VM, stop.vm());
+            case Request.SetRequestedState set -> of(turn, requested(set), set.vm());
             case Request.MoveVm move ->
-                new RequestText(Phrase.DID_MOVE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
+                new RequestText(
+                        Phrase.DID_MOVE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()), About.of(move.vm()));
             case Request.BalanceVm move ->
-                new RequestText(Phrase.DID_BALANCE_VM, turn.name(move.vm()) + " → " + turn.name(move.host()));
-            case Request.DrillVm drill -> new RequestText(Phrase.DID_DRILL, turn.name(drill.vm()));
-            case Request.DrillHost drill -> new RequestText(Phrase.DID_DRILL, turn.name(drill.host()));
+                new RequestText(
+                        Phrase.DID_BALANCE_VM,
+                        turn.name(move.vm()) + " → " + turn.name(move.host()),
+                        About.of(move.vm()));
+            case Request.DrillVm drill -> of(turn, Phrase.DID_DRILL, drill.vm());
+            case Request.DrillHost drill -> of(turn, Phrase.DID_DRILL, drill.host());
             case Request.PutRule put ->
                 new RequestText(Phrase.DID_PUT_RULE, put.rule().id().value());
             case Request.RemoveRule remove ->
                 new RequestText(Phrase.DID_REMOVE_RULE, remove.rule().value());
-            case Request.ConfirmIsolation confirm ->
-                new RequestText(Phrase.DID_CONFIRM_ISOLATION, turn.name(confirm.host()));
+            case Request.ConfirmIsolation confirm -> of(turn, Phrase.DID_CONFIRM_ISOLATION, confirm.host());
             case Request.ReleaseBrake ignored -> new RequestText(Phrase.DID_RELEASE_BRAKE, cluster);
-            case Request.LiftHold lift -> new RequestText(Phrase.DID_LIFT_HOLD, turn.name(lift.host()));
+            case Request.LiftHold lift -> of(turn, Phrase.DID_LIFT_HOLD, lift.host());
             case Request.SetHaMode set -> new RequestText(mode(set), cluster);
-            case Request.ReplaceHost replace -> new RequestText(Phrase.DID_REPLACE_HOST, turn.name(replace.host()));
-            case Request.EnrolHost enrol -> new RequestText(Phrase.DID_ENROL_HOST, turn.name(enrol.host()));
-            case Request.VmCompared compared -> new RequestText(Phrase.DID_COMPARE_VM, turn.name(compared.vm()));
-            case Request.AcceptVm accept -> new RequestText(Phrase.DID_ACCEPT_VM, turn.name(accept.vm()));
+            case Request.ReplaceHost replace -> of(turn, Phrase.DID_REPLACE_HOST, replace.host());
+            case Request.EnrolHost enrol -> of(turn, Phrase.DID_ENROL_HOST, enrol.host());
+            case Request.VmCompared compared -> of(turn, Phrase.DID_COMPARE_VM, compared.vm());
+            case Request.AcceptVm accept -> of(turn, Phrase.DID_ACCEPT_VM, accept.vm());
             case Request.AdoptRuns ignored -> new RequestText(Phrase.DID_ADOPT, cluster);
         };
     }
 
+    private static RequestText of(StepDraft turn, Phrase what, VmId vm) {
+        return new RequestText(what, turn.name(vm), About.of(vm));
+    }
+
+    private static RequestText of(StepDraft turn, Phrase what, HostId host) {
+        return new RequestText(what, turn.name(host), About.of(host));
+    }
+
+    private static RequestText of(StepDraft turn, Phrase what, SnapshotId id) {
+        Snapshot snapshot = turn.snapshots().get(id);
+        return new RequestText(
+                what, SnapshotRequests.name(turn, id), snapshot == null ? About.CLUSTER : About.of(snapshot.vm()));
+    }
+
     private static RequestText device(StepDraft turn, VmId vm, String sign, String device) {
-        return new RequestText(Phrase.DID_CHANGE_VM, turn.name(vm) + sign + device);
+        return new RequestText(Phrase.DID_CHANGE_VM, turn.name(vm) + sign + device, About.of(vm));
     }
 
     private static Phrase admin(Request.SetAdminState set) {

@@ -46,7 +46,7 @@ public final class Requests {
         Rejected rejected = apply(turn, actor, request);
         if (rejected == null) {
             RequestText text = before != null ? before : RequestText.of(turn, request);
-            turn.tell(Message.OPERATOR_DID, About.CLUSTER, actor, text.what().asArgument(), text.subject());
+            turn.tell(Message.OPERATOR_DID, text.about(), actor, text.what().asArgument(), text.subject());
             turn.planDue = true;
         }
         return rejected;
@@ -66,6 +66,9 @@ public final class Requests {
             case Request.ChangeHost change -> HostRequests.change(turn, change.host());
             case Request.RemoveHost remove -> HostRequests.remove(turn, remove.host());
             case Request.SetBmc set -> HostRequests.setBmc(turn, set);
+            case Request.QualifyHost measured -> HostRequests.qualify(turn, measured);
+            case Request.GrowVm grow -> TuningRequests.grow(turn, grow);
+            case Request.GrowthRefused refused -> TuningRequests.refused(turn, refused);
             case Request.SetAdminState set -> HostRequests.setAdmin(turn, set.host(), set.admin());
             case Request.ShutDownHost down -> HostMaintenance.announce(turn, down);
             case Request.ShutDownCluster down -> ClusterShutdown.announce(turn, down.clusterNameAgain());

@@ -4,7 +4,6 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LunRules;
-import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -14,11 +13,13 @@ import io.holdfast.core.inventory.NetworkAddress;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Shutdown;
+import io.holdfast.core.inventory.Subnet;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.policy.Action;
 import io.holdfast.core.policy.PolicyRows;
 import io.holdfast.core.policy.PolicyTable;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.VolumeIdentity;
@@ -74,6 +75,7 @@ public final class Validation {
         }
         return Rejected.first(
                 policy(settings.policy()),
+                moves(settings.moves()),
                 range("reportIntervalMillis", settings.reportIntervalMillis(), 100, 5000),
                 range("missedReports", settings.missedReports(), 3, 100),
                 range("connectGraceMillis", settings.connectGraceMillis(), 5000, 600_000),
@@ -160,7 +162,7 @@ public final class Validation {
                 sameAddress ? null : address(turn, host),
                 range("cpuCores", host.cpuCores(), 0, 4096),
                 range("memoryBytes", host.memoryBytes(), 0, LARGEST_MEMORY_BYTES),
-                sameBmc ? null : bmc(turn, host, host.bmc()),
+                sameBmc ? null : BmcValidation.check(turn, host, host.bmc()),
                 hostReferences(turn, host),
                 SwitchValidation.host(turn, host));
         if (basics != null) {
@@ -220,7 +222,7 @@ public final class Validation {
                         : Rejected.reject(Rejected.Code.INVALID, "location", Refusal.REJECT_TARGET, iscsi.target());
             case Datastore.Location.SharedPath shared ->
                 shared.path().matches("/\\P{Cntrl}{1,1000}")
-                        ? null
+                        ? export(shared.nfs())
                         : Rejected.reject(Rejected.Code.INVALID, "location", Refusal.REJECT_PATH, shared.path());
             case Datastore.Location.San san -> LunRules.malformed(san);
             case Datastore.Location.Ceph ceph ->
@@ -228,24 +230,34 @@ public final class Validation {
         };
     }
 
-    static @Nullable Rejected bmc(StepDraft turn, Host host, @Nullable Bmc bmc) {
-        if (bmc == null) {
+    private static @Nullable Rejected export(Datastore.@Nullable Nfs nfs) {
+        if (nfs == null) {
             return null;
         }
-        String address = bmc.address() + ":" + bmc.port();
-        if (NetworkAddress.canonical(bmc.address()) == null || bmc.port() < 1 || bmc.port() > 65_535) {
-            return Rejected.reject(Rejected.Code.INVALID, "bmc", Refusal.REJECT_BMC_INVALID, address);
+        String server = NetworkAddress.canonical(nfs.server());
+        if (server == null
+                || server.contains(" ")
+                || nfs.server().startsWith("[")
+                || !nfs.export().matches("/\\P{Cntrl}{0,1000}")) {
+            return Rejected.reject(Rejected.Code.INVALID, "location", Refusal.REJECT_NFS, nfs.source());
         }
-        for (Host other : turn.hosts().values()) {
-            Bmc its = other.bmc();
-            if (!other.id().equals(host.id())
-                    && its != null
-                    && NetworkAddress.same(its.address(), bmc.address())
-                    && its.port() == bmc.port()) {
-                return Rejected.reject(Rejected.Code.CONFLICT, "bmc", Refusal.REJECT_BMC_TAKEN, address, other.name());
-            }
-        }
-        return null;
+        return Datastore.Nfs.VERSIONS.contains(nfs.version())
+                ? null
+                : Rejected.reject(Rejected.Code.INVALID, "version", Refusal.REJECT_NFS_VERSION, nfs.version());
+    }
+
+    private static @Nullable Rejected moves(MoveSettings moves) {
+        return Rejected.first(
+                moves.network().isEmpty() || Subnet.of(moves.network()) != null
+                        ? null
+                        : Rejected.reject(
+                                Rejected.Code.INVALID, "moves.network", Refusal.REJECT_MOVE_NETWORK, moves.network()),
+                range("moves.streams", moves.streams(), 1, MoveSettings.MOST_STREAMS),
+                range(
+                        "moves.longestPauseMillis",
+                        moves.longestPauseMillis(),
+                        MoveSettings.SHORTEST_PAUSE_MILLIS,
+                        MoveSettings.LONGEST_PAUSE_MILLIS));
     }
 
     /**
@@ -281,6 +293,7 @@ public final class Validation {
                         Math.max(MOST_NICS, before == null ? 0 : before.nics().size())),
                 policy(vm.ha().policy()),
                 words(vm),
+                TuningRequests.check(vm),
                 DeviceRequests.boots(vm) || awaitsDisk
                         ? null
                         : Rejected.reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_DISK),

@@ -99,7 +99,9 @@ final class VmRequests {
                 Validation.vm(turn, vm, before));
         if (rejected == null) {
             boolean same = sameDevices
-                    && before.hardware().devices().equals(vm.hardware().devices());
+                    && before.hardware().devices().equals(vm.hardware().devices())
+                    && before.hardware().tuning().fast()
+                            == vm.hardware().tuning().fast();
             Vm changed = PowerSchedules.written(turn, live == null ? vm : vm.waitingFor(before))
                     .withSlots((same ? before : Slots.fixed(before).withNics(vm.nics())).slots())
                     .withOwnershipIndex(before.ownershipIndex())

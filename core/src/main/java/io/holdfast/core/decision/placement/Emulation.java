@@ -1,0 +1,30 @@
+package io.holdfast.core.decision.placement;
+
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.text.Message;
+import java.util.List;
+
+/** A host without KVM takes no guest beside hosts that have it: a failover there would only seem to succeed. */
+public final class Emulation {
+    private Emulation() {}
+
+    /** Call it when a host has gone or has told another accelerator, and for a new leader. */
+    public static void review(StepDraft turn) {
+        boolean kvm = turn.facts().values().stream()
+                .anyMatch(facts -> facts.accelerator().equalsIgnoreCase("kvm"));
+        for (HostFacts facts : turn.facts().values()) {
+            if (kvm && facts.accelerator().equalsIgnoreCase("tcg")) {
+                turn.raise(Message.ALARM_NO_KVM, facts.host().value(), List.of(turn.name(facts.host())));
+            } else {
+                turn.clear(Message.ALARM_NO_KVM, facts.host().value());
+            }
+        }
+    }
+
+    /** The alarm stands for the last review, so that no plan looks at all hosts for each one. */
+    public static boolean barred(StepDraft turn, HostId host) {
+        return !turn.alarms().isEmpty() && turn.alarms().containsKey(Message.ALARM_NO_KVM.name() + "/" + host.value());
+    }
+}

@@ -1,0 +1,73 @@
+package io.holdfast.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.decision.readiness.WhatIf;
+import io.holdfast.core.health.NfsMount;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.readiness.Finding;
+import io.holdfast.core.readiness.Outage;
+import io.holdfast.core.readiness.Prediction;
+import io.holdfast.core.recovery.Waiting;
+import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Refusal;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What NFS servers and grown SANs do that a played storage does not. */
+class RealStorageTest {
+    private final World world = new World(3).withVms(3);
+
+    private void mounted(NfsMount mount, int metadataPercent) {
+        world.told = (host, report) -> Told.storage(report, mount, metadataPercent);
+        world.run(1000);
+    }
+
+    @Test
+    void unsafeMountIsAnAlarmAndHarmsNoGuest() {
+        mounted(new NfsMount(NfsMount.Flaw.SOFT, "4.2", 0), 0);
+        assertThat(Told.alarms(world)).hasSize(3).containsOnly(Message.ALARM_NFS_UNSAFE);
+        assertThat(Told.findings(world)).contains(Finding.MOUNT_UNSAFE);
+        mounted(new NfsMount(NfsMount.Flaw.NONE, "3", 0), 0);
+        assertThat(Told.alarms(world)).isEmpty();
+        assertThat(world.firstRunsGoOn()).isTrue();
+    }
+
+    @Test
+    void restartWaitsForTheLocksOfTheDeadHostAsPredicted() {
+        mounted(new NfsMount(NfsMount.Flaw.NONE, "4.2", 90_000), 0);
+        assertThat(Told.findings(world)).contains(Finding.MOUNT_LOCKS);
+        Prediction prediction = new WhatIf(world.state, world.now(), Told.facts(world))
+                .play(new Outage(List.of(World.host(1)), Outage.Plane.POWER, "", true, false));
+        assertThat(prediction.vms().getFirst().downMillis()).isBetween(89_000L, 93_000L);
+        VmId vm = world.on(1).getFirst();
+        world.at(1).powerOff();
+        world.run(30_000);
+        assertThat(world.state.recoveries().get(vm).waiting().reason()).isEqualTo(Waiting.Reason.FILE_LOCKS);
+        assertThat(world.until(65_000, () -> world.runningOn(vm) != null)).isGreaterThan(59_000);
+    }
+
+    @Test
+    void oneExportIsOneDatastoreHoweverItIsWritten() {
+        assertThat(add("one", "NAS1", "/export/vms")).isNull();
+        assertThat(add("two", "nas1", "/export//vms/").message()).isEqualTo(Refusal.REJECT_LOCATION_TAKEN);
+        assertThat(add("three", "-osoft", "/export").message()).isEqualTo(Refusal.REJECT_NFS);
+        assertThat(add("four", "nas2", "/export/vms")).isNull();
+    }
+
+    private Rejected add(String name, String server, String export) {
+        DatastoreId id = new DatastoreId(name);
+        return world.request(new Request.AddDatastore(new Datastore(
+                id, name, Datastore.Location.SharedPath.mounted(id, new Datastore.Nfs(server, export, "")))));
+    }
+
+    @Test
+    void sanWhoseMetadataFillHalfTheirRoomIsAnAlarm() {
+        mounted(null, 55);
+        assertThat(Told.alarms(world)).containsExactly(Message.ALARM_SAN_METADATA);
+        mounted(null, 20);
+        assertThat(Told.alarms(world)).isEmpty();
+    }
+}

@@ -1,0 +1,173 @@
+package io.holdfast.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.decision.readiness.ReadinessCheck;
+import io.holdfast.core.health.Hello;
+import io.holdfast.core.health.HostHardware;
+import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.NfsMount;
+import io.holdfast.core.health.PowerState;
+import io.holdfast.core.health.Report;
+import io.holdfast.core.health.VmStatus;
+import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.readiness.Check;
+import io.holdfast.core.readiness.Finding;
+import io.holdfast.core.readiness.ManagerFacts;
+import io.holdfast.core.text.Message;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Reports and greetings with what a {@link FakeHost} does not play, and looks at what the core has made of them. */
+final class Told {
+    private Told() {}
+
+    static Report hardware(Report of, HostHardware hardware) {
+        return new Report(
+                of.sequence(),
+                of.leases(),
+                of.vms(),
+                of.uplinks(),
+                of.observations(),
+                of.libvirtConnected(),
+                of.watchdog(),
+                of.highestEpoch(),
+                of.cpuLoadCores(),
+                of.memoryUsedBytes(),
+                of.inventoryComplete(),
+                of.managementUplinks(),
+                of.highestCommit(),
+                of.leaseProfile(),
+                of.sentNanos(),
+                of.serviceMemoryBytes(),
+                hardware);
+    }
+
+    static Report storage(Report of, NfsMount mount, int metadataPercent) {
+        List<LeaseStatus> leases = of.leases().stream()
+                .map(one -> new LeaseStatus(
+                        one.datastore(),
+                        one.generation(),
+                        one.sequence(),
+                        one.ageMillis(),
+                        one.held(),
+                        one.error(),
+                        one.lastWriteMillis(),
+                        one.slow(),
+                        one.space(),
+                        one.forgedMail(),
+                        one.paths(),
+                        one.noCarrier(),
+                        one.legs(),
+                        one.readAfter(),
+                        mount,
+                        metadataPercent))
+                .toList();
+        return new Report(
+                of.sequence(),
+                leases,
+                of.vms(),
+                of.uplinks(),
+                of.observations(),
+                of.libvirtConnected(),
+                of.watchdog(),
+                of.highestEpoch(),
+                of.cpuLoadCores(),
+                of.memoryUsedBytes(),
+                of.inventoryComplete(),
+                of.managementUplinks(),
+                of.highestCommit(),
+                of.leaseProfile(),
+                of.sentNanos(),
+                of.serviceMemoryBytes(),
+                of.hardware());
+    }
+
+    static Report withoutHugePages(Report of) {
+        List<VmStatus> vms = of.vms().stream()
+                .map(one -> new VmStatus(
+                        one.vm(),
+                        one.run(),
+                        one.state(),
+                        one.endCause(),
+                        one.detail(),
+                        one.heartbeat(),
+                        one.copy(),
+                        one.layout(),
+                        one.pausedMillis(),
+                        true))
+                .toList();
+        return new Report(
+                of.sequence(),
+                of.leases(),
+                vms,
+                of.uplinks(),
+                of.observations(),
+                of.libvirtConnected(),
+                of.watchdog(),
+                of.highestEpoch(),
+                of.cpuLoadCores(),
+                of.memoryUsedBytes(),
+                of.inventoryComplete(),
+                of.managementUplinks(),
+                of.highestCommit(),
+                of.leaseProfile(),
+                of.sentNanos(),
+                of.serviceMemoryBytes(),
+                of.hardware());
+    }
+
+    static Hello agent(Hello of, String accelerator, boolean knowsTuning) {
+        return new Hello(
+                of.bootId(),
+                of.agentStart(),
+                of.version(),
+                of.highestEpoch(),
+                of.highestCommit(),
+                of.cpuCores(),
+                of.memoryBytes(),
+                accelerator,
+                of.machine(),
+                of.address(),
+                of.knowsHardware(),
+                of.knowsDiskWork(),
+                of.knowsGuestDevices(),
+                of.knowsFirmwareVolumes(),
+                of.machineTypes(),
+                knowsTuning);
+    }
+
+    static List<Message> alarms(World world) {
+        return world.state.stored().alarms().values().stream()
+                .map(Alarm::message)
+                .toList();
+    }
+
+    /** Every BMC has just said "on". */
+    static ManagerFacts facts(World world) {
+        var bmc = new ManagerFacts.OfHost(
+                new ManagerFacts.PowerAnswer(PowerState.ON, "", world.now().wallMillis()), null, null, null);
+        return new ManagerFacts(
+                "test",
+                new ManagerFacts.Pair(true, true),
+                Set.of(),
+                null,
+                null,
+                null,
+                world.hosts.keySet().stream().collect(Collectors.toMap(host -> host, host -> bmc)));
+    }
+
+    static List<Finding> findings(World world) {
+        return ReadinessCheck.of(world.state, world.now(), facts(world)).checks().stream()
+                .map(Check::finding)
+                .toList();
+    }
+
+    static void set(World world, UnaryOperator<ClusterSettings> change) {
+        assertThat(world.request(new Request.ChangeSettings(
+                        change.apply(world.state.cluster().settings()))))
+                .isNull();
+    }
+}

@@ -1,0 +1,105 @@
+package io.holdfast.manager.qualify;
+
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
+
+/** The steps of a qualification, their findings, and its refusals. */
+enum QualifyText {
+    LEASE_WRITES("Lease writes on {0}", "{0} 上的租约写入"),
+    BMC("Answer of the BMC", "BMC 应答"),
+    MOVE("Speed of a move", "迁移速度"),
+    PREEMPTION("Preemption on {0}", "{0} 上的预留抢占"),
+    WATCHDOG("Reset by the watchdog", "看门狗复位"),
+    POWER_OFF("Power-off by the BMC", "通过 BMC 断电"),
+
+    MEASURING("It is being measured.", "正在测量。"),
+    WRITES("{0} ms as a rule, {1} ms at worst, in {2} writes.", "通常 {0} 毫秒，最差 {1} 毫秒，共写入 {2} 次。"),
+    WRITES_SLOW(
+            "{0} ms as a rule, {1} ms at worst. That is too slow for a lease that is lost after {2} ms. Look at the storage, or choose a longer lease profile.",
+            "通常 {0} 毫秒，最差 {1} 毫秒。对于 {2} 毫秒后即丢失的租约来说太慢。请检查存储，或选择更长的租约配置。"),
+    BMC_ANSWERS("It reads the power in {0} ms.", "读取电源状态用时 {0} 毫秒。"),
+    BMC_FAILS(
+            "It does not say that the host is on: {0}. Check its address and login.", "BMC 未报告主机已通电：{0}。请检查其地址和登录信息。"),
+    BMC_PARTLY("A part does not answer: {0}. Check its address and login.", "有部分设备未应答：{0}。请检查其地址和登录信息。"),
+    NO_BMC("The host has no BMC.", "该主机没有 BMC。"),
+    SPEED("{0} MiB/s to {1} at {2}; streams: {3}.", "到 {1}（{2}）为 {0} MiB/s，共 {3} 条连接。"),
+    NO_PEER("No other host with a present agent reports.", "没有其他运行当前版本代理的主机在线。"),
+    PREEMPTED("The array refused the host after {0} ms. The host has registered again.", "阵列在 {0} 毫秒后拒绝该主机。主机已重新注册。"),
+    NOT_REGISTERED(
+            "The host has not registered its paths. See on it: journalctl -u holdfast-agent",
+            "主机尚未注册其路径。请在该主机上查看：journalctl -u holdfast-agent"),
+    NOT_KEPT_OUT(
+            "The host still writes without its key. This array locks nobody out: ask its maker about persistent reservations.",
+            "主机在没有密钥时仍能写入。该阵列无法隔离主机：请向厂商咨询持久预留。"),
+    NOT_ASKED("It was not asked for.", "未要求此项。"),
+    RESET("It came {0} ms after the last food. The watchdog reports {1} ms.", "最后一次喂狗后 {0} 毫秒复位。看门狗报告的时间为 {1} 毫秒。"),
+    RESET_LATE(
+            "It came {0} ms after the last food, but the watchdog reports {1} ms. Failovers count with the longer time now. See \"holdfast check\".",
+            "最后一次喂狗后 {0} 毫秒才复位，而看门狗报告的时间为 {1} 毫秒。故障切换今后按较长的时间计算。请查看 \"holdfast check\"。"),
+    NEVER_RESET(
+            "None came, and the watchdog is fed again. An expired lease proves nothing of this host. Enable the watchdog in the firmware, or choose another one.",
+            "没有发生复位，现已恢复喂狗。租约过期不能证明该主机已隔离。请在固件中启用看门狗，或改用其他看门狗。"),
+    AWAITS_RESET("The watchdog gets no food. The host should reset and boot.", "已停止喂狗。主机应当复位并重新启动。"),
+    AWAITS_BOOT("It waits for the host to boot.", "正在等待主机启动。"),
+    NOT_BACK("The host is not back after {0} minutes. Look at its screen.", "{0} 分钟后主机仍未恢复。请查看其控制台。"),
+    NO_LEASE(
+            "The host is back, but does not renew all its leases. See \"holdfast check\".",
+            "主机已恢复，但未能续期全部租约。请查看 \"holdfast check\"。"),
+    POWER_WENT("The power was off after {0} ms. The host is back.", "{0} 毫秒后电源关闭。主机已恢复。"),
+    POWER_STAYED("The power did not go: {0}. Check the rights of the BMC's user.", "电源未关闭：{0}。请检查 BMC 用户的权限。"),
+    RAN_ON(
+            "The BMC said \"off\", but the host ran on. Check to which server this BMC belongs.",
+            "BMC 报告已断电，但主机仍在运行。请检查该 BMC 属于哪台服务器。"),
+    STAYS_OFF("The BMC does not switch the host on. Switch it on yourself.", "BMC 未能为主机上电。请手动开机。"),
+    SWITCHING_ON("The host is switched on again", "正在为主机重新上电"),
+    HOST_SAYS("Host {0}: {1}.", "主机 {0}：{1}。"),
+    STEP_FAILED("{0}: {1}", "{0}：{1}"),
+
+    BUSY("Host {0} is being qualified. Wait until that has ended.", "正在对主机 {0} 进行验收测量。请等待其结束。"),
+    NOT_IN_MAINTENANCE(
+            "Host {0} is not in maintenance. Type first: holdfast host maintenance {0} on",
+            "主机 {0} 未处于维护模式。请先执行：holdfast host maintenance {0} on"),
+    NOT_EMPTY("{1} still lives on host {0}. Wait until it has left, or move it.", "{1} 仍在主机 {0} 上。请等待其迁出，或手动迁移。"),
+    SILENT("Host {0} does not report. Switch it on, and look at its agent.", "主机 {0} 没有上报。请开机并检查其代理。"),
+    OLD_AGENT("The agent of host {0} is too old to measure. Upgrade it.", "主机 {0} 的代理版本过旧，无法测量。请升级。"),
+    UNQUIET(
+            "A failover is under way, or the manager trusts its database no more. Deal with that first.",
+            "有故障切换正在进行，或管理节点不再信任其数据库。请先处理。"),
+    NO_WATCHDOG("Host {0} has no armed watchdog. Leave that step out.", "主机 {0} 没有已启用的看门狗。请略过该步骤。"),
+    LEADS_HERE(
+            "The leading manager runs on host {0}, so it is not reset. Leave the resets out, or type first: holdfast ha switch-over",
+            "主管理节点运行在主机 {0} 上，因此不能复位。请略过复位，或先执行：holdfast ha switch-over"),
+    ONLY_MANAGER(
+            "The only manager runs on host {0}, so it is not reset. Leave the resets out.",
+            "唯一的管理节点运行在主机 {0} 上，因此不能复位。请略过复位。"),
+    PAIR_NOT_WHOLE(
+            "The management nodes or their arbiter are not complete, so no host is reset. See \"holdfast ha status\".",
+            "管理节点或其仲裁者不完整，因此不能复位任何主机。请查看 \"holdfast ha status\"。"),
+    ARBITER_HERE(
+            "The arbiter runs on host {0}, so it is not reset. Move the arbiter, or leave the resets out.",
+            "仲裁者运行在主机 {0} 上，因此不能复位。请迁移仲裁者，或略过复位。"),
+    SERVES_STORAGE(
+            "Host {0} serves datastore {1}, so it is not reset. Leave the resets out.",
+            "主机 {0} 为数据存储 {1} 提供服务，因此不能复位。请略过复位。"),
+    FOREIGN_BMC(
+            "No BMC has shown by its GUID that it belongs to host {0}, so nothing is switched off. Check the BMC, or leave the power-off out.",
+            "没有 BMC 能通过 GUID 证明其属于主机 {0}，因此不会断电。请检查 BMC，或略过断电。");
+
+    private final String english;
+    private final String chinese;
+
+    QualifyText(String english, String chinese) {
+        this.english = english;
+        this.chinese = chinese;
+    }
+
+    Words of(Object... arguments) {
+        return Words.fill("qualify-" + Texts.code(this), english, chinese, arguments);
+    }
+
+    ProblemException refusal(Object... arguments) {
+        Words words = of(arguments);
+        return ProblemException.refused(words.code(), words.english(), words.chinese());
+    }
+}

@@ -1,0 +1,65 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.holdfast.protocol.agent.Command;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Work on large disks outlasts every usual time limit, but not its host. These tests wait in real time. */
+@Tag("long")
+class LongWorkTest extends InventoryRig {
+    private static final String VOLUME = "{'datastore': 'shared', 'name': 'huge', 'sizeBytes': 1048576}";
+
+    private void inBackground(String method, String path, String body) {
+        int before = agents.slowAnswers.size();
+        // The client of the tests gives up sooner than the manager.
+        var _ = CompletableFuture.runAsync(() -> send(root, method, path, body), Thread::startVirtualThread);
+        await().until(() -> agents.slowAnswers.size() > before);
+    }
+
+    private List<String> stages(String path) {
+        return each(root, path, "stage");
+    }
+
+    @Test
+    void snapshotsOfLivingHostsEndWellAfterMinutes() {
+        for (String name : List.of("takes", "deletes")) {
+            done(root, "POST", "/vms", vm("'name': '" + name + "'"));
+            done(root, "POST", "/vms/" + name + "/actions/start", "");
+            await().until(() -> cluster.vm(name).path("state").asText().equals("running"));
+        }
+        done(root, "POST", "/vms/deletes/snapshots", "{'name': 'old'}");
+        agents.slow = Command::hasSnapshotRun;
+        inBackground("POST", "/vms/takes/snapshots", "{'name': 'new'}");
+        inBackground("DELETE", "/vms/deletes/snapshots/old", "");
+
+        await().pollInterval(Duration.ofSeconds(2))
+                .during(Duration.ofSeconds(114))
+                .atMost(Duration.ofSeconds(120))
+                .until(() -> root.get("/tasks").body().path("active").asInt() == 2);
+        agents.finishSlowWork();
+
+        await().until(() -> stages("/vms/takes/snapshots").equals(List.of("ready")));
+        await().until(() -> stages("/vms/deletes/snapshots").isEmpty());
+        await().untilAsserted(() -> assertThat(each(root, "/tasks", "state")).containsOnly("done"));
+    }
+
+    @Test
+    void volumeIsAwaitedUntilItsHostsConnectionBreaks() {
+        agents.slow = Command::hasCreateVolume;
+        inBackground("POST", "/volumes", VOLUME);
+        await().pollInterval(Duration.ofSeconds(1))
+                .during(Duration.ofSeconds(12))
+                .atMost(Duration.ofSeconds(20))
+                .until(() -> stages("/volumes").equals(List.of("creating")));
+
+        List.of("host1", "host2").forEach(host -> agents.lost(cluster.host(host).id()));
+
+        await().until(() -> stages("/volumes").isEmpty());
+    }
+}

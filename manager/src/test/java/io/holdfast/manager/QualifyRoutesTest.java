@@ -1,0 +1,149 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.core.health.PowerState;
+import io.holdfast.manager.power.BmcAccess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QualifyRoutesTest {
+    private static final Duration LONG = Duration.ofSeconds(90);
+    private static final String QUALIFY = "/hosts/host2/qualify";
+    private static final String MAINTENANCE = "/hosts/host2/actions/maintenance";
+    private static final String POWER_OFF = "{\"powerOff\": true}";
+    private static final BmcAccess BMC = new BmcAccess("bmc-host2", 623, "", "");
+
+    @TempDir
+    Path directory;
+
+    private final TestManager.Panel panel = new TestManager.Panel();
+
+    private static JsonNode ended(RestClient manager) {
+        return await().atMost(LONG).until(() -> manager.get(QUALIFY).body(), report -> report.has("ended"));
+    }
+
+    private static void begin(RestClient manager, String body) {
+        RestClient.Answer answer = manager.post(QUALIFY, body);
+        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(202);
+    }
+
+    private static String refusal(RestClient manager, String path, String body) {
+        RestClient.Answer answer = manager.post(path, body);
+        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(409);
+        return answer.body().toString();
+    }
+
+    private static void awaitLeases(RestClient manager) {
+        await().atMost(LONG)
+                .until(() -> manager.get("/datastores/shared")
+                                .body()
+                                .findValues("lastWriteMillis")
+                                .size()
+                        == 2);
+    }
+
+    @Test
+    void nothingIsResetUnlessItIsSafe() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 0);
+            AtomicInteger powerOffs = new AtomicInteger();
+            panel.afterPowerOff = powerOffs::incrementAndGet;
+            assertThat(manager.get(QUALIFY).status()).isEqualTo(404);
+            assertThat(refusal(manager, QUALIFY, "{}")).contains("not in maintenance");
+            manager.post(MAINTENANCE, "{\"enabled\": true}");
+            awaitLeases(manager);
+
+            assertThat(refusal(manager, QUALIFY, POWER_OFF)).as("no GUID").contains("qualify-foreign-bmc");
+            panel.guids.put(BMC.address(), cluster.host("host1").id().replace("-", ""));
+            assertThat(refusal(manager, QUALIFY, POWER_OFF))
+                    .as("another host's")
+                    .contains("qualify-foreign-bmc");
+            panel.guids.put(BMC.address(), cluster.host("host2").id().replace("-", ""));
+            manager.send("PATCH", "/hosts/host2", "{\"address\": \"127.0.0.1\"}");
+            assertThat(refusal(manager, QUALIFY, "{\"watchdog\": true}")).contains("only manager");
+            manager.send("PATCH", "/hosts/host2", "{\"address\": \"10.0.0.2\"}");
+
+            // The host knows of a guest of which the manager does not.
+            agents.refuses = command ->
+                    command.getMeasure().hasBeEmpty() || command.getMeasure().hasStarveWatchdog();
+            begin(manager, "{\"watchdog\": true, \"powerOff\": true}");
+            JsonNode report = ended(manager);
+
+            assertThat(report.path("steps").findValuesAsText("result"))
+                    .as("%s", report)
+                    .containsExactly("passed", "passed", "passed", "failed", "failed");
+            assertThat(powerOffs).hasValue(0);
+            JsonNode stored = manager.get("/hosts/host2").body().path("qualification");
+            assertThat(stored.at("/leaseWrites/0/worstMicros").asInt()).isEqualTo(2500);
+            assertThat(stored.path("moveBytesPerSecond").asLong()).isEqualTo(1L << 30);
+            assertThat(stored.has("powerOffMillis")).isFalse();
+            List<String> wrong = new ArrayList<>();
+            new ApiDocument().check("QualifyReport", report, wrong);
+            assertThat(wrong).isEmpty();
+        }
+    }
+
+    @Test
+    void aWatchdogThatNeverResetsIsStoredAndMeanwhileTheHostStaysInMaintenance() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 0);
+            AtomicBoolean never = new AtomicBoolean();
+            cluster.host("host2").measures =
+                    (_, result) -> result.getMeasuredBuilder().setNeverReset(never.get());
+            manager.post(MAINTENANCE, "{\"enabled\": true}");
+            awaitLeases(manager);
+
+            begin(manager, "{\"watchdog\": true}");
+            assertThat(refusal(manager, MAINTENANCE, "{\"enabled\": false}")).contains("being qualified");
+            assertThat(refusal(manager, QUALIFY, "{}")).contains("being qualified");
+            assertThat(manager.send("DELETE", "/hosts/host2", "").status()).isEqualTo(409);
+            never.set(true);
+
+            assertThat(ended(manager).path("result").asText()).isEqualTo("failed");
+            assertThat(manager.get("/hosts/host2")
+                            .body()
+                            .at("/qualification/watchdogResetMillis")
+                            .asInt())
+                    .isEqualTo(-1);
+            await().atMost(LONG)
+                    .until(() ->
+                            manager.post(MAINTENANCE, "{\"enabled\": false}").status() == 200);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theNextLeaderSwitchesTheHostOnAgain() {
+        try (TwinAgents agents = new TwinAgents()) {
+            try (TestManager manager = TestManager.start(directory, agents, panel)) {
+                SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 0);
+                panel.guids.put(BMC.address(), cluster.host("host2").id().replace("-", ""));
+                manager.post(MAINTENANCE, "{\"enabled\": true}");
+                awaitLeases(manager);
+                // The host goes on reporting, so this leader waits, and has not switched it on when it ends.
+                begin(manager, POWER_OFF);
+                await().atMost(LONG).until(() -> panel.read(BMC).state() == PowerState.OFF);
+            }
+            agents.detach();
+            try (TestManager manager = TestManager.start(directory, agents, panel)) {
+                assertThat(panel.read(BMC).state()).isEqualTo(PowerState.OFF);
+                assertThat(refusal(manager, MAINTENANCE, "{\"enabled\": false}"))
+                        .contains("being qualified");
+                assertThat(ended(manager).path("result").asText()).isEqualTo("interrupted");
+                assertThat(panel.read(BMC).state()).isEqualTo(PowerState.ON);
+            }
+        }
+    }
+}
