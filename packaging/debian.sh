@@ -62,8 +62,9 @@ install -D -m 644 -t "$work/holdfast-host/usr/lib/udev/rules.d" "$home/packaging
 control holdfast-cli $'libc6 (>= 2.36), zlib1g\nRecommends: bash-completion, less, man-db\nSuggests: mariadb-server, mariadb-backup, galera-4, keepalived' 'Holdfast: the command line, and the programs with their own Java runtime'
 # A host needs them, too: it may become a node of a pair or a spare, and never gets the manager's package.
 managing='ipmitool, gpg, gpg-agent, osinfo-db'
-control holdfast-manager "holdfast-cli (= $version), $managing" 'Holdfast: a management node'
-control holdfast-host "holdfast-cli (= $version), libvirt-daemon-system, qemu-system-x86, qemu-utils, qemu-block-extra, ovmf, swtpm, swtpm-tools, mtools, galera-arbitrator-4, $managing"$'\nSuggests: lvm2, multipath-tools, open-iscsi, ceph-mon, ceph-mgr, ceph-osd, openvswitch-switch, lldpd, restic, libnbd0, fuse3, grub-common, virt-v2v, nbdkit, libnbd-bin' \
+outlets='fence-agents, snmp, telnet'
+control holdfast-manager "holdfast-cli (= $version), $managing"$'\nSuggests: '"$outlets" 'Holdfast: a management node'
+control holdfast-host "holdfast-cli (= $version), libvirt-daemon-system, qemu-system-x86, qemu-utils, qemu-block-extra, ovmf, swtpm, swtpm-tools, mtools, galera-arbitrator-4, $managing"$'\nRecommends: nfs-common\nSuggests: '"$outlets"', lvm2, multipath-tools, open-iscsi, ceph-mon, ceph-mgr, ceph-osd, openvswitch-switch, lldpd, restic, libnbd0, fuse3, grub-common, virt-v2v, nbdkit, libnbd-bin' \
   'Holdfast: a hypervisor'
 for package in holdfast-cli holdfast-manager holdfast-host; do build $package; done
 install -m 755 "$home/packaging/debian/install" "$repository/install.sh"

@@ -40,6 +40,7 @@ import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.pair.ArbiterCommands;
 import io.holdfast.cli.pair.HaCommands;
 import io.holdfast.cli.pair.SpareCommands;
+import io.holdfast.cli.qualify.QualifyCommand;
 import io.holdfast.cli.tasks.TaskCommands;
 import io.holdfast.cli.upgrade.UpgradeCommand;
 import io.holdfast.cli.vmbackups.BackupPolicyCommands;
@@ -126,6 +127,7 @@ public final class Main {
         commands.put("forecast", () -> new ForecastCommand(root));
         commands.put("what-if", () -> new WhatIfCommand(root));
         commands.put("drill", () -> new DrillCommands(root));
+        commands.put("qualify", () -> new QualifyCommand(root));
         commands.put("balance", () -> new BalanceCommand(root));
         commands.put("host", () -> new HostCommands(root));
         commands.put("vm", () -> new VmCommands(root));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Exit code 6: with --apply, balancing is held up or a VM has not arrived."})
 public final class BalanceCommand implements Callable<Integer> {
 
-    /** The manager gives a move up after ten minutes. */
+    /** Without a copy of memory. A large guest may take hours, and the manager gives up a move that stands still. */
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
     private final Holdfast root;
@@ -80,9 +80,15 @@ public final class BalanceCommand implements Callable<Integer> {
                                             .json()),
                     Api.Vm::new);
             if (vm.hasMove()) {
-                vm = Waiting.atMost(LIMIT)
-                        .afterPause()
-                        .until(() -> session.api().read(ApiClient.path("vms", id), Api.Vm::new), now -> !now.hasMove());
+                Waiting waiting = Waiting.atMost(LIMIT).afterPause();
+                vm = waiting.until(
+                        () -> session.api().read(ApiClient.path("vms", id), Api.Vm::new),
+                        now -> !now.hasMove(),
+                        now -> {
+                            if (now.move().hasMemory()) {
+                                waiting.renew();
+                            }
+                        });
             }
             boolean arrived = !vm.hasMove() && vm.host().id().equals(host);
             if (arrived) {

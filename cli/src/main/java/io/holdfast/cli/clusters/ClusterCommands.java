@@ -211,6 +211,31 @@ public final class ClusterCommands implements Runnable {
         String degradedAction;
 
         @Option(
+                names = "--hardware-action",
+                paramLabel = "alarm|evacuate",
+                description = "What happens when a power supply, a fan or memory fails, or a host runs hot")
+        @Nullable
+        String hardwareAction;
+
+        @Option(
+                names = "--move-network",
+                paramLabel = "CIDR",
+                description = "For live moves, such as 10.0.9.0/24; \"\": the management network")
+        @Nullable
+        String moveNetwork;
+
+        @Option(names = "--move-streams", paramLabel = "N", description = "Connections of one live move (default 4)")
+        @Nullable
+        Integer moveStreams;
+
+        @Option(
+                names = "--move-pause-millis",
+                paramLabel = "N",
+                description = "The last pause of a busy guest may grow to this (default 2000)")
+        @Nullable
+        Integer movePauseMillis;
+
+        @Option(
                 names = "--ha-mode",
                 paramLabel = "active|freeze|ignore",
                 description =
@@ -304,6 +329,11 @@ public final class ClusterCommands implements Runnable {
                     .acceptWithoutWatchdog(acceptWithoutWatchdog)
                     .shutdownPolicy(shutdownPolicy)
                     .degradedAction(degradedAction)
+                    .hardwareAction(hardwareAction)
+                    .moves(Given.object(new Api.MoveSettings()
+                            .network(moveNetwork)
+                            .streams(moveStreams)
+                            .longestPauseMillis(movePauseMillis)))
                     .haMode(haMode)
                     .balancing(balancing)
                     .missedReports(missedReports)
@@ -346,6 +376,8 @@ public final class ClusterCommands implements Runnable {
                 .add("withoutWatchdog", View.yesNo(session, cluster.acceptWithoutWatchdog()))
                 .add("shutdownPolicy", session.words().code(cluster.shutdownPolicy()))
                 .add("degradedAction", session.words().code(cluster.degradedAction()))
+                .add("hardwareAction", session.words().code(cluster.hardwareAction()))
+                .add("liveMoves", moves(session, cluster.moves()))
                 .add("haMode", session.words().code(cluster.haMode()))
                 .add("reserveHosts", View.text(cluster.reserve().hosts()))
                 .add("reserveRack", View.yesNo(session, cluster.reserve().rack()))
@@ -361,6 +393,14 @@ public final class ClusterCommands implements Runnable {
                 .add("placementScore", View.code(session, cluster.placementScore()))
                 .add("brake", brake(cluster.brake()))
                 .print();
+    }
+
+    private static String moves(Session session, Api.MoveSettings moves) {
+        String network = moves.network().isEmpty() ? session.words().of("cluster.managementNetwork") : moves.network();
+        return moves.exists()
+                ? session.words()
+                        .of("cluster.moves", network, View.text(moves.streams()), View.text(moves.longestPauseMillis()))
+                : "";
     }
 
     private static String brake(Api.Brake brake) {

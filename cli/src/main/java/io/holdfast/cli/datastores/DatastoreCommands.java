@@ -12,6 +12,7 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
+import io.holdfast.cli.output.Elapsed;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Style;
@@ -211,6 +212,7 @@ public final class DatastoreCommands implements Runnable {
                 .add("id", datastore.id())
                 .add("cluster", datastore.cluster().name())
                 .add("location", location(datastore))
+                .add("mountedAt", datastore.hasNfs() ? datastore.sharedPath().path() : "")
                 .add("thinDisks", san.hasThin() ? session.words().of(san.thin() ? "yes" : "no") : "")
                 .add(
                         "leaseLun",
@@ -238,9 +240,36 @@ public final class DatastoreCommands implements Runnable {
             printPaths(session, datastore.hosts());
             printLockOut(session, datastore.hosts());
         }
+        if (datastore.hosts().stream().anyMatch(Api.Datastore.HostsItem::hasMount)) {
+            printMounts(session, datastore.hosts());
+        }
         if (datastore.hasCephStatus()) {
             printCeph(session, datastore.cephStatus());
         }
+    }
+
+    private static void printMounts(Session session, List<Api.Datastore.HostsItem> hosts) {
+        session.terminal().line("");
+        Table table = session.table("host", "nfsVersion", "mount", ">locksKept");
+        for (Api.Datastore.HostsItem host : hosts) {
+            Api.Datastore.HostsItem.Mount mount = host.mount();
+            if (mount.exists()) {
+                boolean safe = mount.flaw().equals(Api.Datastore.HostsItem.Mount.FLAW_NONE);
+                table.row(
+                        View.value(host.host().name()),
+                        View.value(mount.version()),
+                        safe
+                                ? new Cell(session.words().of("datastore.mountSafe"), Style.GOOD)
+                                : new Cell(
+                                        session.words()
+                                                .of(
+                                                        "datastore.mountUnsafe",
+                                                        session.words().code(mount.flaw())),
+                                        Style.BAD),
+                        View.value(mount.lockMillis() == 0 ? "" : Elapsed.text(mount.lockMillis())));
+            }
+        }
+        table.print(session.terminal(), "");
     }
 
     private static void printPaths(Session session, List<Api.Datastore.HostsItem> hosts) {
@@ -300,6 +329,11 @@ public final class DatastoreCommands implements Runnable {
         }
         if (datastore.hasSan()) {
             return "san " + datastore.san().wwid();
+        }
+        if (datastore.hasNfs()) {
+            String server = datastore.nfs().server();
+            return "nfs " + (server.contains(":") ? "[" + server + "]" : server) + ":"
+                    + datastore.nfs().export();
         }
         Api.Datastore.Iscsi iscsi = datastore.iscsi();
         return iscsi.exists()

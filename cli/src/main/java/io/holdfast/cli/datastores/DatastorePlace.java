@@ -50,6 +50,20 @@ final class DatastorePlace {
     String path;
 
     @Option(
+            names = "--nfs",
+            paramLabel = "SERVER:/EXPORT",
+            description = "An NFS export; every host mounts it by itself")
+    @Nullable
+    String nfs;
+
+    @Option(
+            names = "--nfs-version",
+            paramLabel = "3|4.0|4.1|4.2",
+            description = "Default: 3 if the server has it, else the newest")
+    @Nullable
+    String nfsVersion;
+
+    @Option(
             names = "--ceph",
             paramLabel = "MONITORS/POOL",
             description = "A Ceph pool, for example 10.0.2.1,10.0.2.2,10.0.2.3/vms")
@@ -67,16 +81,20 @@ final class DatastorePlace {
     /** @param needed it must have a location */
     Api.NewDatastore body(Holdfast root, String name, boolean needed) {
         Api.NewDatastore body = new Api.NewDatastore().name(name).cluster(Given.text(cluster));
-        long places = Stream.of(san, iscsi, ceph, path).filter(Objects::nonNull).count();
+        long places =
+                Stream.of(san, iscsi, ceph, path, nfs).filter(Objects::nonNull).count();
         if (places > 1 || (needed && places == 0)) {
             throw root.wrong(
-                    "say where the datastore is: either --iscsi with --lease-lun, or --path, or --ceph, or --san");
+                    "say where the datastore is: either --iscsi with --lease-lun, or --nfs, or --path, or --ceph, or --san");
         }
         if ((ceph == null) != (cephUser == null)) {
             throw root.wrong("--ceph and --ceph-username need each other");
         }
         if (reservations && san == null) {
             throw root.wrong("--reservations needs --san");
+        }
+        if (nfsVersion != null && nfs == null) {
+            throw root.wrong("--nfs-version needs --nfs");
         }
         if (thick && san == null) {
             throw root.wrong("--thick needs --san");
@@ -92,6 +110,8 @@ final class DatastorePlace {
         }
         if (path != null) {
             body.sharedPath(new Api.NewDatastore.SharedPath().path(path));
+        } else if (nfs != null) {
+            body.nfs(nfs(root, nfs));
         } else if (san != null) {
             body.san(new Api.NewDatastore.San().wwid(san).thin(!thick).reservations(Given.flag(reservations)));
         } else if (iscsi != null) {
@@ -104,6 +124,17 @@ final class DatastorePlace {
             body.iscsi().chap(chap(root, chapUser));
         }
         return body;
+    }
+
+    private Api.NewDatastore.Nfs nfs(Holdfast root, String source) {
+        int colon = source.indexOf(":/");
+        if (colon <= 0 || source.startsWith("://", colon)) {
+            throw root.wrong("--nfs is '" + source + "', but must be SERVER:/EXPORT, for example nas1:/export/vms");
+        }
+        return new Api.NewDatastore.Nfs()
+                .server(source.substring(0, colon))
+                .export(source.substring(colon + 1))
+                .version(nfsVersion);
     }
 
     private Api.NewDatastore.Iscsi iscsi(Holdfast root, String target) {

@@ -29,7 +29,7 @@ public final class HostCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with hosts: list, show, add, set, enrol, replace, maintenance, shutdown, reboot, lift-hold, confirm-isolation or remove");
+                "say what to do with hosts: list, show, add, set, enrol, replace, maintenance, shutdown, reboot, power-on, lift-hold, confirm-isolation or remove");
     }
 
     @Command(name = "list", description = "All hosts")
@@ -126,8 +126,9 @@ public final class HostCommands implements Runnable {
                     List<String> networks) {
         HostFields fields = new HostFields(root);
         Api.NewBmc newBmc = fields.bmc(bmc);
-        if (noBmc && bmc.address != null) {
-            throw root.wrong("--no-bmc and --bmc-address contradict each other");
+        if (noBmc && newBmc != null) {
+            String other = bmc.address == null ? "the options for a BMC or outlets" : "--bmc-address";
+            throw root.wrong("--no-bmc and " + other + " contradict each other");
         }
         Api.HostChange body =
                 new Api.HostChange().name(newName).address(address).rack(rack);
@@ -268,6 +269,14 @@ public final class HostCommands implements Runnable {
                         ApiClient.path("hosts", name) + "/actions/shutdown",
                         new Api.ShutDownHostRequest().reboot(reboot).json());
         return session.done(answer, "host.goingDown", name);
+    }
+
+    @Command(name = "power-on", description = "Switches a host on by its outlets and its BMC, as after a fencing")
+    int powerOn(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
+        Session session = root.session();
+        String answer = session.waitingFor(
+                name, () -> session.api().post(ApiClient.path("hosts", name) + "/actions/power-on", null));
+        return session.done(answer, "host.poweredOn", name);
     }
 
     @Command(name = "lift-hold", description = "Lets a host that went and came back too often take VMs again at once")

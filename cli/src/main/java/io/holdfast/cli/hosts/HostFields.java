@@ -17,7 +17,7 @@ public final class HostFields {
 
     /** Null: none is given. */
     public Api.@Nullable NewBmc bmc(BmcOptions bmc) {
-        return bmc(bmc.address, bmc.port, bmc.username, bmc.password);
+        return bmc.read(root);
     }
 
     public Api.@Nullable NewBmc bmc(

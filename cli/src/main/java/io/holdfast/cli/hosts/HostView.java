@@ -1,6 +1,7 @@
 package io.holdfast.cli.hosts;
 
 import io.holdfast.api.Api;
+import io.holdfast.cli.command.Details;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Bytes;
@@ -49,11 +50,12 @@ final class HostView {
 
     static void details(Session session, Api.Host host) {
         Api.Host.Planes planes = host.planes();
-        session.details()
+        Details details = session.details()
                 .add("name", host.name())
                 .add("id", host.id())
                 .add("cluster", host.cluster().name())
                 .add("address", host.address())
+                .add("moveAddress", host.moveAddress())
                 .add("rack", host.rack())
                 .add("state", state(session, host))
                 .add("since", View.instant(host.stateSince()))
@@ -64,8 +66,8 @@ final class HostView {
                         "power",
                         withReason(
                                 View.code(session, host.power().state()),
-                                host.power().reason()))
-                .add("bmc", bmc(host.bmc()))
+                                host.power().reason()));
+        MachineDetails.addTo(details, session, host)
                 .add("agent", View.code(session, host.agent().state()))
                 .add("watchdog", watchdog(session, host.watchdog()))
                 .add("cpu", cores(host.capacity()))
@@ -77,6 +79,7 @@ final class HostView {
                 .add("vms", String.valueOf(host.vmCount()))
                 .add("work", work(session, host.work()))
                 .print();
+        MachineDetails.printMeasured(session, host.qualification());
         moves(session, host.work().moves());
         leases(session, planes.storage().datastores());
     }
@@ -149,10 +152,6 @@ final class HostView {
 
     private static Cell withReason(Cell cell, String reason) {
         return reason.isEmpty() ? cell : new Cell(cell.text() + ": " + reason, cell.style());
-    }
-
-    private static String bmc(Api.Host.Bmc bmc) {
-        return bmc.exists() ? bmc.username() + "@" + bmc.address() + ":" + String.valueOf(bmc.port()) : "";
     }
 
     private static Cell watchdog(Session session, Api.Host.Watchdog watchdog) {

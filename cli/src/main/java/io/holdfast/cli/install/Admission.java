@@ -15,6 +15,9 @@ interface Admission {
     /** Removes a host again that has just been added. */
     void withdraw(String name);
 
-    /** How the cluster is: {@code connected} (this host's agent), and a {@code PairOffer} where there is one. */
+    /**
+     * How the cluster is: {@code connected} (this host's agent), its {@code power}, and a {@code PairOffer} where there
+     * is one.
+     */
     JsonNode state(String name);
 }

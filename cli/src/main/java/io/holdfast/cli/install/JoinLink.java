@@ -16,8 +16,8 @@ import javax.net.ssl.SSLContext;
 /** A server that joins asks the {@link JoinDesk}. The token is shown only to the one that the code names. */
 final class JoinLink implements Admission {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    /** A BMC that does not answer takes some seconds of it. */
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(60);
+    /** A slow BMC may take 40 s of it. */
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(90);
 
     private static final int FIRST_ERROR_STATUS = 400;
 

@@ -64,7 +64,7 @@ public final class ManagerAdmission implements Admission {
                     "name",
                     "Does this server take its place? Then add --replace. Else give this one another --name.");
         }
-        host.remove("name");
+        host.remove(List.of("name", "cluster"));
         api.post(path + "/actions/replace", host);
         replaced.add(name);
         return Json.parse(api.post(path + "/enrolment", null));
@@ -109,6 +109,9 @@ public final class ManagerAdmission implements Admission {
                 .put(
                         "connected",
                         connected.stream().anyMatch(host -> host.name().equals(name)));
+        connected.stream()
+                .filter(host -> host.name().equals(name))
+                .forEach(host -> state.set("power", host.power().json()));
         PairOffer.now(api, connected).ifPresent(offer -> state.set("offer", offer.document()));
         return state;
     }

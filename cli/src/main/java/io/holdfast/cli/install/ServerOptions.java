@@ -17,6 +17,13 @@ final class ServerOptions {
     String name;
 
     @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "Of the host. Default: the only one, else 'default'")
+    @Nullable
+    String cluster;
+
+    @Option(
             names = "--replace",
             description = "This server takes the place of a host with the same name whose machine is lost")
     boolean replace;
@@ -36,7 +43,14 @@ final class ServerOptions {
     @Nullable
     String bmcAddress;
 
-    @Option(names = "--bmc-port", paramLabel = "PORT", description = "623")
+    @Option(
+            names = "--bmc-kind",
+            paramLabel = "KIND",
+            description = "redfish or ipmi. Default: Redfish if it answers, else IPMI")
+    @Nullable
+    String bmcKind;
+
+    @Option(names = "--bmc-port", paramLabel = "PORT", description = "443 for Redfish, 623 for IPMI")
     @Nullable
     Integer bmcPort;
 

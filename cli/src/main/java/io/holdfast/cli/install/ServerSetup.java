@@ -94,8 +94,9 @@ final class ServerSetup {
         Api.NewHost host = new Api.NewHost()
                 .name(options.name == null ? findings.name() : options.name)
                 .address(address)
+                .cluster(options.cluster)
                 .networks(options.networks == null ? found : fields.networks(options.networks))
-                .bmc(fields.bmc(options.bmcAddress, options.bmcPort, options.bmcUsername, null));
+                .bmc(given(fields));
         if (options.replace) {
             ((ObjectNode) host.json()).put(ManagerAdmission.REPLACES, true);
         }
@@ -104,6 +105,14 @@ final class ServerSetup {
         Plan plan = new Plan(findings, host, own, ports);
         show(plan);
         return plan;
+    }
+
+    private Api.@Nullable NewBmc given(HostFields fields) {
+        Api.NewBmc bmc = fields.bmc(options.bmcAddress, options.bmcPort, options.bmcUsername, null);
+        if (bmc == null && options.bmcKind != null) {
+            throw root.wrong("--bmc-kind needs --bmc-address");
+        }
+        return bmc == null ? null : bmc.kind(options.bmcKind);
     }
 
     /** @throws IOException somebody else types this */
@@ -220,13 +229,11 @@ final class ServerSetup {
             session.terminal().line("  " + protection(watchdog));
             Api.NewHost host = plan.host();
             BmcOnBoard bmc = plan.findings().bmc().orElse(null);
-            if (plan.ownBmcUser() && bmc != null) {
-                host.bmc(new Api.NewBmc()
-                        .address(bmc.address())
-                        .username(BmcOnBoard.USER)
-                        .password(bmc.makeUser(server, changes)));
-            }
-            Api.Enrolment enrolment = new Api.Enrolment(admission.admit(host.json()));
+            BmcSetup power = new BmcSetup(session, server, changes);
+            Api.Enrolment enrolment = new Api.Enrolment(
+                    plan.ownBmcUser() && bmc != null
+                            ? power.admit(host, bmc, admission, dialogue.filter(_ -> !options.yes))
+                            : admission.admit(host.json()));
             admitted = true;
             changes.note(
                     "systemctl stop holdfast-agent.service holdfast-agentd.service holdfast-keeper.service 2>/dev/null\nrm -f "
@@ -234,6 +241,7 @@ final class ServerSetup {
                             + " /var/lib/holdfast/agent.properties");
             folder.write(enrolment, WatchdogChoice.setting(watchdog));
             awaitConnected(name, admission);
+            power.tell(admission.state(name).path("power"), plan.findings().bmc());
         } catch (IOException | RuntimeException failure) {
             takeBack(admitted ? name : null, admission);
             throw failure;

@@ -27,7 +27,14 @@ public record BmcOnBoard(int channel, String address) {
     /** What every BMC takes: more are for IPMI 2.0 only. */
     private static final int PASSWORD_LENGTH = 16;
 
-    private static final String LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
+    private static final List<String> PLAIN =
+            List.of("ABCDEFGHJKLMNPQRSTUVWXYZ", "abcdefghijkmnopqrstuvwxyz", "23456789");
+    /** No quotes and no #, which {@code ipmitool exec} would read. */
+    private static final String SPECIAL = "!%+-=_";
+    /** HPE's name for a free place. */
+    private static final String NOBODY = "(Empty User)";
+
+    private static final Pattern LAN_OFF = Pattern.compile("(?m)^ +Access Mode +: disabled");
 
     static Optional<BmcOnBoard> of(Server server) {
         if (!server.has("/dev/ipmi0")) {
@@ -64,7 +71,7 @@ public record BmcOnBoard(int channel, String address) {
                 .map(line -> line.split(",", -1))
                 .filter(user -> user.length > 2 && user[0].matches("\\d+"))
                 .toList();
-        return Stream.of(USER, "")
+        return Stream.of(USER, "", NOBODY)
                 .flatMap(name -> users.stream()
                         .filter(user -> user[1].equals(name))
                         .map(user -> Integer.parseInt(user[0]))
@@ -82,34 +89,73 @@ public record BmcOnBoard(int channel, String address) {
         String[] list = Arrays.copyOf(ipmitool, ipmitool.length + 4);
         System.arraycopy(new String[] {"-c", "user", "list", String.valueOf(channel)}, 0, list, ipmitool.length, 4);
         Server.Said users = server.ask(list);
-        int place = place(users.text())
-                .orElseThrow(() -> new IOException("the BMC has no room for a further user: "
-                        + users.text().strip()));
+        if (!users.well()) {
+            throw new IOException(
+                    "the BMC does not list its users: " + users.text().strip());
+        }
+        int place = place(users.text()).orElseThrow(() -> new IOException("the BMC has no room for a further user"));
         String program = String.join(" ", ipmitool);
-        changes.note(String.join(
+        String undo = String.join(
                 "; ",
                 program + " user disable " + place,
                 program + " user set name " + place + " ''",
-                program + " channel setaccess " + channel + " " + place + " ipmi=off privilege=15"));
-        String password = password();
-        changes.carriedOut(commands(place, password), program + " exec /dev/stdin");
-        return password;
+                program + " channel setaccess " + channel + " " + place + " ipmi=off privilege=15");
+        changes.note(undo);
+        // One step at a time: ipmitool goes on after a failure, and would enable a user without its password.
+        String exec = program + " exec /dev/stdin";
+        try {
+            // Some BMCs refuse a name that they have already.
+            if (users.text().lines().noneMatch(line -> line.startsWith(place + "," + USER + ","))) {
+                changes.carriedOut("user set name " + place + " " + USER + "\n", exec);
+            }
+            String password = setPassword(changes, exec, place);
+            changes.carriedOut(
+                    "channel setaccess " + channel + " " + place + " callin=off ipmi=on link=off privilege=4\n"
+                            + "user enable " + place + "\n",
+                    exec);
+            return password;
+        } catch (IOException refused) {
+            changes.takeBack(undo);
+            throw refused;
+        }
     }
 
-    private String commands(int place, String password) {
-        return String.join(
-                        "\n",
-                        "user set name " + place + " " + USER,
-                        "user set password " + place + " " + password + " " + PASSWORD_LENGTH,
-                        "channel setaccess " + channel + " " + place + " callin=off ipmi=on link=off privilege=4",
-                        "user enable " + place)
-                + "\n";
+    /** Some BMCs demand a special character, and others refuse one. */
+    private static String setPassword(Changes changes, String exec, int place) throws IOException {
+        String command = "user set password " + place + " %s " + PASSWORD_LENGTH + "\n";
+        try {
+            String strong =
+                    password(Stream.concat(PLAIN.stream(), Stream.of(SPECIAL)).toList());
+            changes.carriedOut(command.formatted(strong), exec);
+            return strong;
+        } catch (IOException refused) {
+            String plain = password(PLAIN);
+            changes.carriedOut(command.formatted(plain), exec);
+            return plain;
+        }
     }
 
-    private static String password() {
-        return new SecureRandom()
-                .ints(PASSWORD_LENGTH, 0, LETTERS.length())
-                .collect(StringBuilder::new, (text, at) -> text.append(LETTERS.charAt(at)), StringBuilder::append)
-                .toString();
+    /** The kinds of characters take turns: so each is there, and there is no run of which a BMC could complain. */
+    private static String password(List<String> kinds) {
+        SecureRandom random = new SecureRandom();
+        StringBuilder password = new StringBuilder();
+        for (int at = 0; at < PASSWORD_LENGTH; at++) {
+            String kind = kinds.get(at % kinds.size());
+            password.append(kind.charAt(random.nextInt(kind.length())));
+        }
+        return password.toString();
+    }
+
+    /** Whether IPMI over LAN is switched off, as many servers are delivered. */
+    public boolean lanIsOff(Server server) {
+        return LAN_OFF.matcher(server.ask("ipmitool", "channel", "info", String.valueOf(channel))
+                        .text())
+                .find();
+    }
+
+    /** What switches it on. */
+    public Change lanOn() {
+        String access = "ipmitool lan set " + channel + " access ";
+        return new Change(access + "on", access + "off");
     }
 }

@@ -41,11 +41,15 @@ public final class Changes {
     public void note(String undo) throws IOException {
         Path notes = server.file(file);
         Files.createDirectories(Objects.requireNonNull(notes.getParent()));
-        String former = Files.exists(notes) ? Files.readString(notes) : "";
+        keep(undo + "\n" + (Files.exists(notes) ? Files.readString(notes) : ""));
+    }
+
+    private void keep(String all) throws IOException {
+        Path notes = server.file(file);
         Path beside = notes.resolveSibling("undo-setup.new");
         Files.deleteIfExists(beside);
         Files.createFile(beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(beside, undo + "\n" + former);
+        Files.writeString(beside, all);
         Files.move(beside, notes, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -55,6 +59,12 @@ public final class Changes {
             server.ask("sh", server.file(file).toString());
             Files.delete(server.file(file));
         }
+    }
+
+    /** Takes back the change that was noted last, with these words. */
+    void takeBack(String undo) throws IOException {
+        server.ask("sh", "-c", undo);
+        keep(Files.readString(server.file(file)).substring(undo.length() + 1));
     }
 
     String carriedOut(String input, String script) throws IOException {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast snapshot …}. */
 @Command(name = "snapshot", description = "What a VM's disks held at one instant, to go back to")
 public final class SnapshotCommands implements Runnable {
-    /** Work on the disks of a VM that is off takes a host a second or two. */
+    /** For a host to begin. The work itself takes as long as the disks are large. */
     private static final long LIMIT_SECONDS = 120;
 
     private final Holdfast root;
@@ -161,15 +161,25 @@ public final class SnapshotCommands implements Runnable {
         return ApiClient.path("vms", vm, "snapshots");
     }
 
-    /** Where the VM is off, a host does the work after the answer. */
+    /** Where the VM is off, or its disks are large, a host does the work after the answer. */
     private static int whenDone(Session session, String answer, String vm, String word, String name) {
+        Waiting waiting = Waiting.atMost(Duration.ofSeconds(LIMIT_SECONDS));
         Api.VmSnapshot snapshot = session.waitingFor(
                         name,
-                        () -> Waiting.atMost(Duration.ofSeconds(LIMIT_SECONDS))
-                                .until(
-                                        () -> find(session, vm, name),
-                                        now -> now.map(SnapshotCommands::isOver).orElse(true)))
+                        () -> waiting.until(() -> find(session, vm, name), SnapshotCommands::isOver, now -> {
+                            if (!isOver(now)
+                                    && session.api()
+                                            .read(ApiClient.path("vms", vm), Api.Vm::new)
+                                            .hasHost()) {
+                                waiting.renew();
+                            }
+                        }))
                 .orElse(null);
+        String task = Json.parse(answer, Api.VmSnapshot::new).taskId();
+        if (snapshot == null && !task.isEmpty()) {
+            // One that could not be taken is removed, and only its task says why.
+            return TaskCommands.follow(session, task, null);
+        }
         if (snapshot == null || snapshot.stage().equals("ready")) {
             return session.done(snapshot == null ? answer : snapshot.toString(), word, vm, name);
         }
@@ -179,8 +189,9 @@ public final class SnapshotCommands implements Runnable {
         return ExitCode.FAILED;
     }
 
-    private static boolean isOver(Api.VmSnapshot snapshot) {
-        return snapshot.stage().equals("ready") || snapshot.hasProblem();
+    private static boolean isOver(Optional<Api.VmSnapshot> snapshot) {
+        return snapshot.map(its -> its.stage().equals("ready") || its.hasProblem())
+                .orElse(true);
     }
 
     /** As the manager finds it: a name wins over a display name. */

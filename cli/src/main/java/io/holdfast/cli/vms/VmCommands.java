@@ -138,6 +138,7 @@ public final class VmCommands implements Runnable {
             @Option(names = "--no-restart", description = "HA does not bring it back after a failure")
                     boolean noRestart,
             @Mixin VmHardware devices,
+            @Mixin VmLimits limits,
             @Mixin VmSettings settings,
             @Mixin VmFirmware state,
             @Mixin VmGuest guest,
@@ -160,7 +161,7 @@ public final class VmCommands implements Runnable {
         } else if (initrd != null || commandLine != null) {
             throw root.wrong("--initrd and --command-line need --kernel");
         }
-        body.restart(!noRestart);
+        body.restart(!noRestart).limits(limits.given());
         Session session = root.session();
         Api.NewHardware hardware = new Api.NewHardware();
         if (cdrom != null || chosenFirmware != null || !firmware.equals("bios")) {
@@ -231,18 +232,26 @@ public final class VmCommands implements Runnable {
 
     @Command(
             name = "set",
-            description = "Changes how a VM is protected, and what is wanted of it; what is not given stays",
+            description = "Changes the size, hardware, limits and protection of a VM; what is not given stays",
             footer = {"", "Example: vm set db1 --priority highest --next-when guest-heartbeat --hung-action reset"})
     int set(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Option(names = "--name", paramLabel = "NEW") @Nullable String newName,
-            @Option(names = "--cpu", paramLabel = "CORES", description = "Of a running VM: at its next start") @Nullable
+            @Option(
+                            names = "--cpu",
+                            paramLabel = "CORES",
+                            description = "A running VM grows up to --max-cpu; else at its next start")
+                    @Nullable
                     Integer cpuCores,
-            @Option(names = "--memory", paramLabel = "SIZE", description = "Of a running VM: at its next start")
+            @Option(
+                            names = "--memory",
+                            paramLabel = "SIZE",
+                            description = "A running VM grows up to --max-memory; else at its next start")
                     @Nullable
                     String memory,
             @Mixin VmDescription description,
             @Mixin VmHardware devices,
+            @Mixin VmLimits limits,
             @Option(
                             names = "--desired",
                             paramLabel = "started|stopped|disabled|ignored",
@@ -257,6 +266,7 @@ public final class VmCommands implements Runnable {
                 .cpuCores(cpuCores)
                 .memoryBytes(memory == null ? null : root.size("--memory", memory, Bytes::ofDevice))
                 .hardware(hardware.json().isEmpty() ? null : hardware)
+                .limits(limits.given())
                 .desired(desired);
         body.setAll(description.given());
         body.setAll(settings.given());
@@ -264,7 +274,10 @@ public final class VmCommands implements Runnable {
             throw root.wrong("say what to change; vm set --help lists the settings");
         }
         Session session = root.session();
-        return session.done(session.api().patch(ApiClient.path("vms", name), body.json()), "vm.changed", name);
+        String answer = session.api().patch(ApiClient.path("vms", name), body.json());
+        session.done(answer, "vm.changed", name);
+        VmDetails.printWhatWaits(session, body, new Api.Vm(Json.parseOrMissing(answer)));
+        return ExitCode.OK;
     }
 
     @Command(

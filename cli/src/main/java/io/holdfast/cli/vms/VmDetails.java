@@ -112,13 +112,18 @@ final class VmDetails {
                 .add("disc", vm.hardware().disc().volume())
                 .add("drivers", vm.hardware().drivers().volume())
                 .add("guestDevices", devices(vm.hardware()))
-                .add("nextStart", nextStart(vm.next()))
+                .add("tuning", VmTuning.shown(session, vm.hardware().tuning()))
+                .add("limits", VmLimits.shown(session, vm.limits()))
+                .add("nextStart", nextStart(session, vm.next()))
                 .add("powerSchedule", VmSchedule.shown(session, vm));
         VmDescription.show(details, vm).print();
         if (vm.hasUnverified()) {
             session.terminal()
                     .line(session.terminal()
                             .paint(Style.WARNING, session.words().text(vm.unverified())));
+        }
+        if (vm.withoutHugePages()) {
+            warn(session, session.words().of("vm.withoutHugePages"));
         }
         if (vm.weakProof()) {
             session.terminal()
@@ -147,14 +152,34 @@ final class VmDetails {
         }
     }
 
+    /** After a change: what the running guest does not have yet. */
+    static void printWhatWaits(Session session, Api.VmChange asked, Api.Vm vm) {
+        if (vm.hasReserveWarning()) {
+            warn(
+                    session,
+                    session.words().of("vm.growthTookReserve", session.words().text(vm.reserveWarning())));
+        }
+        if (vm.hasTuningWarning()) {
+            warn(session, session.words().text(vm.tuningWarning()));
+        } else if (vm.hasNext() && (asked.hasCpuCores() || asked.hasMemoryBytes() || asked.hasHardware())) {
+            session.forPeople().line(session.words().of("vm.atNextStart", nextStart(session, vm.next())));
+        }
+    }
+
+    private static void warn(Session session, String text) {
+        session.forPeople().line(session.terminal().paint(Style.WARNING, text));
+    }
+
     /** Size and firmware that it has from its next start on. */
-    private static String nextStart(Api.Vm.Next next) {
+    private static String nextStart(Session session, Api.Vm.Next next) {
+        String tuning = VmTuning.shown(session, next.hardware().tuning());
         return next.exists()
                 ? String.valueOf(next.cpuCores()) + " CPU, "
                         + Bytes.text(next.memoryBytes()) + ", "
                         + firmware(next.hardware()) + ", " + order(next.hardware())
                         + ", " + next.hardware().cpuModel() + ", "
                         + devices(next.hardware()) + ", " + machine(next.hardware())
+                        + (tuning.isEmpty() ? "" : ", " + tuning)
                 : "";
     }
 

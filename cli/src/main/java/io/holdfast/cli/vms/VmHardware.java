@@ -1,12 +1,13 @@
 package io.holdfast.cli.vms;
 
 import io.holdfast.api.Api;
+import io.holdfast.cli.client.Given;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options for the hardware that can be changed later, too; those not given are not sent. */
-public final class VmHardware {
+public final class VmHardware extends VmTuning {
     @Option(names = "--tpm", negatable = true, description = "A TPM 2.0, as Windows 11 demands; needs UEFI")
     @Nullable
     Boolean tpm;
@@ -64,6 +65,7 @@ public final class VmHardware {
                 .diskBus(diskBus)
                 .nicModel(nicModel)
                 .windows(windows)
+                .tuning(Given.object(tuning()))
                 .tpm(tpm)
                 .bootOrder(bootOrder)
                 .bootDisks(

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +38,17 @@ class ServerSetupTest {
     private final List<String> asked = new ArrayList<>();
     private boolean refuses;
     private boolean breaksOff;
+    private int refusedLogins;
+    private String power = "{\"state\":\"on\"}";
     private FakeServer server;
 
     private final Admission manager = new Admission() {
         @Override
         public JsonNode admit(JsonNode host) {
             asked.add(host.toString());
+            if (host.has("bmc") && refusedLogins-- > 0) {
+                throw ApiException.refused(new Problem(422, "Wrong password", "", "bmc.password", "", ""));
+            }
             if (refuses) {
                 throw ApiException.refused(new Problem(409, "The name is taken", "", "", "", ""));
             }
@@ -59,7 +65,7 @@ class ServerSetupTest {
             if (breaksOff) {
                 throw ApiException.refused(new Problem(503, "The manager is gone", "", "", "", ""));
             }
-            return Json.object().put("connected", true);
+            return Json.object().put("connected", true).set("power", Json.parse(power));
         }
     };
 
@@ -123,15 +129,72 @@ class ServerSetupTest {
         JsonNode host = Json.parse(asked.getFirst());
         assertThat(Json.string(host, "bmc", "username")).isEqualTo("holdfast");
         String password = Json.string(host, "bmc", "password");
-        assertThat(password).hasSize(16);
+        assertThat(password)
+                .hasSize(16)
+                .containsPattern("[A-Z]")
+                .containsPattern("[a-z]")
+                .containsPattern("\\d")
+                .containsPattern("[^A-Za-z0-9]");
         assertThat(server.typed())
-                .anyMatch(command -> command.startsWith("sh -ec ipmitool exec /dev/stdin < user set name 3 holdfast")
-                        && command.contains("user set password 3 " + password))
+                .contains(
+                        "sh -ec ipmitool exec /dev/stdin < user set name 3 holdfast\n",
+                        "sh -ec ipmitool exec /dev/stdin < user set password 3 " + password + " 16\n")
                 .as("no password on a command line")
                 .noneMatch(command -> command.split(" < ", -1)[0].contains(password));
         assertThat(host.path("networks").get(0).path("uplinks").get(0).asText()).isEqualTo("eno3");
         assertThat(root.resolve("etc/holdfast/key.pem")).hasContent("KEY PEM");
-        assertThat(said()).contains("Host server2 is connected.").doesNotContain(password);
+        assertThat(said())
+                .contains("Host server2 is connected.", "The manager reads the power through the BMC.")
+                .doesNotContain(password);
+    }
+
+    private void setUp(String answers) throws IOException {
+        ServerSetup setup = setup(answers);
+        setup.carryOut(look(setup), manager);
+    }
+
+    @Test
+    void aBmcThatRefusesTheUserIsLeftOutAndNobodyIsEnabledThere() throws IOException {
+        server.says("sh -ec ipmitool exec", 1, "Invalid data field in request");
+        setUp("");
+
+        assertThat(asked).singleElement().asString().doesNotContain("bmc");
+        assertThat(server.typed())
+                .noneMatch(command -> command.contains("user enable"))
+                .anyMatch(command -> command.startsWith("sh -c ipmitool user disable 3"));
+        assertThat(root.resolve(Changes.NOTES.substring(1)))
+                .content()
+                .contains("ufw")
+                .doesNotContain("ipmitool");
+        assertThat(said())
+                .contains("Invalid data field", "holdfast host set server2 --bmc-address 10.0.9.12", "is connected");
+    }
+
+    @Test
+    void aLoginThatTheManagerCanNotUseIsTriedByIpmiAndThenLeftOut() throws IOException {
+        refusedLogins = 2;
+        setUp("");
+
+        assertThat(asked).hasSize(3);
+        assertThat(asked.get(1)).contains("\"port\":623");
+        assertThat(asked.get(2)).doesNotContain("bmc");
+        assertThat(said()).contains("Wrong password", "holdfast host set server2", "is connected");
+    }
+
+    @Test
+    void ipmiOverLanIsSwitchedOnOnlyAtAPersonsWord() throws IOException {
+        server.says("ipmitool channel info 1", 0, "  Volatile(active) Settings\n    Access Mode         : disabled\n");
+        power = "{\"state\":\"unreachable\",\"reason\":\"no answer\"}";
+        setUp("\n");
+        assertThat(server.typed()).noneMatch(command -> command.contains("access on"));
+        assertThat(said()).contains("through the BMC: no answer", "type here: ipmitool lan set 1 access on");
+
+        for (String file : List.of("agent.properties", "ca.pem", "certificate.pem", "key.pem")) {
+            Files.delete(root.resolve("etc/holdfast/" + file));
+        }
+        setUp("yes\n");
+        assertThat(server.typed()).contains("sh -ec ipmitool lan set 1 access on");
+        assertThat(root.resolve(Changes.NOTES.substring(1))).content().contains("lan set 1 access off");
     }
 
     @Test
@@ -193,11 +256,12 @@ class ServerSetupTest {
     void whatAPersonGivesWinsOverWhatIsFound() throws IOException {
         options.noBmc = true;
         options.name = "rack1";
+        options.cluster = "east";
         options.networks = List.of("business=br7:bond0");
         ServerSetup.Plan plan = look(setup(""));
 
         assertThat(plan.host())
-                .hasToString("{\"name\":\"rack1\",\"address\":\"10.0.1.12\",\"networks\":"
+                .hasToString("{\"name\":\"rack1\",\"address\":\"10.0.1.12\",\"cluster\":\"east\",\"networks\":"
                         + "[{\"name\":\"business\",\"bridge\":\"br7\",\"uplinks\":[\"bond0\"]}]}");
         assertThat(plan.ownBmcUser()).isFalse();
     }

@@ -114,4 +114,38 @@ class BmcOnBoardTest {
         assertThat(power(BmcOnBoard.USER, password).well()).isFalse();
         assertThat(power("admin", "secret").text()).contains("Chassis Power is on");
     }
+
+    @Test
+    void aBmcThatRefusesSpecialCharactersGetsAPlainPasswordAtHpesFreePlace() throws IOException {
+        List<String> taken = new ArrayList<>();
+        Server server = new Server(root, (input, command) -> {
+            if (command.contains("list")) {
+                return new Server.Said(
+                        0,
+                        "1,Administrator,true,false,true,ADMINISTRATOR\n2,(Empty User),true,false,false,NO ACCESS\n3,(Empty User),true,false,false,NO ACCESS\n");
+            }
+            boolean refused = input.startsWith("user set password") && !input.matches("[A-Za-z0-9 \n]*");
+            taken.add(refused ? "refused" : input);
+            return new Server.Said(refused ? 1 : 0, "");
+        });
+
+        String password = BMC.makeUser(server, new Changes(server));
+
+        assertThat(taken)
+                .startsWith("user set name 3 holdfast\n", "refused", "user set password 3 " + password + " 16\n");
+    }
+
+    @Test
+    void seesWhetherIpmiOverLanIsOff() {
+        Server server = new Server(root, (input, command) -> {
+            List<String> overLan = new ArrayList<>(List.of(asAdmin));
+            overLan.addAll(command.subList(1, command.size()));
+            Server.Said said = Server.start(input, overLan);
+            assertThat(said.text()).contains("always available");
+            return new Server.Said(0, said.text().replace("always available", "disabled"));
+        });
+        assertThat(BMC.lanIsOff(server)).isTrue();
+        assertThat(BMC.lanIsOff(new Server(root, (_, _) -> new Server.Said(0, "    Alerting            : disabled\n"))))
+                .isFalse();
+    }
 }
