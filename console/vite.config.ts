@@ -9,8 +9,10 @@ export default defineConfig({
   build: {
     outDir: "dist",
     target: "es2023",
-    chunkSizeWarningLimit: 1200,
+    chunkSizeWarningLimit: 1500,
     reportCompressedSize: false,
+    // One file for the first page. As ninety small ones, it cost browser and manager more than its code did.
+    rolldownOptions: { output: { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } } },
   },
   server: { port: 7488, proxy: { "/api": { target: manager, changeOrigin: true, ws: true } } },
   test: {

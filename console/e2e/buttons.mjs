@@ -9,22 +9,11 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { openBrowser } from "./browser.mjs";
 import { advice, elsewhere, trialFolder, writingCalls } from "./buttons/calls.mjs";
+import { labScene as scene, sitDown } from "./buttons/desk.mjs";
 import { managerAt } from "./buttons/manager.mjs";
-import { personAt } from "./buttons/person.mjs";
 
-const { env } = process;
-const scene = {
-  base: env.HOLDFAST_URL,
-  token: env.HOLDFAST_TOKEN,
-  address: env.HOLDFAST_ADDRESS,
-  folder: env.HOLDFAST_FOLDER,
-  shots: env.HOLDFAST_SHOTS,
-  locale: env.HOLDFAST_LOCALE ?? "zh",
-  limitMillis: 1000 * Number(env.HOLDFAST_TIMEOUT ?? 90),
-};
-const only = env.HOLDFAST_TRIALS?.split(",");
+const only = process.env.HOLDFAST_TRIALS?.split(",");
 const files = await Promise.all(readdirSync(trialFolder).map((name) => import(join(trialFolder, name))));
 const trials = files.flatMap(Object.values).filter(({ name }) => only?.includes(name) ?? true);
 assert.equal(trials.length, only?.length ?? trials.length, "HOLDFAST_TRIALS names a trial that does not exist");
@@ -32,17 +21,7 @@ assert.equal(trials.length, only?.length ?? trials.length, "HOLDFAST_TRIALS name
 trials.sort((one, other) => Number(one.last ?? false) - Number(other.last ?? false));
 
 const manager = await managerAt(scene);
-// The browser's own language is English, whichever the console has.
-const { page, close } = await openBrowser({
-  profileParent: scene.folder,
-  ignoreHTTPSErrors: true,
-  locale: "en-GB",
-  // Animations cost more processor time than all else.
-  reducedMotion: "reduce",
-  viewport: { width: 1280, height: 900 },
-});
-page.setDefaultTimeout(scene.limitMillis);
-const person = await personAt(page, scene);
+const { page, close, person } = await sitDown(scene, 900);
 const errors = [];
 page.on("pageerror", (error) => errors.push(error.message));
 

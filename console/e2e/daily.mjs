@@ -8,9 +8,8 @@
 // After LAB <words> it waits for a line on standard input: "ok", or why the lab could not do that.
 import assert from "node:assert/strict";
 import { createInterface } from "node:readline";
-import { openBrowser } from "./browser.mjs";
+import { labScene, sitDown } from "./buttons/desk.mjs";
 import { managerAt } from "./buttons/manager.mjs";
-import { personAt } from "./buttons/person.mjs";
 import { clusterTasks } from "./daily/cluster.mjs";
 import { dayOf } from "./daily/day.mjs";
 import { takePictures } from "./daily/pictures.mjs";
@@ -20,16 +19,10 @@ import { vmTasks } from "./daily/vms.mjs";
 
 const { env } = process;
 const scene = {
-  base: env.HOLDFAST_URL,
-  token: env.HOLDFAST_TOKEN,
-  address: env.HOLDFAST_ADDRESS,
-  folder: env.HOLDFAST_FOLDER,
+  ...labScene,
   disc: env.HOLDFAST_DISC,
   boot: JSON.parse(env.HOLDFAST_BOOT),
-  shots: env.HOLDFAST_SHOTS,
   pictures: env.HOLDFAST_PICTURES,
-  locale: env.HOLDFAST_LOCALE,
-  limitMillis: 1000 * Number(env.HOLDFAST_TIMEOUT ?? 90),
 };
 
 const answers = createInterface(process.stdin)[Symbol.asyncIterator]();
@@ -41,15 +34,7 @@ async function lab(words) {
 const manager = await managerAt(scene);
 console.log("BEGIN folders and virtual machines");
 await prepare(manager, scene);
-const { page, close } = await openBrowser({
-  profileParent: scene.folder,
-  ignoreHTTPSErrors: true,
-  locale: "en-GB",
-  reducedMotion: "reduce",
-  viewport: { width: 1280, height: 800 },
-});
-page.setDefaultTimeout(scene.limitMillis);
-const person = await personAt(page, scene);
+const { page, close, person } = await sitDown(scene, 800);
 const day = await dayOf(person, scene);
 await person.followLink(await manager.post("/accounts/admin/link", {}));
 console.log("END the console is open");
@@ -66,4 +51,4 @@ if (scene.pictures) {
   console.log(`END ${scene.pictures}`);
 }
 await close();
-process.exit(0);
+process.exit(day.hasFailed() ? 1 : 0);

@@ -5,6 +5,8 @@ const settings = {
   haMode: "active",
   shutdownPolicy: "conditional",
   degradedAction: "alarm",
+  hardwareAction: "evacuate",
+  moves: { network: "198.51.100.0/24", streams: 4, longestPauseMillis: 2000 },
   placementScore: "configured-size",
   balancing: "manual",
   missedReports: 3,
@@ -17,12 +19,59 @@ const settings = {
   reserve: { hosts: 1, rack: false, admission: "warn" },
 };
 
+const firstHost = {
+  moveAddress: "198.51.100.11",
+  hardware: { faults: [{ kind: "fan", part: "Fan 3" }], correctedMemoryErrors: 2, hugePagePoolBytes: 0 },
+  bmc: {
+    kind: "redfish",
+    address: "192.0.2.111",
+    port: 443,
+    username: "holdfast",
+    certificate: "5d41c0a7".repeat(8),
+    timeoutMillis: 20_000,
+    outlets: [{ agent: "apc_snmp", address: "192.0.2.201", port: 0, username: "", plug: "4" }],
+  },
+  qualification: {
+    at: new Date().toISOString(),
+    watchdogAskedMillis: 10_000,
+    watchdogResetMillis: 10_400,
+    bmcAnswerMillis: 310,
+    leaseWrites: [{ datastore: { id: "d1", name: "nfs" }, medianMicros: 800, worstMicros: 14_200 }],
+    moveBytesPerSecond: 1.1 * 1024 ** 3,
+  },
+};
+
+const said = (en, zh) => ({ code: "mock", text: { en, zh } });
+const report = {
+  id: "q1",
+  host: "host1",
+  actor: "li.na",
+  began: new Date().toISOString(),
+  result: "passed",
+  steps: [
+    {
+      kind: "bmc",
+      title: said("BMC", "BMC"),
+      result: "passed",
+      finding: said("It answers in 310 ms.", "310 毫秒内应答。"),
+    },
+    {
+      kind: "power-off",
+      title: said("Power-off", "断电"),
+      result: "skipped",
+      finding: said("Nobody has asked for it.", "未要求此项。"),
+    },
+  ],
+};
+
 /** Changes the mock's cluster before the first request. */
 export function prepare(cluster) {
   Object.assign(cluster.cluster, settings, { racks: ["A1"] });
   for (const host of cluster.hosts) {
     Object.assign(host, { rack: "A1", initiator: `iqn.2026-01.io.holdfast:${host.name}` });
+    host.hardware = { faults: [], correctedMemoryErrors: 0, hugePagePoolBytes: 0 };
   }
+  Object.assign(cluster.hosts[0], firstHost);
 }
 
 function rules(cluster) {
@@ -41,6 +90,7 @@ function rules(cluster) {
 export function answer({ method, parts: [kind, key, part], cluster }) {
   if (method !== "GET" || !key) return undefined;
   if (kind === "clusters" && part === "rules") return { items: rules(cluster) };
+  if (kind === "hosts" && part === "qualify") return report;
   if (part) return undefined;
   const things = { hosts: cluster.hosts, clusters: [cluster.cluster] }[kind];
   return (kind === "datastores" ? pageAnswer("/datastores").items : things)?.find(({ id, name }) =>

@@ -198,7 +198,10 @@ export class MockCluster {
   vmPage(query) {
     const state = query.get("state");
     const isIn = (vm) => (state === "away" ? !["running", "stopped"].includes(vm.state) : vm.state === state);
-    const all = this.vms.filter((vm) => vm.name.includes(query.get("search") ?? "") && (!state || isIn(vm)));
+    const isOn = (vm) => !query.has("host") || vm.host?.id === query.get("host");
+    const all = this.vms.filter(
+      (vm) => vm.name.includes(query.get("search") ?? "") && (!state || isIn(vm)) && isOn(vm),
+    );
     const from = Number(query.get("from") ?? 0);
     return { items: all.slice(from, from + Number(query.get("limit") ?? all.length)), total: all.length };
   }

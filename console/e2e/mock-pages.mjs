@@ -210,7 +210,12 @@ const answers = {
   "/datastores": {
     items: [
       { id: "d1", name: "san", iscsi: { portal: "10.77.2.2:3260", target: "iqn.2026-01.com.example:san" } },
-      { ...nfs, sharedPath: { path: "/srv/nfs" }, space: { capacityBytes: 4096 * gib, freeBytes: 2500 * gib } },
+      {
+        ...nfs,
+        nfs: { server: "192.0.2.50", export: "/vms", version: "" },
+        sharedPath: { path: "/var/lib/holdfast-mounts/d2" },
+        space: { capacityBytes: 4096 * gib, freeBytes: 2500 * gib },
+      },
       {
         id: "d3",
         name: "fast",

@@ -17,6 +17,7 @@ const hardware = {
   diskBus: "virtio-scsi",
   nicModel: "virtio",
   windows: false,
+  tuning: { fast: true, hugePages: false, numaNodes: 1, maxCpuCores: 8, maxMemoryBytes: 32 * gib },
 };
 const tooFull = {
   code: "no-memory",
@@ -27,6 +28,7 @@ const tooFull = {
 export function prepare(cluster) {
   for (const [index, vm] of cluster.vms.entries()) {
     Object.assign(vm, { hardware, tags: [], notes: "", contact: "" });
+    vm.limits = { diskIops: 5000, diskBytesPerSecond: 0, networkBytesPerSecond: 0 };
     vm.disks[0].id = "disk0";
     if (!vm.host) continue;
     vm.addresses = [`192.0.2.${11 + index}`];

@@ -42,6 +42,12 @@ export const clusterTasks = {
       const { text } = (await manager.get("/events")).items.find((event) => event.text.en.includes("nas-02"));
       await person.sees(text[scene.locale], page.locator("main"));
     });
+    await part("events of a VM", async () => {
+      await openVm("web-01", "events");
+      const { items } = await manager.get(`/events?vm=${(await manager.get("/vms/web-01")).id}`);
+      const { text } = items.find(({ code }) => code === "operator-did");
+      await person.sees(text[scene.locale].replaceAll("web-01", "Web shop 01"), page.locator("main .ant-table"));
+    });
     await part("charts", async () => {
       await openVm("web-01", "charts");
       const chart = page.locator(".time-chart canvas").first();
@@ -196,11 +202,21 @@ export const clusterTasks = {
     });
   },
 
-  async update({ part, card, person, page, manager }) {
-    const remark = "only watched: a host's page shows its version; `holdfast upgrade` is typed on a server";
+  /** The lab's hosts have no packages. So the script makes the calls by which `holdfast upgrade` tells of its work. */
+  async update({ part, person, page, manager }) {
+    const remark = "only watched, in the panel of tasks; `holdfast upgrade` is typed on a server";
     async function watch() {
-      await card("host1").click();
-      await person.sees((await manager.get("/hosts/host1")).agent.version, page.locator("main"));
+      const { id } = await manager.post("/tasks", { kind: "upgrade", detail: "9.0.0" });
+      await page.getByTestId("tasks").click();
+      const row = page.locator(`[data-task="${id}"]`);
+      await person.sees("Holdfast 9.0.0", row);
+      for (const host of ["host1", "host2"]) {
+        await manager.patch(`/tasks/${id}`, { step: { en: `Upgrading ${host}`, zh: `正在升级 ${host}` } });
+        await person.sees(host, row);
+      }
+      await manager.patch(`/tasks/${id}`, { state: "done" });
+      await person.sees(person.text("tasks.done"), row);
+      await page.getByTestId("tasks").click();
     }
     await part("update", watch, { done: false, remark });
   },

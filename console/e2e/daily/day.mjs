@@ -11,6 +11,7 @@ export async function dayOf(person, { base, shots, locale }) {
   let clicks = 0;
   let pictures = 0;
   let current = "";
+  let failures = 0;
   page.on("pageerror", (error) => errors.push(error.message));
   // The browser itself reports each press of a mouse button, so no helper can hide one.
   await page.exposeFunction("countClick", () => clicks++);
@@ -29,6 +30,7 @@ export async function dayOf(person, { base, shots, locale }) {
   }
 
   async function failed(error) {
+    failures++;
     const place = /daily\/(\S+:\d+):/.exec(error.stack)?.[1] ?? "";
     const shown = await page.locator('[role="alert"], .ant-form-item-explain-error').allTextContents();
     const message = stripVTControlCharacters(error.message).slice(0, 600);
@@ -63,6 +65,7 @@ export async function dayOf(person, { base, shots, locale }) {
     firstPage,
     tile,
     card,
+    hasFailed: () => failures > 0,
     async partsOf(name, task) {
       [parts, current] = [[], name];
       await task().catch(failed);

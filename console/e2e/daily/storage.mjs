@@ -4,6 +4,8 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bootable } from "../buttons/manager.mjs";
+import { datastore } from "./scene.mjs";
+import { named } from "./vms.mjs";
 
 function vmdk(folder) {
   writeFileSync(join(folder, "disk.raw"), bootable(Buffer.alloc(4 << 20)));
@@ -40,11 +42,12 @@ export const storageTasks = {
     await part("restore", async () => {
       await openVm("web-02", "backups");
       await person.button("backups.restore").click();
-      await person.fill({ "backups.name": "web-02-restored" });
+      await person.choose(person.field("backups.datastore"), datastore);
       await send();
       const isRestored = ({ kind, state }) => kind === "restore" && state === "done";
       await manager.until("/tasks", ({ items }) => items.some(isRestored));
-      await manager.disksAreReady("web-02-restored");
+      const copy = await named(manager, "/vms", person.text("backups.restoredName", { name: "Web shop 02" }));
+      await manager.disksAreReady(copy.name);
     });
   },
 

@@ -105,6 +105,15 @@ export const vmTasks = {
       await person.dialog().locator("textarea").fill("/dev/vda1 /mnt");
       await showsMore(page, send);
     });
+    await part("Ctrl-Alt-Del", async () => {
+      await onVm(name, "running", "screen");
+      await page.waitForFunction(`(${litPixels})() > ${wordPixels}`, undefined, { polling: 300 });
+      const typed = await page.evaluate(litPixels);
+      await person.button("screen.ctrlAltDel").click();
+      // The BIOS boots the disc again, and what was typed is gone.
+      const isFresh = `(lit => lit > ${wordPixels} && lit < ${typed - 2 * wordPixels})((${litPixels})())`;
+      await page.waitForFunction(isFresh, undefined, { polling: 300 });
+    });
   },
 
   async "start, shut down, reset"({ part, onVm, send, manager }) {

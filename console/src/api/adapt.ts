@@ -16,6 +16,7 @@ import type {
 } from "../model/types";
 import { planeNames } from "../model/types";
 import type { Schemas } from "./client";
+import { bmcError, leaseError } from "./rawErrors";
 
 // From the API's words to what the pages show. A value that this build does not know becomes "unknown", never an error:
 // a console that is older than its manager must still show the outage.
@@ -50,7 +51,7 @@ const hostLights: Record<string, Light> = {
 
 function leaseText(entry: Schemas["StoragePlane"]["datastores"][number]): Text {
   const name = entry.datastore.name;
-  if (entry.error) return both(`${name}: ${entry.error}`);
+  if (entry.error) return { en: `${name}: ${entry.error}`, zh: `${name}：${leaseError(entry.error).zh}` };
   const age = entry.ageMillis === undefined || entry.ageMillis < 0 ? null : entry.ageMillis;
   const write = entry.lastWriteMillis;
   const en = [
@@ -77,7 +78,7 @@ function plane(name: PlaneName, source: Schemas["Plane"] | Schemas["StoragePlane
 
 function power(source: Schemas["Host"]["power"]): { power: Fact; bmc: Fact } {
   const since = instant(source.since);
-  const detail = source.reason ? [both(source.reason)] : [];
+  const detail = source.reason ? [bmcError(source.reason)] : [];
   const fact = (light: Light, word: string): Fact => ({ light, word, detail, since });
   switch (source.state) {
     case "on":

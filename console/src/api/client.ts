@@ -13,9 +13,13 @@ const slow = /\/(actions\/test|vsphere\/\w+\/preview|(datastore-)?imports)$|\/ba
 const testMillis = 60_000;
 /** What changes something may have to wait for a host. */
 const writeMillis = 20_000;
+/** Before the manager answers these, it tries a BMC in two ways, or lets the hosts mount a server. */
+const probing = /\/(hosts(\/[^/]+)?|datastores)$/;
+const probeMillis = 300_000;
 
 async function fetchWithLimit(request: Request): Promise<Response> {
-  const usual = request.method === "GET" ? answerMillis : writeMillis;
+  const write = probing.test(request.url) ? probeMillis : writeMillis;
+  const usual = request.method === "GET" ? answerMillis : write;
   const limit = slow.test(request.url) ? testMillis : usual;
   const signal = AbortSignal.any([request.signal, AbortSignal.timeout(limit)]);
   // The person's choice counts, not the browser's language.

@@ -62,8 +62,8 @@ export function startSession(): () => void {
     }
   }
 
+  // The stream begins with the status, which costs a large manager a look at every VM.
   stream.start();
-  void poll();
   const timer = setInterval(poll, pollMillis);
   reconnect = () => {
     stream.start();

@@ -1,16 +1,12 @@
 import { Outlet } from "@tanstack/react-router";
-import { lazy, Suspense } from "react";
 import { useTranslation } from "react-i18next";
 import { ActionHost } from "../actions/ActionHost";
 import { TaskDock } from "../tasks/TaskDock";
+import Tree from "../tree/Tree";
 import { Brand } from "./Brand";
 import { ConnectionBanner } from "./ConnectionBanner";
 import { Header } from "./Header";
 import { EntryPages, MainEntries } from "./Navigation";
-
-// It brings the actions of all things along. It is asked for at once, but the first page does not wait for it.
-const treeModule = import("../tree/Tree");
-const Tree = lazy(() => treeModule);
 
 /** What surrounds every page: entries and inventory on the left, search and alarms above, tasks below. */
 export function Frame() {
@@ -23,9 +19,7 @@ export function Frame() {
       <nav className="side" aria-label={t("nav.label")}>
         <Brand />
         <MainEntries />
-        <Suspense>
-          <Tree />
-        </Suspense>
+        <Tree />
       </nav>
       <Header />
       <ConnectionBanner />

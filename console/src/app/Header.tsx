@@ -4,6 +4,7 @@ import { useTranslation } from "react-i18next";
 import { AccountMenu } from "../access/AccountMenu";
 import { useConnection } from "../api/connection";
 import { useLive } from "../api/store";
+import { Sentence } from "../common/Sentence";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useFormats } from "../i18n/format";
 import type { Alarm } from "../model/types";
@@ -94,7 +95,7 @@ function AlarmList({ alarms }: { alarms: readonly Alarm[] }) {
         <li key={alarm.id}>
           <StatusGlyph light={alarm.severity === "error" ? "fault" : "degraded"} />
           <span>
-            {formats.text(alarm.text)}
+            <Sentence text={alarm.text} />
             {alarm.since === null ? null : (
               <span className="muted">{t("header.alarmSince", { time: formats.dateTime(alarm.since) })}</span>
             )}

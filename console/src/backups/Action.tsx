@@ -112,6 +112,6 @@ function input(kind: Field["kind"]) {
     case "flag":
       return <Checkbox />;
     default:
-      return <Select allowClear options={kind.map((value) => ({ value }))} />;
+      return <Select allowClear showSearch options={kind.map((value) => ({ value }))} />;
   }
 }

@@ -152,7 +152,7 @@ export function Policies({ repositories }: { repositories: string[] }) {
   const policies = useItems("policies", () => client.GET("/backup-policies"));
   return (
     <>
-      <p>
+      <p className="toolbar">
         <EditPolicy repositories={repositories} />
       </p>
       <Listing

@@ -4,6 +4,7 @@ import { Allowed } from "../access/Allowed";
 import type { Thing } from "../actions";
 import { client } from "../api/client";
 import { usePageTitle } from "../app/usePageTitle";
+import { Sentence } from "../common/Sentence";
 import { useWords } from "../common/Words";
 import { BackUpDialog } from "../vms/BackUpDialog";
 import { Action } from "./Action";
@@ -75,7 +76,7 @@ function Jobs() {
       columns={{
         time: (job) => time(job.queuedAt),
         kind: (job) => text(job.kind),
-        vm: (job) => job.vm,
+        vm: (job) => <Sentence text={{ en: job.vm, zh: job.vm }} />,
         repository: (job) => job.repository,
         status: (job) =>
           job.stage === "running" ? (

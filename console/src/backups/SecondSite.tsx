@@ -22,7 +22,7 @@ export function SecondSite({ repositories, onJob }: Props) {
   return (
     <>
       <h2>{text("plans")}</h2>
-      <p>
+      <p className="toolbar">
         <EditPlan repositories={repositories} />
       </p>
       <Listing

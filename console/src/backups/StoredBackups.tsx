@@ -3,15 +3,22 @@ import { useNavigate } from "@tanstack/react-router";
 import { Input, Select, Space, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
+import { useNetworks } from "../api/hosts";
+import { useLive } from "../api/store";
+import { nameProblem } from "../common/names";
+import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import { Action } from "./Action";
+import { useDirectories } from "../storage/volumes";
+import { Action, type Field } from "./Action";
 import { BackupFiles } from "./BackupFiles";
 import { Listing, useText, useTime } from "./Listing";
 
 type Backup = Schemas["VmBackup"];
 
+const formerName = ({ vm }: Backup) => vm.displayName || vm.name;
+
 /** The name of that time may belong to another VM by now. */
-const nameOf = (backup: Backup) => backup.presentName || backup.vm.name;
+const nameOf = (backup: Backup) => backup.presentDisplayName || backup.presentName || formerName(backup);
 
 interface Props {
   repositories: string[];
@@ -38,7 +45,10 @@ export function StoredBackups({ repositories, vm, version, onJob }: Props) {
           params: { path: { repository }, query: { vm } },
         }),
       ).items,
-    select: (items) => items.filter((item) => nameOf(item).includes(search)),
+    select: (items) =>
+      items.filter((item) =>
+        `${nameOf(item)} ${item.presentName || item.vm.name}`.toLowerCase().includes(search.toLowerCase()),
+      ),
     placeholderData: (before, query) => (query?.queryKey[1] === repository ? before : undefined),
     staleTime: "static",
     gcTime: 0,
@@ -65,12 +75,14 @@ export function StoredBackups({ repositories, vm, version, onJob }: Props) {
           vm: (item) => (
             <>
               <strong>{nameOf(item)}</strong>
-              {nameOf(item) === item.vm.name ? null : <div>{`${text("formerName")} ${item.vm.name}`}</div>}
+              {item.presentName && item.presentName !== item.vm.name ? (
+                <div>{`${text("formerName")} ${formerName(item)}`}</div>
+              ) : null}
             </>
           ),
           time: (item) => time(item.takenAt),
           kind: (item) => (
-            <Space>
+            <Space wrap size={[8, 2]}>
               {text(item.incremental ? "incremental" : "full")}
               {item.frozen ? <Tag>{text("frozen")}</Tag> : null}
               {item.verified ? null : <Tag color="warning">{text("unsigned")}</Tag>}
@@ -90,6 +102,11 @@ export function StoredBackups({ repositories, vm, version, onJob }: Props) {
 function BackupActions({ repository, backup, onJob }: { repository: string; backup: Backup; onJob?: () => void }) {
   const time = useTime();
   const navigate = useNavigate();
+  const words = useWords();
+  const clusters = useLive().clusters.map(({ name }) => name);
+  const cluster: Field[] = clusters.length > 1 ? [{ name: "cluster", kind: clusters }] : [];
+  const datastores = useDirectories().data?.map(({ name }) => name) ?? [];
+  const networks = useNetworks();
   const params = { path: { repository, backup: backup.id } };
   const subject = `${nameOf(backup)} · ${time(backup.takenAt)}`;
   return (
@@ -99,19 +116,22 @@ function BackupActions({ repository, backup, onJob }: { repository: string; back
         hint="restoreHint"
         needs="operator"
         subject={subject}
-        initial={{ name: backup.presentName ? `${backup.presentName.slice(0, 54)}-restored` : backup.vm.name }}
+        initial={{
+          name: backup.presentName ? words.t("backups.restoredName", { name: nameOf(backup) }) : nameOf(backup),
+        }}
         fields={[
           { name: "name" },
           { name: "disk", kind: backup.disks.map((disk) => disk.id) },
-          { name: "datastore" },
-          { name: "network" },
-          { name: "cluster" },
+          { name: "datastore", kind: [...new Set(datastores)] },
+          { name: "network", kind: networks },
+          ...cluster,
           { name: "startAtOnce", kind: "flag" },
           ...(backup.verified ? [] : [{ name: "unverified", kind: "flag" } as const]),
         ]}
-        send={(body) =>
-          client.POST("/backup-repositories/{repository}/backups/{backup}/actions/restore", { params, body })
-        }
+        send={({ name, ...rest }) => {
+          const body = { ...rest, ...(name && nameProblem(name) ? { displayName: name } : { name }) };
+          return client.POST("/backup-repositories/{repository}/backups/{backup}/actions/restore", { params, body });
+        }}
         onDone={() => void navigate({ to: "/volumes" })}
       />
       <BackupFiles repository={repository} backup={backup} subject={subject} />
@@ -120,7 +140,7 @@ function BackupActions({ repository, backup, onJob }: { repository: string; back
         hint="testHint"
         needs="operator"
         subject={subject}
-        fields={[{ name: "cluster" }]}
+        fields={cluster}
         send={(body) =>
           client.POST("/backup-repositories/{repository}/backups/{backup}/actions/test", { params, body })
         }

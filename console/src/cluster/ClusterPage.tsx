@@ -1,5 +1,5 @@
 import { Navigate } from "@tanstack/react-router";
-import { Alert, Pagination, Segmented, Skeleton } from "antd";
+import { Alert, Segmented } from "antd";
 import { lazy, Suspense, useDeferredValue, useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useMay } from "../access/identity";
@@ -22,6 +22,7 @@ import { Unplaced } from "./Unplaced";
 import { useClusterView } from "./useClusterView";
 
 const NextSteps = lazy(async () => ({ default: (await import("./NextSteps")).NextSteps }));
+const Pagination = lazy(() => import("antd/es/pagination"));
 const ClusterPower = lazy(async () => ({ default: (await import("../readiness/ClusterPower")).ClusterPower }));
 
 /** The cluster as a picture, with the failover that is under way above it. */
@@ -37,11 +38,18 @@ export function ClusterPage() {
   if (page && from > 0 && from >= page.total) setNumber(1);
   const seesCluster = useMay("viewer", "some-cluster");
   const isAdministrator = useMay("administrator");
+  // A screenful of hosts comes first. The other cards, and what lies below them, follow once that is drawn.
+  const isWhole = useDeferredValue(!isLoading, false);
   if (live.isKnown && !seesCluster) return <Navigate to="/vms" replace />;
-  if (isLoading) return <Skeleton active paragraph={{ rows: 8 }} />;
+  if (isLoading)
+    return (
+      <p className="muted" role="status">
+        {t("cluster.loading")}
+      </p>
+    );
   const drawn = page ? vms.filter((vm) => vm.hostId === null || hosts.some(({ id }) => id === vm.hostId)) : vms;
   // They greet a cluster without VMs. Later they must not push a failover out of sight.
-  const isNew = vms.length === 0 && !counted?.running && failovers.length === 0;
+  const isNew = vms.length === 0 && !counted?.running && !hosts.some((host) => host.vmCount) && failovers.length === 0;
   const steps = (
     <Suspense>
       {cluster && isAdministrator ? <NextSteps key={cluster.id} cluster={cluster} hosts={hosts} /> : null}
@@ -79,17 +87,27 @@ export function ClusterPage() {
       <FailoverPanel failovers={failovers} />
       {error ? <Alert type="error" showIcon message={error.message} /> : null}
       {error && !page ? null : (
-        <Board hosts={hosts} vms={drawn} held={heldHosts(live.alarms)} isPart={live.areVmsLeftOut} isInOrder={!!page} />
+        <Board
+          hosts={hosts}
+          vms={drawn}
+          held={heldHosts(live.alarms)}
+          isPart={live.areVmsLeftOut}
+          isInOrder={!!page}
+          most={isWhole ? mostHosts : firstScreen}
+        />
       )}
-      <Pagination
-        hideOnSinglePage
-        showSizeChanger={false}
-        pageSize={mostHosts}
-        total={page?.total ?? 0}
-        current={number}
-        onChange={setNumber}
-      />
-      {isNew ? null : steps}
+      <Suspense>
+        {isWhole && page && page.total > mostHosts ? (
+          <Pagination
+            showSizeChanger={false}
+            pageSize={mostHosts}
+            total={page.total}
+            current={number}
+            onChange={setNumber}
+          />
+        ) : null}
+      </Suspense>
+      {isWhole && !isNew ? steps : null}
     </div>
   );
 }
@@ -104,16 +122,16 @@ interface BoardProps {
   isPart: boolean;
   /** The manager has ordered the hosts. */
   isInOrder: boolean;
+  /** Of the cards. */
+  most: number;
 }
 
-function Board({ hosts, vms, held, isPart, isInOrder }: BoardProps) {
+function Board({ hosts, vms, held, isPart, isInOrder, most }: BoardProps) {
   const { t } = useTranslation();
   const { locale } = usePreferences();
   const board = useRef<HTMLDivElement>(null);
   const width = useWidth();
   const { hosts: cards, unplaced } = picture(hosts, vms, isInOrder);
-  // A screenful comes first, so that the page is there before all cards of a large cluster are.
-  const most = useDeferredValue(mostHosts, firstScreen);
   const signature = cards.map(({ host, vms }) => `${host.id}:${vms.map((vm) => vm.id).join(",")}`).join(";");
   useFlip(
     board,

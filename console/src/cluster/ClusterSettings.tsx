@@ -14,9 +14,10 @@ export function ClusterSettings({ raw }: { raw: Schemas["Cluster"] }) {
   const mayChange = useMay("administrator", placeOf(raw));
   const [edited, setEdited] = useState<{ group: string; before: Settings }>();
   const present = flatSettings(raw);
-  const shown = ({ key, choices, unit, isFlag }: Setting) => {
+  const shown = ({ key, choices, unit, isFlag, whenEmpty }: Setting) => {
     const value = present[key];
     if (value === undefined) return null;
+    if (whenEmpty && !value) return words.t(`clusterSettings.${whenEmpty}`);
     if (isFlag) return words.t(value ? "thing.yes" : "thing.no");
     if (choices) return words.t(`clusterSettings.choice.${value}`, { defaultValue: String(value) });
     if (unit === "seconds") return `${Number(value) / 1000} ${words.t("clusterSettings.seconds")}`;
@@ -70,7 +71,7 @@ const inSeconds = {
   normalize: (typed: number | null) => (typed === null ? null : Math.round(typed * 1000)),
 };
 
-function Field({ setting: { key, choices, range, unit, isFlag, hasHelp } }: { setting: Setting }) {
+function Field({ setting: { key, choices, range, unit, isFlag, hasHelp, whenEmpty } }: { setting: Setting }) {
   const words = useWords();
   const label = words.t(`clusterSettings.${key}`);
   const item = { name: key, extra: hasHelp ? words.t(`clusterSettings.${key}Help`) : undefined };
@@ -98,7 +99,7 @@ function Field({ setting: { key, choices, range, unit, isFlag, hasHelp } }: { se
     );
   }
   return (
-    <Form.Item {...item} label={label} rules={choices ? [] : nameRules}>
+    <Form.Item {...item} label={label} rules={choices || whenEmpty ? [] : nameRules}>
       {choices ? (
         <Select
           options={choices.map((value) => ({ value, label: choice(value) }))}

@@ -1,6 +1,6 @@
-import { Tooltip } from "antd";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useNow } from "../common/useNow";
+import { useTip } from "../common/useTip";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Fact, Plane } from "../model/types";
@@ -10,22 +10,23 @@ export function PlaneLight({ plane }: { plane: Plane }) {
   const words = useWords();
   const name = words.plane(plane.name);
   const state = words.light(plane.light);
+  const { owner, tip } = useTip(<PlaneTip plane={plane} />);
   return (
-    <Tooltip trigger={["hover", "focus"]} title={<PlaneTip plane={plane} />}>
-      <span
-        className={`plane tone-${plane.light}`}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: the tooltip must be reachable by keyboard
-        tabIndex={0}
-        role="img"
-        aria-label={`${name}: ${state}`}
-        data-plane={plane.name}
-        data-light={plane.light}
-      >
-        <StatusGlyph light={plane.light} />
-        <span className="plane-name">{name}</span>
-        <span className="plane-state">{state}</span>
-      </span>
-    </Tooltip>
+    <span
+      className={`plane tone-${plane.light}`}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the tooltip must be reachable by keyboard
+      tabIndex={0}
+      role="img"
+      aria-label={`${name}: ${state}`}
+      data-plane={plane.name}
+      data-light={plane.light}
+      {...owner}
+    >
+      <StatusGlyph light={plane.light} />
+      <span className="plane-name">{name}</span>
+      <span className="plane-state">{state}</span>
+      {tip}
+    </span>
   );
 }
 
@@ -50,29 +51,27 @@ function PlaneTip({ plane }: { plane: Plane }) {
 /** Power, BMC, agent or watchdog: the word says it, the glyph repeats it. */
 export function FactLine({ name, fact }: { name: string; fact: Fact }) {
   const words = useWords();
-  const formats = useFormats();
-  const line = (
-    <span className={`fact tone-${fact.light}`} data-fact={name} data-light={fact.light}>
+  const { owner, tip } = useTip(<FactTip fact={fact} />);
+  const hasTip = fact.detail.length > 0 || fact.since !== null;
+  return (
+    <span className={`fact tone-${fact.light}`} data-fact={name} data-light={fact.light} {...(hasTip && owner)}>
       <span className="fact-name">{words.fact(name)}</span>
       <StatusGlyph light={fact.light} size={10} />
       <span className="fact-word">{words.fact(fact.word)}</span>
+      {hasTip ? tip : null}
     </span>
   );
-  if (fact.detail.length === 0 && fact.since === null) return line;
+}
+
+function FactTip({ fact }: { fact: Fact }) {
+  const words = useWords();
+  const formats = useFormats();
   return (
-    <Tooltip
-      title={
-        <div className="tip">
-          {fact.since === null ? null : (
-            <div>{words.t("header.alarmSince", { time: formats.dateTime(fact.since) })}</div>
-          )}
-          {fact.detail.map((text) => (
-            <div key={text.en}>{formats.text(text)}</div>
-          ))}
-        </div>
-      }
-    >
-      {line}
-    </Tooltip>
+    <div className="tip">
+      {fact.since === null ? null : <div>{words.t("header.alarmSince", { time: formats.dateTime(fact.since) })}</div>}
+      {fact.detail.map((text) => (
+        <div key={text.en}>{formats.text(text)}</div>
+      ))}
+    </div>
   );
 }

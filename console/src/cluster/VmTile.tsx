@@ -1,11 +1,11 @@
 import { Link } from "@tanstack/react-router";
-import { Tooltip } from "antd";
 import { memo } from "react";
 import { useContextMenu } from "../actions";
 import { vmTone } from "../app/palette";
 import { vmInAddress } from "../common/addresses";
 import { HostLink } from "../common/links";
 import { VmGlyph } from "../common/StatusGlyph";
+import { useTip } from "../common/useTip";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { mostUrgent } from "../model/cluster";
@@ -25,20 +25,21 @@ const VmTile = memo(function VmTile({ vm, place }: VmTileProps) {
   const menu = useContextMenu(vmActions);
   const state = words.vm(vm.state);
   const reason = formats.text(vm.reason);
+  const { owner, tip } = useTip(<VmTip vm={vm} />);
   return (
     <li className="tile-place" data-flip={vm.id} data-flip-parent={place} data-vm={vm.name} data-vm-state={vm.state}>
-      <Tooltip trigger={["hover", "focus"]} title={<VmTip vm={vm} />}>
-        <Link
-          to="/vms/$vmName"
-          params={{ vmName: vmInAddress(vm) }}
-          className={`tile tone-${vmTone[vm.state]} tile-${vm.state}`}
-          {...menu([vm])}
-        >
-          <VmGlyph state={vm.state} />
-          <span className="tile-name">{vm.displayName}</span>{" "}
-          <span className={vm.state === "running" ? "visually-hidden" : "tile-state"}>{state}</span>
-        </Link>
-      </Tooltip>
+      <Link
+        to="/vms/$vmName"
+        params={{ vmName: vmInAddress(vm) }}
+        className={`tile tone-${vmTone[vm.state]} tile-${vm.state}`}
+        {...menu([vm])}
+        {...owner}
+      >
+        <VmGlyph state={vm.state} />
+        <span className="tile-name">{vm.displayName}</span>{" "}
+        <span className={vm.state === "running" ? "visually-hidden" : "tile-state"}>{state}</span>
+        {tip}
+      </Link>
       {reason && place === "" ? <span className="tile-reason">{reason}</span> : null}
     </li>
   );

@@ -9,4 +9,5 @@ it("only the settings that the person has changed are sent", () => {
     brake: { minimumHosts: 3 },
   });
   expect(changeOf(before, { profile: "array" })).toEqual({ lease: { profile: "array" } });
+  expect(changeOf({ ...before, network: "10.0.9.0/24" }, { network: "" })).toEqual({ moves: { network: "" } });
 });

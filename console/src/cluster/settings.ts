@@ -2,7 +2,7 @@ import type { Schemas } from "../api/client";
 
 /** The settings of a cluster as one flat form. */
 export function flatSettings(cluster: Schemas["Cluster"]) {
-  return { ...cluster, ...cluster.brake, profile: cluster.lease.profile };
+  return { ...cluster, ...cluster.brake, ...cluster.moves, profile: cluster.lease.profile };
 }
 
 export type Settings = ReturnType<typeof flatSettings>;
@@ -15,6 +15,8 @@ export interface Setting {
   /** `seconds` are stored as milliseconds; only a `ratio` has decimals. */
   unit?: "seconds" | "percent" | "ratio";
   isFlag?: boolean;
+  /** Of a text that may be empty: the key of the words that say what holds then. */
+  whenEmpty?: string;
   hasHelp?: boolean;
 }
 
@@ -23,6 +25,7 @@ export const settingGroups: Record<string, readonly Setting[]> = {
     { key: "name", hasHelp: true },
     { key: "shutdownPolicy", choices: ["conditional", "migrate", "failover", "freeze"] },
     { key: "degradedAction", choices: ["alarm", "evacuate"] },
+    { key: "hardwareAction", choices: ["alarm", "evacuate"], hasHelp: true },
   ],
   placement: [
     { key: "placementScore", choices: ["configured-size", "fewest-vms", "runtime-load"] },
@@ -30,6 +33,11 @@ export const settingGroups: Record<string, readonly Setting[]> = {
     { key: "cpuOvercommit", range: [0.1, 100], unit: "ratio" },
     { key: "memoryOvercommit", range: [0.1, 10], unit: "ratio" },
     { key: "startsPerHost", range: [1, 1000] },
+  ],
+  moves: [
+    { key: "network", whenEmpty: "managementNetwork", hasHelp: true },
+    { key: "streams", range: [1, 16] },
+    { key: "longestPauseMillis", range: [0.1, 60], unit: "seconds", hasHelp: true },
   ],
   failures: [
     { key: "profile", choices: ["fast", "standard", "array"], hasHelp: true },
@@ -50,7 +58,14 @@ export function changeOf(before: Settings, typed: Partial<Settings>): Schemas["C
   const changed: Partial<Settings> = Object.fromEntries(
     Object.entries(typed).filter(([key, value]) => value !== before[key as keyof Settings]),
   );
-  const { profile, sharePercent, minimumHosts, windowMillis, ...plain } = changed;
+  const { profile, sharePercent, minimumHosts, windowMillis, network, streams, longestPauseMillis, ...plain } = changed;
   const brake = { sharePercent, minimumHosts, windowMillis };
-  return { ...plain, ...(profile && { lease: { profile } }), ...(Object.values(brake).some(Boolean) && { brake }) };
+  const moves = { network: network?.trim(), streams, longestPauseMillis };
+  const hasAny = (group: object) => Object.values(group).some((value) => value !== undefined);
+  return {
+    ...plain,
+    ...(profile && { lease: { profile } }),
+    ...(hasAny(brake) && { brake }),
+    ...(hasAny(moves) && { moves }),
+  };
 }

@@ -65,7 +65,8 @@ export function useFlip(container: RefObject<HTMLElement | null>, signature: str
     journeys.current.clear();
 
     const elements = [...root.querySelectorAll<HTMLElement>("[data-flip]")];
-    const origin = root.getBoundingClientRect();
+    // Measuring forces a layout, which a large cluster without tiles need not pay for.
+    const origin = elements.length ? root.getBoundingClientRect() : { x: 0, y: 0 };
     const next = new Map<string, Place>();
     for (const element of elements) {
       element.classList.remove("flip-moving");

@@ -3,6 +3,7 @@ import type { TableColumnsType } from "antd";
 import { useHostName } from "../api/hosts";
 import { useVm } from "../api/vms";
 import { HostLink, VmLink } from "../common/links";
+import { Sentence } from "../common/Sentence";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -19,6 +20,11 @@ function Names({ hostId, vmId }: { hostId: string | null; vmId: string | null })
       {vm ? <VmLink vm={vm} /> : null}
     </>
   );
+}
+
+function Said({ event }: { event: TimelineEvent }) {
+  const vm = useVm(event.vmId, false);
+  return <Sentence text={event.text} vms={vm ? [vm] : []} />;
 }
 
 export function useColumns(isBoth: boolean): TableColumnsType<TimelineEvent> {
@@ -53,7 +59,7 @@ export function useColumns(isBoth: boolean): TableColumnsType<TimelineEvent> {
       className: "wrap",
       render: (_, event) => (
         <span>
-          {formats.text(event.text)}
+          <Said event={event} />
           {isBoth ? <span className="cell-note">{formats.locale === "en" ? event.text.zh : event.text.en}</span> : null}
         </span>
       ),

@@ -178,7 +178,7 @@ function VmLaneRow({ lane, x, width }: { lane: VmLane; x: Place; width: number }
     <Lane
       name={
         <>
-          <strong>{recovery.vmName}</strong>
+          <strong>{recovery.vmTitle}</strong>
           <span className="lane-route">
             {recovery.fromHost} → {recovery.toHost ?? "?"}
           </span>

@@ -21,7 +21,7 @@ export function FailoverHead({ failover, now, titleId, children }: FailoverHeadP
   const outcome = result(failover);
   const proofs = winners(failover);
   // A failover about one VM's process is about that VM, not about its host.
-  const onlyVm = failover.verdict === "vm-ended" ? (failover.recoveries[0]?.vmName ?? null) : null;
+  const onlyVm = failover.verdict === "vm-ended" ? (failover.recoveries[0]?.vmTitle ?? null) : null;
   const headline = {
     running: words.t("failover.running"),
     complete: words.t("failover.done"),

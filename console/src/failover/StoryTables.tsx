@@ -1,5 +1,6 @@
 import { Table, type TableColumnsType } from "antd";
 import { type ReactNode, useId } from "react";
+import { Sentence } from "../common/Sentence";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -83,6 +84,7 @@ export function ProofTable({ failover }: StoryProps) {
     {
       title: words.t("failover.proof"),
       key: "kind",
+      className: "wrap",
       render: (_, row) => (
         <span>
           {words.proof(row.kind)}
@@ -133,7 +135,7 @@ export function PlanTable({ failover }: StoryProps) {
   const formats = useFormats();
   const since = useSince(failover);
   const columns: TableColumnsType<Recovery> = [
-    { title: words.t("failover.vm"), key: "vm", render: (_, row) => <strong>{row.vmName}</strong> },
+    { title: words.t("failover.vm"), key: "vm", render: (_, row) => <strong>{row.vmTitle}</strong> },
     { title: words.t("failover.from"), key: "from", render: (_, row) => row.fromHost ?? "–" },
     { title: words.t("failover.to"), key: "to", render: (_, row) => row.toHost ?? "–" },
     {
@@ -184,6 +186,7 @@ export function Journal({ failover }: StoryProps) {
   const words = useWords();
   const formats = useFormats();
   const since = useSince(failover);
+  const vms = failover.recoveries.map(({ vmName, vmTitle }) => ({ name: vmName, displayName: vmTitle }));
   return (
     <Block title={words.t("failover.storyTitle")}>
       <ol className="journal">
@@ -191,7 +194,9 @@ export function Journal({ failover }: StoryProps) {
           <li key={event.id}>
             <time dateTime={new Date(event.at).toISOString()}>{formats.timeMillis(event.at)}</time>
             <span className="journal-since">{since(event.at)}</span>
-            <span className={`journal-text severity-${event.severity}`}>{formats.text(event.text)}</span>
+            <span className={`journal-text severity-${event.severity}`}>
+              <Sentence text={event.text} vms={vms} />
+            </span>
           </li>
         ))}
       </ol>

@@ -10,24 +10,23 @@ import { nameProblem, nameRules } from "../common/names";
 import { ShellLine } from "../common/Panel";
 import { useWords } from "../common/Words";
 import type { Cluster, Host } from "../model/types";
-import { AddressField, BmcFields, ipmiPort, NetworkFields } from "./HostForms";
+import { BmcFields, BmcLogin } from "./BmcForm";
+import { bmcRequest, type TypedBmc, typedOf } from "./bmc";
+import { AddressField, NetworkFields } from "./HostForms";
 import { type JoinWish, joinCommand, joinLine } from "./joinLine";
 
 // Keys for a host are given out only on the management node itself. So the console writes the lines, and watches.
 
-/** `holdfast join` puts a server into this cluster. */
-const joinedCluster = "default";
 const watchMillis = 3000;
 
 /** `things` holds the cluster, where one is meant. */
 export function AddHostDialog({ things: [cluster], onClose }: { things: readonly Cluster[]; onClose: () => void }) {
   const { clusters } = useLive();
-  const canJoin = (cluster ? [cluster] : clusters).some(({ name }) => name === joinedCluster);
-  const [isByHand, setByHand] = useState(!canJoin);
+  const [isByHand, setByHand] = useState(false);
   return isByHand ? (
     <RegisterDialog cluster={cluster ?? clusters[0]} onClose={onClose} />
   ) : (
-    <JoinDialog onByHand={() => setByHand(true)} onClose={onClose} />
+    <JoinDialog cluster={(cluster ?? clusters[0])?.name} onByHand={() => setByHand(true)} onClose={onClose} />
   );
 }
 
@@ -37,14 +36,18 @@ export function ReplaceDialog({ things, onClose }: { things: readonly Host[]; on
 
 interface JoinProps {
   replaced?: Host;
+  /** The name of the one that is proposed. */
+  cluster?: string;
   onByHand?: () => void;
   onClose: () => void;
 }
 
-function JoinDialog({ replaced, onByHand, onClose }: JoinProps) {
+function JoinDialog({ replaced, cluster, onByHand, onClose }: JoinProps) {
+  const { clusters } = useLive();
   const words = useWords();
   const [form] = Form.useForm<JoinWish>();
   const wish: JoinWish = Form.useWatch([], form) ?? {};
+  const target = wish.cluster ?? cluster;
   const name = replaced?.name ?? wish.name;
   const line = name && nameProblem(name) ? undefined : joinLine({ ...wish, name }, !!replaced);
   const failing = (problem: (typed: string) => string | undefined) => [
@@ -75,7 +78,7 @@ function JoinDialog({ replaced, onByHand, onClose }: JoinProps) {
         layout="vertical"
         className="dialog-form"
         requiredMark={false}
-        initialValues={{ bmcWay: "found", bmc: { port: ipmiPort } }}
+        initialValues={{ bmcWay: "found", cluster }}
       >
         {replaced ? <Alert type="warning" showIcon title={words.t("addHost.replaceHelp")} /> : null}
         <h3>1. {words.t("addHost.ask")}</h3>
@@ -94,6 +97,11 @@ function JoinDialog({ replaced, onByHand, onClose }: JoinProps) {
             <Input placeholder={words.t("addHost.nameHelp")} />
           </Form.Item>
         )}
+        {replaced || clusters.length < 2 ? null : (
+          <Form.Item name="cluster" label={words.t("thing.cluster")}>
+            <Select options={clusters.map(({ name }) => ({ value: name }))} />
+          </Form.Item>
+        )}
         <Form.Item name="bmcWay" label={words.t("table.bmc")}>
           <Radio.Group
             options={[
@@ -103,20 +111,20 @@ function JoinDialog({ replaced, onByHand, onClose }: JoinProps) {
             ]}
           />
         </Form.Item>
-        {wish.bmcWay === "typed" ? <BmcFields withPassword={false} /> : null}
+        {wish.bmcWay === "typed" ? <BmcLogin password="elsewhere" /> : null}
         <h3>3. {words.t("addHost.type")}</h3>
         <p className="muted">{words.t(line ? "addHost.typeHelp" : "addHost.incomplete")}</p>
         {line ? <ShellLine line={line} /> : null}
-        <Arrivals replaced={replaced} onOpen={onClose} />
+        <Arrivals key={target} cluster={target} replaced={replaced} onOpen={onClose} />
       </Form>
     </Modal>
   );
 }
 
 /** The hosts that have come since the dialog was opened. */
-function Arrivals({ replaced, onOpen }: { replaced: Host | undefined; onOpen: () => void }) {
+function Arrivals({ replaced, cluster, onOpen }: Pick<JoinProps, "replaced" | "cluster"> & { onOpen: () => void }) {
   const words = useWords();
-  const query = replaced ? { search: replaced.name } : { cluster: joinedCluster };
+  const query = replaced ? { search: replaced.name } : { cluster };
   const { data: hosts, error } = useQuery({
     queryKey: ["arrivals", query],
     queryFn: async () => unwrap("hosts", await client.GET("/hosts", { params: { query } })).items,
@@ -158,7 +166,8 @@ function RegisterDialog({ cluster, onClose }: { cluster: Cluster | undefined; on
   const navigate = useNavigate();
   const { clusters } = useLive();
   const [hasBmc, setHasBmc] = useState(true);
-  const save = async (body: Schemas["NewHost"]) => {
+  const save = async ({ bmc, ...host }: Omit<Schemas["NewHost"], "bmc"> & { bmc?: TypedBmc }) => {
+    const body = { ...host, bmc: bmc && bmcRequest(bmc) };
     const { name } = unwrap("host", await client.POST("/hosts", { body }));
     void navigate({ to: "/hosts/$hostName", params: { hostName: name } });
     return words.t("addHost.registered", { name });
@@ -168,7 +177,7 @@ function RegisterDialog({ cluster, onClose }: { cluster: Cluster | undefined; on
       title={words.t("addHost.title")}
       okText={words.t("addHost.register")}
       width={640}
-      initial={{ cluster: cluster?.id, bmc: { address: "", port: ipmiPort, username: "", password: "" }, networks: [] }}
+      initial={{ cluster: cluster?.id, bmc: typedOf(), networks: [] }}
       save={save}
       onClose={onClose}
     >

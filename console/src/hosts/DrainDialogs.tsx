@@ -59,7 +59,10 @@ function DrainDialog({ things: hosts, kind, onClose }: Props & { kind: Exclude<W
     staleTime: "static",
   });
   const vms = affected.data?.vms ?? [];
-  const fated = vms.map((vm) => ({ name: vm.name, fate: fateOf(vm, work, vm.policy ?? "conditional") }));
+  const fated = vms.map((vm) => ({
+    name: vm.displayName || vm.name,
+    fate: fateOf(vm, work, vm.policy ?? "conditional"),
+  }));
   const fates = [...new Set(fated.map(({ fate }) => fate))].map(
     (fate) => [fate, fated.filter((vm) => vm.fate === fate)] as const,
   );

@@ -1,5 +1,5 @@
 import { DeleteOutlined } from "@ant-design/icons";
-import { AutoComplete, Button, Form, Input, InputNumber, Select } from "antd";
+import { AutoComplete, Button, Form, Input, Select } from "antd";
 import "./hosts.css";
 import { useOutcome } from "../actions";
 import { ApiError, client, type Schemas, succeed } from "../api/client";
@@ -9,14 +9,14 @@ import { nameRules } from "../common/names";
 import { someNames } from "../common/someNames";
 import { useWords } from "../common/Words";
 import type { Host } from "../model/types";
+import { BmcFields } from "./BmcForm";
+import { bmcRequest, type TypedBmc, typedOf } from "./bmc";
 import { loadHost, useHostOnce } from "./queries";
 
 interface Props {
   things: readonly Host[];
   onClose: () => void;
 }
-
-export const ipmiPort = 623;
 
 async function change(host: Host, body: Schemas["HostChange"]): Promise<void> {
   succeed("host", await client.PATCH("/hosts/{host}", { params: { path: { host: host.id } }, body }));
@@ -75,12 +75,14 @@ export function BmcDialog({ things, onClose }: Props) {
   const words = useWords();
   const host = things[0] as Host;
   const present = useHostOnce(host.id);
-  const save = async ({ bmc }: { bmc: Schemas["NewBmc"] }) => {
-    await change(host, { bmc }).catch((error: unknown) => {
+  const save = async ({ bmc }: { bmc: TypedBmc }) => {
+    await change(host, { bmc: bmcRequest(bmc, present.data?.bmc) }).catch((error: unknown) => {
       const isRefused = error instanceof ApiError && error.problem?.field === "bmc.password" && error.status === 422;
       throw isRefused ? new Error(words.t("hostBmc.refused")) : error;
     });
     const { power } = await loadHost(host.id);
+    // A BMC that stays as it was is not asked at once.
+    if (power.state === "unknown") return words.t("thing.saved", { name: host.name });
     if (power.state !== "on" && power.state !== "off") throw new Error(words.t("hostBmc.silent"));
     return words.t("hostBmc.answers", { name: host.name, power: words.fact(power.state) });
   };
@@ -88,45 +90,19 @@ export function BmcDialog({ things, onClose }: Props) {
     <FormDialog
       title={useTitle("bmc", things)}
       okText={words.t("hostBmc.save")}
-      initial={{ bmc: { address: "", port: ipmiPort, username: "", password: "", ...present.data?.bmc } }}
+      width={640}
+      initial={{ bmc: typedOf(present.data?.bmc) }}
       loading={present}
       save={save}
       onClose={onClose}
     >
       <p className="muted">{words.t("hostBmc.help")}</p>
-      <BmcFields />
+      <BmcFields before={present.data?.bmc} />
     </FormDialog>
   );
 }
 
 const trimmed = (typed: string) => typed.trim();
-
-/** The fields below `bmc`. */
-export function BmcFields({ withPassword = true }: { withPassword?: boolean }) {
-  const words = useWords();
-  return (
-    <>
-      <div className="form-row">
-        <Form.Item name={["bmc", "address"]} label={words.t("hostBmc.address")} rules={required} normalize={trimmed}>
-          <Input />
-        </Form.Item>
-        <Form.Item name={["bmc", "port"]} label={words.t("hostBmc.port")} rules={required}>
-          <InputNumber min={1} max={65_535} precision={0} />
-        </Form.Item>
-      </div>
-      <div className="form-row">
-        <Form.Item name={["bmc", "username"]} label={words.t("hostBmc.username")} rules={required}>
-          <Input autoComplete="off" />
-        </Form.Item>
-        {withPassword ? (
-          <Form.Item name={["bmc", "password"]} label={words.t("hostBmc.password")} rules={required}>
-            <Input.Password autoComplete="new-password" />
-          </Form.Item>
-        ) : null}
-      </div>
-    </>
-  );
-}
 
 export function NetworksDialog({ things, onClose }: Props) {
   const words = useWords();

@@ -1,7 +1,9 @@
 import { Link } from "@tanstack/react-router";
 import { Alert } from "antd";
+import { nameOf } from "../actions";
 import { useLive } from "../api/store";
 import { ShellLine } from "../common/Panel";
+import { Sentence } from "../common/Sentence";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Host } from "../model/types";
@@ -45,7 +47,7 @@ export function HostNotes({ host }: { host: Host }) {
       ) : null}
       {host.work || host.isInMaintenance ? <Work host={host} /> : null}
       {alarms.map(({ id, severity, text }) => (
-        <Alert key={id} type={severity} showIcon title={formats.text(text)} />
+        <Alert key={id} type={severity} showIcon title={<Sentence text={text} />} />
       ))}
     </>
   );
@@ -70,8 +72,8 @@ function Work({ host }: { host: Host }) {
           {command ? <ShellLine line={command} /> : null}
           {work?.moves.slice(0, mostMoves).map(({ vm, target, waiting }) => (
             <div key={vm?.id}>
-              {waiting ? `${vm?.name}: ${formats.text(waiting.text)}` : null}
-              {!waiting && target ? words.t("hostWork.moving", { vm: vm?.name, host: target.name }) : null}
+              {waiting ? `${vm && nameOf(vm)}: ${formats.text(waiting.text)}` : null}
+              {!waiting && target ? words.t("hostWork.moving", { vm: vm && nameOf(vm), host: target.name }) : null}
             </div>
           ))}
         </>

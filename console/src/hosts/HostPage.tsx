@@ -16,6 +16,7 @@ import { Charts } from "../performance/Charts";
 import { HostNotes } from "./HostNotes";
 import { HostResources, HostSettings, HostSummary } from "./HostTabs";
 import { hostActions } from "./hostActions";
+import { Measurements } from "./Measurements";
 import { loadHost } from "./queries";
 
 export function HostPage() {
@@ -42,6 +43,7 @@ export function HostPage() {
         vmsTab(words, { host: host.id }),
         { key: "charts", label: words.t("thing.charts"), children: <Charts host={host.name} /> },
         { key: "resources", label: words.t("hostPage.resources"), children: <HostResources {...shown} /> },
+        { key: "measurements", label: words.t("qualify.tab"), children: <Measurements raw={raw} /> },
         eventsTab(words, "host", host.id),
         { key: "settings", label: words.t("thing.settings"), children: <HostSettings {...shown} /> },
       ]}

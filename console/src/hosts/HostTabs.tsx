@@ -2,6 +2,7 @@ import { Table } from "antd";
 import { showDialog } from "../actions";
 import { light } from "../api/adapt";
 import type { Schemas } from "../api/client";
+import { leaseError } from "../api/rawErrors";
 import { useLive } from "../api/store";
 import { CapacityBar } from "../common/CapacityBar";
 import { ClusterLink, DatastoreLink, HostLink, NetworkLink } from "../common/links";
@@ -11,6 +12,7 @@ import { useFormats } from "../i18n/format";
 import { type Capacity, type Host, planeNames } from "../model/types";
 import { useNetworksOf } from "../network/networks";
 import { Space } from "../storage/Space";
+import { type Bmc, kindNames } from "./bmc";
 import { hostActions, mayChangeHosts } from "./hostActions";
 
 interface Props {
@@ -48,6 +50,7 @@ export function HostSummary({ host, raw }: Props) {
         <div className="stack">
           <Use label={words.t("host.cpu")} capacity={host.cpu} show={cores} />
           <Use label={words.t("host.memory")} capacity={host.memory} show={formats.bytes} />
+          {raw.hardware ? <Health {...raw.hardware} /> : null}
         </div>
       </Panel>
       <Panel title={words.t("thing.general")}>
@@ -60,6 +63,7 @@ export function HostSummary({ host, raw }: Props) {
                 {words.t("host.vms", { count: host.vmCount })}
               </HostLink>,
             ],
+            ...(raw.moveAddress ? [[words.t("health.moveAddress"), raw.moveAddress] as const] : []),
             [words.t("hostPage.accelerator"), accelerator],
             [words.t("hostPage.rack"), raw.rack],
             [words.t("hostPage.version"), host.version],
@@ -67,6 +71,25 @@ export function HostSummary({ host, raw }: Props) {
         />
       </Panel>
     </div>
+  );
+}
+
+function Health({ faults, correctedMemoryErrors, hugePagePoolBytes }: Schemas["HostHardware"]) {
+  const words = useWords();
+  const formats = useFormats();
+  const parts = faults.map(({ kind, part }) => (
+    <div key={`${kind} ${part}`}>
+      <Lit light="fault" word={`${words.t(`health.${kind}`, { defaultValue: kind })} · ${part}`} />
+    </div>
+  ));
+  return (
+    <Lines
+      lines={[
+        [words.t("health.title"), parts.length ? parts : words.t("health.well")],
+        [words.t("health.corrected"), formats.integer(correctedMemoryErrors)],
+        ...(hugePagePoolBytes ? [[words.t("health.pool"), formats.bytes(hugePagePoolBytes)] as const] : []),
+      ]}
+    />
   );
 }
 
@@ -113,7 +136,9 @@ export function HostResources({ host, raw }: Props) {
             {
               title: words.t("table.state"),
               className: "wrap",
-              render: (_, { state, error }) => <Lit light={light(state)} notes={error ? [error] : []} />,
+              render: (_, { state, error }) => (
+                <Lit light={light(state)} notes={error ? [formats.text(leaseError(error))] : []} />
+              ),
             },
             {
               title: words.t("datastorePage.capacity"),
@@ -153,6 +178,26 @@ export function HostResources({ host, raw }: Props) {
   );
 }
 
+function BmcLines({ host, bmc }: { host: Host; bmc: Bmc }) {
+  const words = useWords();
+  const formats = useFormats();
+  const { kind = "ipmi", timeoutMillis } = bmc;
+  const outlets = bmc.outlets?.map(({ agent, address, plug }) => (
+    <div key={`${address} ${plug}`}>{`${address} · ${words.t("outlets.plug")} ${plug} · ${agent}`}</div>
+  ));
+  const lines = [
+    [words.t("hostBmc.kind"), kindNames[kind] ?? words.t(`hostBmc.${kind}`, { defaultValue: kind })],
+    [words.t("table.address"), bmc.address],
+    [words.t("hostBmc.port"), bmc.port],
+    [words.t("hostBmc.username"), bmc.username],
+    [words.t("hostBmc.certificate"), bmc.certificate],
+    [words.t("hostBmc.timeout"), timeoutMillis && formats.duration(timeoutMillis)],
+    [words.t("outlets.title"), outlets?.length && outlets],
+    [words.t("table.state"), <Lit key="state" light={host.bmc.light} word={words.fact(host.bmc.word)} />],
+  ] as const;
+  return <Lines lines={lines.filter(([, value]) => value)} />;
+}
+
 export function HostSettings({ host, raw }: Props) {
   const words = useWords();
   const change = (key: string, what: string) => {
@@ -173,18 +218,7 @@ export function HostSettings({ host, raw }: Props) {
         />
       </Panel>
       <Panel {...panel("bmc", words.t("table.bmc"))}>
-        {raw.bmc ? (
-          <Lines
-            lines={[
-              [words.t("table.address"), raw.bmc.address],
-              [words.t("hostBmc.port"), raw.bmc.port],
-              [words.t("hostBmc.username"), raw.bmc.username],
-              [words.t("table.state"), <Lit key="state" light={host.bmc.light} word={words.fact(host.bmc.word)} />],
-            ]}
-          />
-        ) : (
-          <p className="muted">{words.t("hostPage.noBmc")}</p>
-        )}
+        {raw.bmc ? <BmcLines host={host} bmc={raw.bmc} /> : <p className="muted">{words.t("hostPage.noBmc")}</p>}
       </Panel>
       <Panel {...panel("networks", words.t("page.networks"))}>
         <Lines lines={raw.networks.map(({ name, bridge }) => [name, `${words.t("hostPage.bridge")} ${bridge}`])} />

@@ -28,7 +28,7 @@ afterEach(() => {
 it("the manager pages and searches the list when the stream leaves the hosts out", async () => {
   await show(<HostsPage />);
   await screen.findByText("host-from-0");
-  fireEvent.click(screen.getByTitle("2"));
+  fireEvent.click(await screen.findByTitle("2"));
   await screen.findByText("host-from-100");
   fireEvent.change(screen.getByRole("searchbox"), { target: { value: "db" } });
   await screen.findByText("db-from-0");
@@ -41,6 +41,6 @@ it("the cluster's page then draws one page in the manager's order, and has the f
   const names = (kind: string) => [...document.querySelectorAll(`[${kind}]`)].map((each) => each.getAttribute(kind));
   expect(names("data-host")).toEqual(["zulu", "host-from-0"]);
   expect(names("data-vm")).toEqual(["here"]);
-  fireEvent.click(screen.getByTitle("2"));
+  fireEvent.click(await screen.findByTitle("2"));
   await screen.findByText("host-from-48");
 });

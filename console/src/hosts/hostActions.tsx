@@ -63,6 +63,23 @@ export const hostActions: Action<Host>[] = [
     Dialog: lazy(async () => ({ default: (await drain()).ShutdownDialog })),
   },
   {
+    key: "powerOn",
+    label: (words) => words.t("health.powerOn"),
+    group: "work",
+    role: "operator",
+    isForMany: true,
+    isShown: (host) => host.bmc.word !== "none" && host.power.word !== "on",
+    run: async (host) => succeed("host", await client.POST("/hosts/{host}/actions/power-on", { params: at(host) })),
+  },
+  {
+    key: "qualify",
+    label: (words) => words.t("qualify.action"),
+    group: "work",
+    role: "administrator",
+    whyNot: (host, words) => (host.isInMaintenance && host.vmCount === 0 ? null : words.t("qualify.notEmpty")),
+    Dialog: lazy(async () => ({ default: (await import("./QualifyDialog")).QualifyDialog })),
+  },
+  {
     key: "bmc",
     label: (words) => words.t("hostAction.bmc"),
     group: "settings",

@@ -16,4 +16,7 @@ it("adds name and BMC, quotes them, and leaves the password to the server", () =
   );
   expect(joinLine({ printed: command, bmcWay: "typed", bmc: { ...bmc, username: "" } })).toBeUndefined();
   expect(joinLine({ printed: command, bmcWay: "none", bmc })).toBe(`${command} --no-bmc`);
+  expect(
+    joinLine({ printed: command, cluster: "west", bmcWay: "typed", bmc: { address: "b", username: "u" } }),
+  ).toContain(`${command} --cluster west --bmc-address b --bmc-username u`);
 });

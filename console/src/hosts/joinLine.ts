@@ -2,6 +2,7 @@ export interface JoinWish {
   /** What `holdfast setup` has printed. */
   printed?: string;
   name?: string;
+  cluster?: string;
   bmcWay?: "found" | "typed" | "none";
   bmc?: { address?: string; port?: number | null; username?: string };
 }
@@ -14,13 +15,20 @@ export const joinCommand = (printed = "") => printedForm.exec(printed)?.[1];
 const quoted = (word: string) => (/^[\w.:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** What to type on the new server; undefined while something is missing. The BMC's password is asked for there. */
-export function joinLine({ printed, name, bmcWay, bmc = {} }: JoinWish, replaces = false): string | undefined {
+export function joinLine({ printed, name, cluster, bmcWay, bmc = {} }: JoinWish, replaces = false): string | undefined {
   const command = joinCommand(printed);
   if (!command) return undefined;
   const words = [...(name ? ["--name", name] : []), ...(replaces ? ["--replace"] : [])];
+  if (cluster) words.push("--cluster", cluster);
   if (bmcWay === "none") words.push("--no-bmc");
   if (bmcWay !== "typed") return [command, ...words.map(quoted)].join(" ");
-  if (!bmc.address || !bmc.port || !bmc.username) return undefined;
-  words.push("--bmc-address", bmc.address, "--bmc-port", String(bmc.port), "--bmc-username", bmc.username);
+  if (!bmc.address || !bmc.username) return undefined;
+  words.push(
+    "--bmc-address",
+    bmc.address,
+    ...(bmc.port ? ["--bmc-port", String(bmc.port)] : []),
+    "--bmc-username",
+    bmc.username,
+  );
   return [`IFS= read -rsp 'BMC password: ' p && HOLDFAST_BMC_PASSWORD="$p"`, command, ...words.map(quoted)].join(" ");
 }

@@ -267,6 +267,7 @@ export const en = {
     more: "and {{number}} more",
     unplacedHint: "Virtual machines that are stopped, or that wait for their start.",
     unplacedEmpty: "Every virtual machine has a host.",
+    loading: "Loading…",
     noHosts: "No hosts yet",
     choose: "Cluster",
     legend: "Legend",

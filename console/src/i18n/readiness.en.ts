@@ -33,6 +33,7 @@ export const readinessEn = {
       uplinks: "Uplinks",
       room: "Room elsewhere",
       clock: "Clock",
+      hardware: "Hardware",
       version: "Version",
     },
   },

@@ -33,6 +33,7 @@ export const readinessZh = {
       uplinks: "上行链路",
       room: "其他主机余量",
       clock: "时钟",
+      hardware: "硬件",
       version: "版本",
     },
   },

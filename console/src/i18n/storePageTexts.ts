@@ -18,7 +18,6 @@ export const storePageEn = {
     deleteEffect: "Its contents and snapshots are erased from the datastore. This cannot be undone.",
     inUse: "A virtual machine has it.",
     url: "An address begins with http:// or https://.",
-    uploaded: "{{name}} is uploaded.",
     fetching: "{{name}} is being fetched.",
   },
   networkPage: {
@@ -57,7 +56,6 @@ export const storePageZh: typeof storePageEn = {
     deleteEffect: "其内容和快照将从数据存储中删除，且无法恢复。",
     inUse: "有虚拟机正在使用它。",
     url: "地址须以 http:// 或 https:// 开头。",
-    uploaded: "已上传 {{name}}。",
     fetching: "正在获取 {{name}}。",
   },
   networkPage: {

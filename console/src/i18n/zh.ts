@@ -266,6 +266,7 @@ export const zh: Texts = {
     more: "另有 {{number}} 台",
     unplacedHint: "已停止或正在等待启动的虚拟机。",
     unplacedEmpty: "所有虚拟机都在主机上。",
+    loading: "正在加载…",
     noHosts: "还没有主机",
     choose: "集群",
     legend: "图例",

@@ -152,6 +152,8 @@ export type RecoveryState = RecoveryStep | "waiting" | "notRestarted" | "superse
 export interface Recovery {
   vmId: string;
   vmName: string;
+  /** Its display name, or else its name. */
+  vmTitle: string;
   state: RecoveryState;
   reason: Text | null;
   fromHost: string | null;

@@ -3,13 +3,13 @@ import { Alert, Button, Select, Skeleton, Space, Table } from "antd";
 import { useState } from "react";
 import "./network.css";
 import { useMay } from "../access/identity";
-import { useOutcome } from "../actions";
+import { nameOf, useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { LoadFailure } from "../common/LoadFailure";
-import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { PageOfCluster } from "../readiness/PageOfCluster";
+import { policyColumns } from "./policyColumns";
 
 type Action = Schemas["PolicyAction"];
 
@@ -75,23 +75,7 @@ export function PolicyTable({ cluster }: { cluster: string }) {
           rowKey="row"
           dataSource={policy.data.rows}
           pagination={false}
-          columns={[
-            ...(["management", "storage", "business"] as const).map((plane) => ({
-              title: words.t(`policy.${plane}`),
-              dataIndex: plane,
-              width: "13%",
-              render: (light: "ok" | "fault") => (
-                <span className={`pill tone-${light}`}>
-                  <StatusGlyph light={light} />
-                  {words.t(`policy.${light}`)}
-                </span>
-              ),
-            })),
-            {
-              title: words.t("policy.action"),
-              render: (_, row) => (row.locked || !may ? said(row.action) : choice(row)),
-            },
-          ]}
+          columns={policyColumns(words, may ? choice : undefined)}
         />
       </section>
       {error ? <Alert type="error" showIcon message={error.message} /> : null}
@@ -114,7 +98,7 @@ export function PolicyTable({ cluster }: { cluster: string }) {
           {preview.data?.items.length === 0 ? words.t("policy.nobody") : null}
           {preview.data?.items.map((item) => (
             <div key={item.vm.id}>
-              <strong>{item.vm.name}</strong> ({item.host.name}): {said(item.now)} → {said(item.then)}
+              <strong>{nameOf(item.vm)}</strong> ({item.host.name}): {said(item.now)} → {said(item.then)}
             </div>
           ))}
         </section>

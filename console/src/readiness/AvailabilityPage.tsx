@@ -4,6 +4,7 @@ import { Select, Skeleton, Space, Statistic, Table } from "antd";
 import { useState } from "react";
 import "./readiness.css";
 import { Allowed } from "../access/Allowed";
+import { nameOf } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { RestoreTests } from "../backups/BackupStatus";
 import { LoadFailure } from "../common/LoadFailure";
@@ -74,7 +75,7 @@ export function AvailabilityView({ report }: { report: Schemas["Availability"] }
       key === "percent" ? `${sum.percent?.toFixed(3)} %` : formats.duration(sum[`${key}Millis`]),
   }));
   const affected = report.vms.filter(({ sum }) => sum.unplannedMillis + sum.plannedMillis > 0);
-  const name = { title: words.t("table.name"), dataIndex: ["vm", "name"] };
+  const name = { title: words.t("table.name"), dataIndex: "vm", render: (vm: Schemas["Reference"]) => nameOf(vm) };
   return (
     <>
       <section className="ready-card">

@@ -2,6 +2,7 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Progress, Radio, Skeleton, Table } from "antd";
 import "./readiness.css";
 import { useMay } from "../access/identity";
+import { nameOf } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { LoadFailure } from "../common/LoadFailure";
@@ -79,14 +80,14 @@ export function BalanceView({
             dataSource={balance.moves}
             pagination={false}
             columns={[
-              { title: words.t("table.name"), dataIndex: ["vm", "name"] },
+              { title: words.t("table.name"), dataIndex: "vm", render: (vm: Schemas["Reference"]) => nameOf(vm) },
               { title: words.t("whatIf.from"), dataIndex: "from", render: side },
               { title: words.t("whatIf.to"), dataIndex: "to", render: side },
               {
                 title: words.t("balance.gain"),
                 render: (_, move) =>
                   move.swapWith
-                    ? words.t("balance.swap", { name: move.swapWith.name })
+                    ? words.t("balance.swap", { name: nameOf(move.swapWith) })
                     : words.t("balance.points", { points: formats.decimal(100 * move.gain) }),
               },
               { title: words.t("balance.cost"), dataIndex: "memoryBytes", render: formats.bytes },
@@ -108,7 +109,7 @@ export function BalanceView({
       </section>
       <section className="ready-card">
         <h2>{words.t("page.hosts")}</h2>
-        <Table
+        <Table<Schemas["Balance"]["hosts"][number]>
           size="small"
           rowKey={(load) => load.host.id}
           dataSource={balance.hosts}

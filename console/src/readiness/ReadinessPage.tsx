@@ -6,9 +6,9 @@ import { client, type Schemas, unwrap } from "../api/client";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
 import { ClusterLink, HostLink } from "../common/links";
+import { Sentence } from "../common/Sentence";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
-import { useFormats } from "../i18n/format";
 import { HostMemoryButton } from "./HostMemoryForm";
 import { lightOf } from "./lights";
 import { ReserveButton } from "./ReserveForm";
@@ -95,7 +95,6 @@ export function ReadinessView({ readiness }: { readiness: Readiness }) {
 
 function SubjectCard({ subject }: { subject: Subject }) {
   const words = useWords();
-  const formats = useFormats();
   return (
     <section className="ready-card" aria-label={subject.name}>
       <h2>
@@ -113,10 +112,10 @@ function SubjectCard({ subject }: { subject: Subject }) {
             </span>
             <span>
               <span className="visually-hidden">{`${words.light(lightOf(check.state))}: `}</span>
-              {formats.text(check.text)}
+              <Sentence text={check.text} />
               {check.details?.map((detail) => (
                 <span key={detail.text.en} className="ready-detail">
-                  {formats.text(detail.text)}
+                  <Sentence text={detail.text} />
                 </span>
               ))}
             </span>

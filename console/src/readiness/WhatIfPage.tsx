@@ -1,6 +1,7 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Form, Radio, Select, Space, Table } from "antd";
 import "./readiness.css";
+import { nameOf } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { StatusGlyph } from "../common/StatusGlyph";
@@ -154,13 +155,13 @@ export function PredictionView({ prediction }: { prediction: Schemas["Prediction
       <div className="ready-subjects">
         <section className="ready-card">
           <h2>{words.t("page.vms")}</h2>
-          <Table
+          <Table<(typeof prediction.vms)[number]>
             size="small"
             rowKey={(row) => row.vm.id}
             dataSource={prediction.vms}
             pagination={pagination}
             columns={[
-              { title: words.t("table.name"), dataIndex: ["vm", "name"] },
+              { title: words.t("table.name"), dataIndex: "vm", render: (vm: Schemas["Reference"]) => nameOf(vm) },
               { title: words.t("whatIf.from"), dataIndex: ["from", "name"], width: 110 },
               { title: words.t("whatIf.to"), dataIndex: ["to", "name"], width: 110 },
               {

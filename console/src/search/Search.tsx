@@ -5,6 +5,7 @@ import { useOutcome } from "../actions";
 import { showMenu } from "../actions/opened";
 import { KindIcon } from "../common/KindIcon";
 import { useWords } from "../common/Words";
+import { actionsOf } from "../tree/actionsOf";
 import { thingOf } from "./hits";
 import { type Result, useResults } from "./useResults";
 import "./search.css";
@@ -70,7 +71,7 @@ export function Search() {
     if (!hit || hit.kind === "volume") return;
     event.preventDefault();
     try {
-      const [thing, { actionsOf }] = await Promise.all([thingOf(hit), import("../tree/actionsOf")]);
+      const thing = await thingOf(hit);
       if (thing) showMenu(actionsOf(hit.kind), [thing], { x: event.clientX, y: event.clientY, isOfButton: false });
     } catch (failure) {
       outcome.failed(title, failure);

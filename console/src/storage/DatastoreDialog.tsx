@@ -1,7 +1,8 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { Alert, Checkbox, Form, Input, InputNumber, Modal, Radio, Select } from "antd";
 import { useOutcome } from "../actions";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
+import { useLive } from "../api/store";
 import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
 
@@ -16,6 +17,9 @@ export interface Typed {
   cephUsername: string;
   cephKey: string;
   path: string;
+  server: string;
+  export: string;
+  version?: (typeof nfsVersions)[number];
   wwid: string;
   reservations?: boolean;
   thin: boolean;
@@ -27,7 +31,10 @@ export interface Typed {
   inFlightMillis: number;
 }
 
+const nfsVersions = ["4.2", "4.1", "4.0", "3"] as const;
+
 const fieldsOf = {
+  nfs: ["server", "export"],
   iscsi: ["portal", "target"],
   ceph: ["monitors", "pool", "cephUsername"],
   san: ["wwid"],
@@ -41,6 +48,8 @@ const login = ({ username = "", password = "" }: Typed) =>
 
 export function place(typed: Typed) {
   switch (typed.kind) {
+    case "nfs":
+      return { nfs: { server: typed.server.trim(), export: typed.export.trim(), version: typed.version } };
     case "ceph": {
       const monitors = typed.monitors.split(/[\s,，]+/).filter(Boolean);
       return { ceph: { monitors, pool: typed.pool, username: typed.cephUsername, key: typed.cephKey.trim() } };
@@ -68,7 +77,7 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
   const words = useWords();
   const outcome = useOutcome();
   const [form] = Form.useForm<Typed>();
-  const kind = Form.useWatch("kind", form) ?? "iscsi";
+  const kind = Form.useWatch("kind", form) ?? "nfs";
   const iscsi = store ? store.iscsi !== undefined : kind === "iscsi";
   const saving = useMutation({
     mutationFn: (typed: Typed) => save(store, typed),
@@ -86,11 +95,13 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
       onOk={form.submit}
       onCancel={onClose}
     >
-      {saving.error ? <Alert type={alertType(saving.error)} showIcon message={saving.error.message} /> : null}
+      <div className="notes">
+        {saving.error ? <Alert type={alertType(saving.error)} showIcon message={saving.error.message} /> : null}
+      </div>
       <Form
         form={form}
         layout="vertical"
-        initialValues={{ kind: "iscsi", cluster: "default", thin: true, inFlightMillis: store?.inFlightMillis }}
+        initialValues={{ kind: "nfs", thin: true, inFlightMillis: store?.inFlightMillis }}
         onFinish={(typed) => saving.mutate(typed)}
       >
         {store ? (
@@ -128,21 +139,19 @@ export function ChapLogin({ help }: { help: string | null }) {
 /** A SAN that is imported says itself how its disks lie there. */
 export function Location({ kind, imported = false }: Pick<Typed, "kind"> & { imported?: boolean }) {
   const words = useWords();
-  const clusters = useQuery({
-    queryKey: ["cluster-choices"],
-    queryFn: async () => unwrap("clusters", await client.GET("/clusters")).items.map(({ name }) => ({ value: name })),
-  });
+  const { clusters } = useLive();
   return (
     <>
       <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
         <Input />
       </Form.Item>
-      <Form.Item name="cluster" label={words.t("page.cluster")}>
-        <Select options={clusters.data ?? []} />
+      <Form.Item name="cluster" label={words.t("page.cluster")} initialValue={clusters[0]?.name} rules={required}>
+        <Select options={clusters.map(({ name }) => ({ value: name }))} />
       </Form.Item>
       <Form.Item name="kind" label={words.t("datastores.kind")}>
         <Radio.Group
           options={[
+            { value: "nfs", label: "NFS" },
             { value: "iscsi", label: "iSCSI" },
             { value: "san", label: "SAN" },
             { value: "ceph", label: "Ceph" },
@@ -163,6 +172,15 @@ export function Location({ kind, imported = false }: Pick<Typed, "kind"> & { imp
       {kind === "san" && !imported ? (
         <Form.Item name="reservations" valuePropName="checked">
           <Checkbox>{words.t("datastores.reservations")}</Checkbox>
+        </Form.Item>
+      ) : null}
+      {kind === "nfs" ? (
+        <Form.Item name="version" label={words.t("datastores.version")} extra={words.t("datastores.nfsHelp")}>
+          <Select
+            allowClear
+            placeholder={words.t("datastores.anyVersion")}
+            options={nfsVersions.map((value) => ({ value }))}
+          />
         </Form.Item>
       ) : null}
       {kind === "ceph" ? (

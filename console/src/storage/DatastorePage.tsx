@@ -109,6 +109,12 @@ function Hosts({ store }: Props) {
         { title: words.t("table.name"), render: (_, { host }) => <HostLink host={host} tab="resources" /> },
         { title: words.t("table.state"), render: (_, { state }) => <Lit light={light(state)} /> },
         {
+          title: words.t("datastores.mount"),
+          className: "wrap",
+          hidden: !store.hosts.some(({ mount }) => mount),
+          render: (_, { mount }) => (mount ? <Mount {...mount} /> : words.t("table.none")),
+        },
+        {
           title: words.t("hostPage.lastWrite"),
           align: "right",
           render: (_, { lastWriteMillis: millis }) =>
@@ -119,12 +125,21 @@ function Hosts({ store }: Props) {
   );
 }
 
+function Mount({ version, flaw, lockMillis }: NonNullable<Props["store"]["hosts"][number]["mount"]>) {
+  const words = useWords();
+  const time = useFormats().duration(lockMillis);
+  const locks = lockMillis > 0 ? [words.t("datastores.lockTime", { time })] : [];
+  const notes = flaw === "none" ? locks : [words.t(`datastores.flaws.${flaw}`, { defaultValue: flaw })];
+  return <Lit light={flaw === "none" ? "ok" : "fault"} word={`NFS ${version}`} notes={notes} />;
+}
+
 function Settings({ store }: Props) {
   const words = useWords();
   const formats = useFormats();
-  const { iscsi, ceph, san, sharedPath } = store;
+  const { nfs, iscsi, ceph, san, sharedPath } = store;
   const yes = (is?: boolean) => words.t(is ? "thing.yes" : "thing.no");
   const values = {
+    ...(nfs && { ...nfs, version: nfs.version || words.t("datastores.anyVersion") }),
     ...sharedPath,
     ...(iscsi && { ...iscsi, chapUsername: iscsi.chapUsername }),
     ...(ceph && { monitors: ceph.monitors.join(", "), pool: ceph.pool, cephUsername: ceph.username }),

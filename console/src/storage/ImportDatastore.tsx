@@ -12,7 +12,7 @@ export function ImportDatastore({ store, onClose }: { store: Schemas["Datastore"
   const words = useWords();
   const queries = useQueryClient();
   const [form] = Form.useForm<Asked>();
-  const kind = Form.useWatch("kind", form) ?? "iscsi";
+  const kind = Form.useWatch("kind", form) ?? "nfs";
   const importing = useMutation({
     mutationFn: async (typed: Asked) => {
       const where = store
@@ -39,7 +39,7 @@ export function ImportDatastore({ store, onClose }: { store: Schemas["Datastore"
       <Form
         form={form}
         layout="vertical"
-        initialValues={{ kind: "iscsi", cluster: "default", thin: true }}
+        initialValues={{ kind: "nfs", thin: true }}
         onFinish={(typed) => importing.mutate(typed)}
       >
         {store ? null : <Location kind={kind} imported />}

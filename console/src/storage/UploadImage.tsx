@@ -2,7 +2,6 @@ import { UploadOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Form, Input, Modal, Progress } from "antd";
 import { useRef, useState } from "react";
-import { useOutcome } from "../actions";
 import { useWords } from "../common/Words";
 import { ImageName, imageName } from "./ImageFields";
 import { uploadImage, useDirectories, useVolumesChanged } from "./volumes";
@@ -12,7 +11,6 @@ export function UploadImage({ datastore }: { datastore?: string }) {
   const words = useWords();
   const directories = useDirectories();
   const target = datastore ?? directories.data?.[0]?.id;
-  const outcome = useOutcome();
   const changed = useVolumesChanged();
   const input = useRef<HTMLInputElement>(null);
   const [share, setShare] = useState(0);
@@ -23,8 +21,7 @@ export function UploadImage({ datastore }: { datastore?: string }) {
       setShare(0);
       return uploadImage(file, typed, target ?? "", setShare);
     },
-    onSuccess: (_, { displayName: name }) => outcome.done(words.t("volumeAction.uploaded", { name })),
-    // The dialog comes back, with the reason.
+    // Its task tells of a success. After a failure the dialog comes back, with the reason.
     onError: (_, { file }) => setChosen(file),
     onSettled: changed,
   });

@@ -8,11 +8,15 @@ import type { Light } from "../model/types";
 
 type Datastore = Schemas["Datastore"];
 
-export const kindOf = ({ iscsi, san, ceph }: Datastore, words: Words) =>
-  iscsi ? "iSCSI" : san ? "SAN" : ceph ? "Ceph" : words.t("datastores.directory");
+export const kindOf = ({ nfs, iscsi, san, ceph }: Datastore, words: Words) =>
+  nfs ? "NFS" : iscsi ? "iSCSI" : san ? "SAN" : ceph ? "Ceph" : words.t("datastores.directory");
 
-export const locationOf = ({ iscsi, san, ceph, sharedPath }: Datastore) =>
-  iscsi ? `${iscsi.portal}/${iscsi.target}` : (san?.wwid ?? ceph?.pool ?? sharedPath?.path);
+export const locationOf = ({ nfs, iscsi, san, ceph, sharedPath }: Datastore) =>
+  nfs
+    ? `${nfs.server}:${nfs.export}`
+    : iscsi
+      ? `${iscsi.portal}/${iscsi.target}`
+      : (san?.wwid ?? ceph?.pool ?? sharedPath?.path);
 
 export const reachLight = ({ hosts }: Datastore): Light =>
   hosts.length ? worst(hosts.map(({ state }) => light(state))) : "unknown";

@@ -10,10 +10,11 @@ import { type Inventory, type Loaded, rowsOf } from "./rows";
 /** The rows of the tree. The folders around the VM or folder whose page is open are unfolded. */
 export function useRows() {
   const { clusters, hosts, vms, areHostsLeftOut, areVmsLeftOut } = useLive();
-  const datastores = useLiveDatastores();
   const folders = useFolders().data;
   const [opened, setOpened] = useRemembered<Inventory["opened"]>("tree", {});
   const [loaded, changeLoaded] = useState<Loaded>({ totals: new Map(), pages: new Map() });
+  // Their long answer must not hold up the first rows.
+  const datastores = useLiveDatastores(loaded.pages.size > 0 || Object.keys(opened).length > 0 || !areVmsLeftOut);
 
   const { vmName, folderId } = useParams({ strict: false });
   const vm = useVm(vmName ?? null, false);

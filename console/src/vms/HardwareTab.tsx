@@ -11,6 +11,7 @@ import { HardwareFields } from "./HardwareFields";
 import { mayChange } from "./rights";
 import { SettingsForm } from "./SettingsForm";
 import { bytesOf, gib, sizeRules } from "./sizes";
+import { LimitsForm, TuningForm } from "./TuningForms";
 import type { VmDetail } from "./useVmDetail";
 
 export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
@@ -19,6 +20,12 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
   const may = mayChange(vm);
   const { cpuCores, memoryBytes, hardware } = detail.next ?? detail;
   const present = { cpu: formats.integer(detail.cpuCores), memory: formats.bytes(detail.memoryBytes) };
+  const { maxCpuCores = 0, maxMemoryBytes = 0 } = detail.hardware?.tuning ?? {};
+  const canGrow = vm.state === "running" && (maxCpuCores > detail.cpuCores || maxMemoryBytes > detail.memoryBytes);
+  const most = {
+    cpu: Math.max(maxCpuCores, detail.cpuCores),
+    memory: formats.bytes(Math.max(maxMemoryBytes, detail.memoryBytes)),
+  };
   return (
     <div className="stack">
       {detail.next ? <Alert type="info" showIcon title={words.t("vmHardware.next", present)} /> : null}
@@ -43,6 +50,7 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
               <InputNumber />
             </Form.Item>
           </div>
+          {canGrow ? <p className="muted">{words.t("tuning.grows", most)}</p> : null}
         </SettingsForm>
         <Panel title={words.t("vmScreen.discs")}>
           <Drives vm={detail} may={may} />
@@ -50,6 +58,10 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
       </div>
       <Disks vm={detail} may={may} />
       <Cards vm={detail} may={may} />
+      <div className="panels">
+        {hardware?.tuning ? <TuningForm vm={detail} may={may} tuning={hardware.tuning} /> : null}
+        {detail.limits ? <LimitsForm vm={detail} may={may} limits={detail.limits} /> : null}
+      </div>
       {hardware ? (
         <SettingsForm<{ hardware: Schemas["HardwareChange"] }>
           vm={detail}

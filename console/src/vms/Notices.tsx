@@ -28,6 +28,7 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
     <div className="stack vm-notices">
       <Unverified vm={detail} />
       {vm.reason ? <Alert type="warning" showIcon title={formats.text(vm.reason)} action={failover} /> : null}
+      {detail.withoutHugePages ? <Alert type="warning" showIcon title={words.t("tuning.withoutHugePages")} /> : null}
       {heartbeat === "hung" ? <Alert type="warning" showIcon title={words.t("vmPage.hung")} /> : null}
       {desired === "ignored" || desired === "disabled" ? (
         <Alert type="warning" showIcon title={words.t(`vmHa.${desired}`)} />

@@ -1,8 +1,10 @@
 import { Button, Form } from "antd";
 import type { ReactNode } from "react";
+import { tell } from "../actions/notices";
 import type { Schemas } from "../api/client";
 import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
 import { changeVm, useWork, type VmDetail } from "./useVmDetail";
 
 interface Props<Values> {
@@ -20,6 +22,11 @@ interface Props<Values> {
 export function SettingsForm<Values extends object>({ vm, may, name, title, values, change, children }: Props<Values>) {
   const words = useWords();
   const { does, isBusy } = useWork(vm);
+  const formats = useFormats();
+  const send = async (wanted: Values) => {
+    const { tuningWarning, reserveWarning } = await changeVm(vm.id, change(wanted));
+    for (const warning of [tuningWarning, reserveWarning]) if (warning) tell("info", formats.text(warning.text));
+  };
   const save = (
     <Button size="small" htmlType="submit" loading={isBusy}>
       {words.t("vmCard.save")}
@@ -33,7 +40,7 @@ export function SettingsForm<Values extends object>({ vm, may, name, title, valu
       requiredMark={false}
       disabled={!may}
       initialValues={values}
-      onFinish={(wanted) => does(words.t("vmCard.save"), () => changeVm(vm.id, change(wanted)))}
+      onFinish={(wanted) => does(words.t("vmCard.save"), () => send(wanted))}
     >
       <Panel title={title} extra={may ? save : null}>
         {children}

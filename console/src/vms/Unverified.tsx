@@ -6,7 +6,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { useWork } from "./useVmDetail";
 
-type Vm = Pick<Schemas["Vm"], "id" | "name" | "cluster" | "tags" | "folder" | "unverified">;
+type Vm = Pick<Schemas["Vm"], "id" | "name" | "displayName" | "cluster" | "tags" | "folder" | "unverified">;
 
 /** Why a VM does not start after a restore of the manager, and the way to overrule that. */
 export function Unverified({ vm }: { vm: Vm }) {
@@ -24,7 +24,7 @@ export function Unverified({ vm }: { vm: Vm }) {
       action={
         <Allowed to="operator" on={placeOf(vm)}>
           <Popconfirm
-            title={words.t("vmCard.acceptAsk", { name: vm.name })}
+            title={words.t("vmCard.acceptAsk", { name: vm.displayName || vm.name })}
             onConfirm={() => does(words.t("vmCard.accept"), accept)}
           >
             <Button size="small">{words.t("vmCard.accept")}</Button>

@@ -3,8 +3,8 @@ import { Alert, Button, Select, Space, Table } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { Panel } from "../common/Panel";
-import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
+import { policyColumns } from "../network/policyColumns";
 import { useWork, type VmDetail } from "./useVmDetail";
 
 type Row = Schemas["PolicyRow"];
@@ -83,23 +83,7 @@ export function VmPolicy({ vm, may }: { vm: VmDetail; may: boolean }) {
         loading={policy.isPending}
         dataSource={policy.data?.rows ?? []}
         pagination={false}
-        columns={[
-          ...(["management", "storage", "business"] as const).map((plane) => ({
-            title: words.t(`policy.${plane}`),
-            dataIndex: plane,
-            width: "14%",
-            render: (light: "ok" | "fault") => (
-              <span className={`pill tone-${light}`}>
-                <StatusGlyph light={light} />
-                {words.t(`policy.${light}`)}
-              </span>
-            ),
-          })),
-          {
-            title: words.t("policy.action"),
-            render: (_, row) => (row.locked || !may ? said(row.action) : choice(row)),
-          },
-        ]}
+        columns={policyColumns(words, may ? choice : undefined)}
       />
     </Panel>
   );

@@ -1,7 +1,7 @@
 import type { FormRule } from "antd";
 
 export const gib = 1024 ** 3;
-const mib = 1024 ** 2;
+export const mib = 1024 ** 2;
 
 /** A size that was typed in GiB, in whole MiB. */
 export const bytesOf = (gibs: number): number => Math.round((gibs * gib) / mib) * mib;

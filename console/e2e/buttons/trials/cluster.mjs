@@ -165,6 +165,10 @@ export async function pauseAndSettings({ person, manager }) {
   await person.fill({ "clusterSettings.windowMillis": 90 });
   await person.submit("ClusterSettings PATCH /clusters/{cluster}");
   assert.deepEqual(await manager.get(cluster), { ...before, brake: { ...before.brake, windowMillis: 90_000 } });
+  await person.labelled(person.text("thing.changeOf", { what: person.text("clusterSettings.moves") })).click();
+  await person.fill({ "clusterSettings.streams": 2, "clusterSettings.longestPauseMillis": 1.5 });
+  await person.submit("ClusterSettings PATCH /clusters/{cluster}");
+  assert.deepEqual((await manager.get(cluster)).moves, { network: "", streams: 2, longestPauseMillis: 1500 });
 }
 
 export async function newCluster({ person, manager }) {

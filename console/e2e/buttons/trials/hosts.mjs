@@ -42,6 +42,45 @@ export async function bmc({ person, manager }) {
   });
   await person.submit(change);
   await person.sees(person.text("hostBmc.answers", { name: "host2", power: person.text("fact.on") }));
+
+  await person.action("bmc");
+  await person.fill({ "hostBmc.timeout": 30 });
+  await person.submit(change);
+  assert.equal((await manager.get("/hosts/host2")).bmc.timeoutMillis, 30_000);
+}
+
+/** A real power cut would take half a minute. The trial shows the host as off; the call is real. */
+export async function powerOn({ person, manager }) {
+  const host = await manager.get("/hosts/host2");
+  await person.page.route(`**/api/v1/hosts/{host2,${host.id}}`, (asked) =>
+    asked.fulfill({ json: { ...host, power: { state: "off" } } }),
+  );
+  try {
+    await person.open("/hosts/host2");
+    await person.press("hostActions POST /hosts/{host}/actions/power-on", () => person.action("powerOn"));
+  } finally {
+    await person.page.unrouteAll();
+  }
+}
+
+export async function qualify({ person, manager }) {
+  const maintain = (enabled) => manager.post("/hosts/host2/actions/maintenance", { enabled });
+  await maintain(true);
+  try {
+    await person.open("/hosts/host2");
+    await person.action("qualify");
+    await person.button("qualify.measure").waitFor();
+    await person.picture("qualify");
+    const answer = await person.submit("QualifyDialog POST /hosts/{host}/qualify");
+    assert.deepEqual(answer.request().postDataJSON(), { watchdog: false, powerOff: false });
+    const { taskId } = await answer.json();
+    assert.equal((await manager.until(`/tasks/${taskId}`, ({ endedAt }) => endedAt)).state, "done");
+    await person.sees(person.text("qualify.results.passed"));
+    await person.sees(person.text("qualify.leaseWrites"));
+    await person.picture("measurements");
+  } finally {
+    await maintain(false);
+  }
 }
 
 export async function addHost({ person, manager }) {
@@ -59,6 +98,12 @@ export async function addHost({ person, manager }) {
   await person.fill({ "table.name": "reserve" });
   await person.submit(change);
   await person.page.waitForURL("**/hosts/reserve*");
+  await person.action("replace");
+  const join = `holdfast join ${address} --code ${"a".repeat(16)}-${"b".repeat(32)}`;
+  await person.fill({ "addHost.printed": join });
+  await person.sees(`${join} --name reserve --replace`, person.dialog());
+  await person.sees(person.text("addHost.waiting"), person.dialog());
+  await person.button("thing.close", person.dialog()).click();
   await person.action("remove");
   await person.press("hostActions DELETE /hosts/{host}", person.agree);
   await person.page.waitForURL("**/hosts");

@@ -21,6 +21,20 @@ export async function datastores({ person, manager, scene }) {
   assert.equal((await manager.get("/datastores/nas")).inFlightMillis, 1500);
 }
 
+/** The manager's machine is no NFS server. So the hosts try the export, and the dialog says why they could not. */
+export async function nfsWithoutServer({ person, manager, scene }) {
+  await person.open("/datastores");
+  await person.button("datastores.add").click();
+  await person.fill({ "table.name": "filer", "datastores.server": scene.address, "datastores.export": "/vms" });
+  await person.ok();
+  await person
+    .dialog()
+    .locator(".ant-alert-error", { hasText: /host[12]/ })
+    .waitFor();
+  await person.picture("datastore-nfs");
+  await manager.gone("/datastores/filer");
+}
+
 export async function datastoreImport({ person, manager, scene }) {
   await manager.addDatastore("attic");
   await person.open("/datastores/attic");
@@ -52,6 +66,8 @@ export async function images({ person, manager, scene }) {
   const { name } = (await manager.get("/volumes")).items.find(({ displayName }) => displayName === "救援盘 2026.iso");
   const { file } = await manager.volumeIsReady(name);
   assert.match(file, /\.iso$/);
+  await person.page.locator(".notice", { hasText: person.text("tasks.done") }).waitFor();
+  assert.equal(await person.page.locator(".notice", { hasText: "救援盘" }).count(), 1);
 
   using web = await webServer(scene.address, () => disc);
   await person.button("volume.fetch").click();

@@ -187,6 +187,36 @@ export async function settingsAndDevices({ person, manager }) {
   await manager.until("/vms/box", (vm) => vm.disks[0].datastore.name === "other");
 }
 
+export async function tuning({ person, manager }) {
+  const save = async (key, values) => {
+    await person.fill(values, section(person, key));
+    await person.press(patch, person.button("vmCard.save", section(person, key)));
+  };
+  await manager.addVm("sapling", { memoryBytes: 128 << 20 });
+  await person.open("/vms/sapling?tab=hardware");
+  await save("tuning.title", { "tuning.maxCpuCores": 2, "tuning.maxMemory": 0.5 });
+  const { run } = await manager.start("sapling");
+  await person.sees(person.text("tuning.grows", { cpu: 2, memory: "512 MiB" }));
+  await save("vmHardware.size", { "table.cpu": 2, "newVm.memory": 0.25 });
+  await save("tuning.limits", { "tuning.diskIops": 500, "tuning.diskRate": 10 });
+  await person.picture("vm-tuning");
+  const { limits, ...vm } = await manager.get("/vms/sapling");
+  assert.deepEqual([vm.run, vm.cpuCores, vm.memoryBytes], [run, 2, 256 << 20]);
+  assert.deepEqual(limits, { diskIops: 500, diskBytesPerSecond: 10 << 20, networkBytesPerSecond: 0 });
+}
+
+export async function coldMove({ person, manager }) {
+  await manager.addVm("crate", { shutdownGraceMillis: 1000 });
+  const { host, run } = await manager.start("crate");
+  await person.open("/vms/crate");
+  await person.action("move");
+  await person.tick("vmMove.cold", person.dialog());
+  await person.sees(person.text("vmMove.coldMeans"), person.dialog());
+  const answer = await person.submit("MoveDialog POST /vms/{vm}/actions/move");
+  assert.equal(answer.request().postDataJSON().live, false);
+  await manager.until("/vms/crate", (vm) => vm.run > run && vm.state === "running" && vm.host.id !== host.id);
+}
+
 export async function snapshots({ person, manager }) {
   await manager.addVm("album");
   const { run } = await manager.start("album");
