@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
             PlanesBench.class,
             BackupBench.class,
             StorageBench.class,
+            SizesBench.class,
             BenchCommand.ManagementFaults.class
         })
 final class BenchCommand implements Callable<Integer> {
@@ -97,6 +98,9 @@ final class BenchCommand implements Callable<Integer> {
         @Option(names = "--megabits", description = "speed of the cables between the hosts (default: no limit)")
         int megabits;
 
+        @Mixin
+        MigrationBench.Ways ways = new MigrationBench.Ways();
+
         @Option(names = "--json", paramLabel = "FILE", description = "write the result as JSON")
         @Nullable
         Path json;
@@ -117,7 +121,7 @@ final class BenchCommand implements Callable<Integer> {
             file.ifPresent(DemoCommand::checkWritable);
             return LabLauncher.inside()
                     ? new MigrationBench(Session.begin(options, Terminal.standard()), Terminal.standard())
-                            .run(moves, megabits, file)
+                            .run(moves, megabits, ways, file)
                     : Instance.launch(size.keep, options.pair());
         }
     }

@@ -1,12 +1,21 @@
 package io.holdfast.lab;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The BMC of one host: OpenIPMI's ipmi_sim in namespaces of its own, on its own cable of the management network. */
+/**
+ * The BMC of one host: OpenIPMI's ipmi_sim or a {@link RedfishBmc}, in namespaces of its own, on its own cable of the
+ * management network.
+ */
 final class BmcSimulator {
 
     static final String USER = "admin";
     static final String PASSWORD = "secret";
+    static final String READY = "listening";
+    private static final long START_LIMIT_MILLIS = 60_000;
     private static final int FIRST_ADDRESS = 110;
 
     private final int number;
@@ -26,12 +35,34 @@ final class BmcSimulator {
         return Network.MANAGEMENT.address(FIRST_ADDRESS + number);
     }
 
-    /** Starts it. */
+    /** Starts it, with IPMI. */
     void start() {
+        start(false);
+    }
+
+    void start(boolean redfish) {
         Path log = paths.bmc("host" + number).resolve("log");
-        Machine machine =
-                Machine.start(log, "bash", paths.bin().resolve("bmc-init.sh").toString(), String.valueOf(number));
+        List<String> init = new ArrayList<>(
+                List.of("bash", paths.bin().resolve("bmc-init.sh").toString(), String.valueOf(number)));
+        if (redfish) {
+            init.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            init.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx32m", "-XX:-UsePerfData"));
+            init.add("-Dsun.net.httpserver.nodelay=true");
+            init.addAll(List.of("-cp", System.getProperty("java.class.path"), RedfishBmc.class.getName()));
+        }
+        Machine machine = Machine.start(log, init.toArray(String[]::new));
         fabric.plug(machine.pid(), port(), Network.MANAGEMENT, FIRST_ADDRESS + number);
+        if (redfish) {
+            Waiting.until(() -> ready(log), 50, START_LIMIT_MILLIS, () -> "a BMC has not started; see " + log);
+        }
+    }
+
+    private static boolean ready(Path log) {
+        try {
+            return Files.readString(log).contains(READY);
+        } catch (IOException notYet) {
+            return false;
+        }
     }
 
     /** It answers nobody any more. */

@@ -86,9 +86,14 @@ public final class Cluster {
             body.put(
                     "bmc",
                     Map.of(
-                            "address", lab.bmc(host).address(),
-                            "username", BmcSimulator.USER,
-                            "password", BmcSimulator.PASSWORD));
+                            "address",
+                            lab.bmc(host).address(),
+                            "port",
+                            lab.options().redfish() ? 443 : 623,
+                            "username",
+                            BmcSimulator.USER,
+                            "password",
+                            BmcSimulator.PASSWORD));
         }
         client.post("/hosts", body);
         enrol(host);

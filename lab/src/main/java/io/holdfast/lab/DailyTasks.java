@@ -101,7 +101,7 @@ final class DailyTasks implements Callable<Integer> {
         terminal.line("Clicks from the first page: " + clicks(report.commonest()));
         report.faults().forEach(fault -> terminal.line("Failed: " + fault));
         if (!ended) {
-            terminal.line("Failed: the browser's script has broken off; its error stands above");
+            terminal.line("Failed: the browser's script has met an error; it stands above");
         }
         return ended && report.faults().isEmpty() ? 0 : 1;
     }

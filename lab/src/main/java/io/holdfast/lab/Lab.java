@@ -104,7 +104,7 @@ public final class Lab {
         });
         List<Runnable> work = new ArrayList<>();
         work.add(storage::start);
-        bmcs.forEach(bmc -> work.add(bmc::start));
+        bmcs.forEach(bmc -> work.add(() -> bmc.start(options.redfish())));
         Parallel.run(work);
         bootHosts();
     }

@@ -108,12 +108,13 @@ public final class LabHost {
      */
     public synchronized long powerCut() {
         long before = Clock.bootNanos();
-        watchdog.disarm();
         machine.filter(Machine::alive).ifPresent(running -> {
             fabric.pull(port(), ALL);
             running.kill();
             fabric.remove(port(), ALL);
         });
+        // Not before: a last food would arm it again.
+        watchdog.disarm();
         machine = Optional.empty();
         hung = false;
         writePower(false);

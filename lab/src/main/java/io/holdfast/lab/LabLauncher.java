@@ -113,11 +113,14 @@ public final class LabLauncher {
                 description = "single: one manager; pair: two nodes and an arbiter, with the real database")
         String management = LabOptions.SINGLE;
 
+        @Option(names = "--redfish", description = "the BMCs speak Redfish instead of IPMI")
+        boolean redfish;
+
         @Option(names = "--keep", description = "keep the lab's folder (logs, disks) at the end")
         boolean keep;
 
         LabOptions options(boolean bmc) {
-            return new LabOptions(hosts, vms, bmc, profile).with(management);
+            return new LabOptions(hosts, vms, bmc, profile).with(management).byRedfish(redfish);
         }
     }
 

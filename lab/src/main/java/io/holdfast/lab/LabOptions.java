@@ -11,9 +11,17 @@ package io.holdfast.lab;
  * @param storage where leases and disks lie
  * @param guarded the manager has HTTPS and demands a sign-in, as an installed one does. Measuring clients open a
  *     connection for each request, so benches and most tests do without.
+ * @param redfish the BMCs speak Redfish instead of IPMI
  */
 public record LabOptions(
-        int hosts, int vms, boolean bmc, String profile, boolean pair, Storage storage, boolean guarded) {
+        int hosts,
+        int vms,
+        boolean bmc,
+        String profile,
+        boolean pair,
+        Storage storage,
+        boolean guarded,
+        boolean redfish) {
 
     /** The kinds of storage that hosts without a kernel of their own can use. */
     public enum Storage {
@@ -50,7 +58,7 @@ public record LabOptions(
 
     /** On iSCSI. */
     public LabOptions(int hosts, int vms, boolean bmc, String profile, boolean pair) {
-        this(hosts, vms, bmc, profile, pair, Storage.ISCSI, false);
+        this(hosts, vms, bmc, profile, pair, Storage.ISCSI, false, false);
     }
 
     /** With one manager, on iSCSI. */
@@ -63,7 +71,7 @@ public record LabOptions(
         if (!management.equals(SINGLE) && !management.equals(PAIR)) {
             throw new LabException("--management " + management + ": it is " + SINGLE + " or " + PAIR);
         }
-        return new LabOptions(hosts, vms, bmc, profile, management.equals(PAIR), storage, guarded);
+        return new LabOptions(hosts, vms, bmc, profile, management.equals(PAIR), storage, guarded, redfish);
     }
 
     /** The same on that storage. @throws LabException when it is neither {@code iscsi} nor {@code ceph} */
@@ -75,7 +83,7 @@ public record LabOptions(
     }
 
     LabOptions on(Storage other) {
-        return new LabOptions(hosts, vms, bmc, profile, pair, other, guarded);
+        return new LabOptions(hosts, vms, bmc, profile, pair, other, guarded, redfish);
     }
 
     boolean ceph() {
@@ -84,7 +92,11 @@ public record LabOptions(
 
     /** The same for people: with HTTPS and sign-in. */
     LabOptions forPeople() {
-        return new LabOptions(hosts, vms, bmc, profile, pair, storage, true);
+        return new LabOptions(hosts, vms, bmc, profile, pair, storage, true, redfish);
+    }
+
+    LabOptions byRedfish(boolean wanted) {
+        return new LabOptions(hosts, vms, bmc, profile, pair, storage, guarded, wanted);
     }
 
     /** The watchdogs' time-out W. */

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
 
 /**
  * {@code lab bench migration}: moves running virtual machines from host to host, one after the other, and looks whether
@@ -35,10 +37,25 @@ final class MigrationBench {
 
     private static final Pattern RECEIVED = Pattern.compile("([0-9.]+) MBytes/sec +receiver");
 
+    /** The options about the way of the memory. */
+    static final class Ways {
+        @Option(
+                names = "--streams",
+                split = ",",
+                paramLabel = "N",
+                description = "these numbers of streams in turns, also with an old QEMU")
+        List<Integer> streams = List.of();
+
+        @Option(names = "--network", description = "the network for moves: MANAGEMENT (default) or STORAGE")
+        Network network = Network.MANAGEMENT;
+    }
+
     private final Session session;
     private final Terminal terminal;
     private final List<Long> gaps = new ArrayList<>();
     private final List<Double> speeds = new ArrayList<>();
+    private final Map<Integer, List<Long>> speedsByStreams = new TreeMap<>();
+    private Network network = Network.MANAGEMENT;
     private final List<String> standstills = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private Optional<Long> iperf3 = Optional.empty();
@@ -49,12 +66,19 @@ final class MigrationBench {
     }
 
     /**
-     * @param megabits speed of the hosts' management cables; 0: as fast as the processors
+     * @param megabits speed of the cables that moves take; 0: as fast as the processors
      * @return 0 when every guest went on with its own memory, and nothing that it had acknowledged was lost
      */
-    int run(int moves, int megabits, Optional<Path> json) {
+    int run(int moves, int megabits, Ways ways, Optional<Path> json) {
+        network = ways.network;
+        if (network != Network.MANAGEMENT) {
+            setMoves(Map.of("network", network.address(0) + "/24"));
+        }
+        if (!ways.streams.isEmpty()) {
+            allowStreams();
+        }
         if (megabits > 0) {
-            String limit = "tc qdisc add dev " + Network.MANAGEMENT.interfaceName() + " root tbf rate " + megabits
+            String limit = "tc qdisc add dev " + network.interfaceName() + " root tbf rate " + megabits
                     + "mbit burst 256kb latency 20ms";
             session.lab().hosts().forEach(host -> BondTrial.shell(host, limit));
         }
@@ -63,7 +87,17 @@ final class MigrationBench {
             String vm = Lab.vmName(1 + number % session.lab().options().vms());
             String title = vm + ", move " + number + " of " + moves + ": ";
             try {
-                terminal.line(title + move(vm));
+                if (ways.streams.isEmpty()) {
+                    terminal.line(title + move(vm));
+                } else {
+                    // Two moves for each number, so that none has only one direction.
+                    int streams = ways.streams.get((number - 1) / 2 % ways.streams.size());
+                    setMoves(Map.of("streams", streams));
+                    terminal.line(title + move(vm) + ", streams: " + streams);
+                    speedsByStreams
+                            .computeIfAbsent(streams, _ -> new ArrayList<>())
+                            .add(Math.round(speeds.getLast()));
+                }
             } catch (LabException e) {
                 failures.add(title + e.getMessage());
                 terminal.line(terminal.paint(Style.BAD, title + e.getMessage()));
@@ -79,6 +113,36 @@ final class MigrationBench {
         return failures.isEmpty() ? 0 : 1;
     }
 
+    private void setMoves(Map<String, ?> moves) {
+        session.lab().client().patch("/clusters/" + Cluster.CLUSTER, Map.of("moves", moves));
+    }
+
+    private void allowStreams() {
+        for (LabHost host : session.lab().hosts()) {
+            BondTrial.shell(host, "echo migration.streams.always=true >>" + Lab.AGENT_PROPERTIES);
+            host.signal(host.agent(), "agent", "TERM");
+            awaitAgent(host, false);
+            awaitAgent(host, true);
+        }
+        Waiting.until(session.cluster()::well, LOOK_EVERY_MILLIS, MOVE_LIMIT_MILLIS, () -> "the cluster is not well");
+        session.cluster().liftHolds();
+    }
+
+    private void awaitAgent(LabHost host, boolean connected) {
+        Waiting.until(
+                () -> session.lab().client().host(host.name()).agent().state().equals("connected") == connected,
+                LOOK_EVERY_MILLIS,
+                MOVE_LIMIT_MILLIS,
+                () -> "the agent of " + host.name() + " does not restart");
+    }
+
+    /** What a host has sent into the network for moves. */
+    private long sentBytes(String host) {
+        String program = "$1 == \"" + network.interfaceName() + ":\" { print $10 }";
+        return Long.parseLong(
+                session.lab().host(host).run("awk", program, "/proc/net/dev").strip());
+    }
+
     private void measureCable() {
         LabHost server = session.lab().hosts().getFirst();
         if (BondTrial.shell(server, "command -v iperf3 || true").isBlank()) {
@@ -88,7 +152,7 @@ final class MigrationBench {
         BondTrial.shell(
                 server, "iperf3 --server --one-off --daemon; until ss -ltn | grep -q :5201; do sleep 0.1; done");
         String said = BondTrial.shell(
-                session.lab().hosts().getLast(), "iperf3 --time 3 --format M -c " + server.address(Network.MANAGEMENT));
+                session.lab().hosts().getLast(), "iperf3 --time 3 --format M -c " + server.address(network));
         iperf3 = RECEIVED.matcher(said)
                 .results()
                 .map(found -> Math.round(Double.parseDouble(found.group(1))))
@@ -106,6 +170,7 @@ final class MigrationBench {
         String to = hosts.get((hosts.indexOf(from) + 1) % hosts.size());
         List<DiskJournal.Boot> boots = journal.boots();
         journal.takeLongestPauseNanos();
+        long sent = sentBytes(from);
         long begun = Clock.bootNanos();
         session.lab().client().post("/vms/" + vm + "/actions/move", Map.of("host", to));
         Waiting.until(
@@ -131,11 +196,13 @@ final class MigrationBench {
         speeds.add(speed);
         return String.format(
                 Locale.ROOT,
-                "%s to %s in %.1f s, longest time without a write %.2f s, memory at %.0f MiB/s",
+                "%s to %s in %.1f s, longest time without a write %.2f s, %d MiB over %s at %.0f MiB/s",
                 from,
                 to,
                 (arrivedAt - begun) / 1e9,
                 gap / 1e3,
+                (sentBytes(from) - sent) >> 20,
+                network.interfaceName(),
                 speed);
     }
 
@@ -175,6 +242,9 @@ final class MigrationBench {
                 "pauseMillis",
                 gaps.stream().map(gap -> gap - GUEST_SLEEP_MILLIS).toList());
         json.put("withoutWriteMillis", gaps);
+        if (!speedsByStreams.isEmpty()) {
+            json.put("mebibytesPerSecondByStreams", speedsByStreams);
+        }
         iperf3.ifPresent(speed -> json.put("iperf3MebibytesPerSecond", speed));
         json.put(
                 "mebibytesPerSecond",

@@ -5,10 +5,14 @@ import java.util.List;
 
 /** Linux' NFS server in a small VM, on the storage network. Its disk is a file that the lab can read. */
 final class NfsServer implements AutoCloseable {
-    /** Where san-host.sh mounts it. */
-    static final String MOUNTED = "/srv/vms";
+    /** For NFS 3. */
+    static final String EXPORT = "/export/vms";
+    /** Another directory, as NFS 4 names it. */
+    static final String EXPORT_OF_4 = "/more";
+    /** It maps root to nobody. */
+    static final String SQUASHED = "/export/squashed";
 
-    private static final String PACKAGES = "nfs-kernel-server nfs-common libevent-core-2.1-7 libwrap0";
+    private static final String PACKAGES = "nfs-kernel-server nfs-common rpcbind libevent-core-2.1-7 libwrap0";
     private static final String PORT = "nfs";
     private static final int ADDRESS = 3;
 
@@ -34,36 +38,44 @@ final class NfsServer implements AutoCloseable {
         SanHost.unpack(PACKAGES, packages(programs));
     }
 
-    private static Path packages(Programs programs) {
-        return programs.home().resolve(".tools/lab/nfs-packages");
+    static Path packages(Programs programs) {
+        return programs.home().resolve(".tools/lab/nfs3-packages");
+    }
+
+    static String address() {
+        return Network.STORAGE.address(ADDRESS);
     }
 
     /** Returns when it serves. */
     String start() {
         vm.run("""
-                tar -C %s -c . | tar -C / -x --keep-directory-symlink
+                tar -C %1$s -c . | tar -C / -x --keep-directory-symlink
                 modprobe -a virtio_net virtio_blk ext4 nfsd
-                ip addr add %s/24 dev eth0
+                ip addr add %2$s/24 dev eth0
                 ip link set eth0 up
-                mkdir -p /export /var/lib/nfs/nfsdcld /var/lib/nfs/rpc_pipefs /run/rpc_pipefs
+                mkdir -p /export /var/lib/nfs/nfsdcld /var/lib/nfs/rpc_pipefs /run/rpc_pipefs /run/rpcbind
                 touch /var/lib/nfs/etab /var/lib/nfs/rmtab
                 mount /dev/vda /export
+                mkdir /export/vms /export/more /export/squashed
                 mount -t nfsd nfsd /proc/fs/nfsd
                 mount -t rpc_pipefs rpc_pipefs /var/lib/nfs/rpc_pipefs
                 mount -t rpc_pipefs rpc_pipefs /run/rpc_pipefs
-                exportfs -i -o rw,sync,no_root_squash,no_subtree_check,fsid=0 %s/24:/export
+                grep -q ^_rpc: /etc/passwd || echo _rpc:x:990:65534::/run/rpcbind:/usr/sbin/nologin >>/etc/passwd
+                rpcbind
+                exportfs -i -o rw,sync,no_root_squash,no_subtree_check,fsid=0 %3$s/24:/export
+                exportfs -i -o rw,sync,no_subtree_check %3$s/24:/export/squashed
                 nfsdcld
-                rpc.mountd --no-nfs-version 3
+                rpc.mountd
                 """.formatted(
                         Programs.quoted(List.of(packages(programs).toString())),
                         Network.STORAGE.address(ADDRESS),
                         Network.STORAGE.address(0)));
         serve();
-        return "NFS 4.2, in a VM with Debian's kernel";
+        return "NFS 3 and 4, in a VM with Debian's kernel";
     }
 
     void serve() {
-        vm.run("rpc.nfsd --no-nfs-version 3 4");
+        vm.run("rpc.nfsd 4");
     }
 
     /** The service ends, and forgets its clients' state. */

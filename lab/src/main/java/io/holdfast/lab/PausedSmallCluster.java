@@ -34,7 +34,7 @@ final class PausedSmallCluster implements PausedCluster {
         }
     }
 
-    static PausedCluster onNfs(Terminal terminal) throws IOException {
+    static PausedSmallCluster onNfs(Terminal terminal) throws IOException {
         SmallCluster small = new SmallCluster("nfs", true);
         NfsServer server = new NfsServer(small.lab());
         Path disk = CountingGuest.disk(small.lab().paths().root());
@@ -43,9 +43,8 @@ final class PausedSmallCluster implements PausedCluster {
             Cluster.step(progress, "NFS server", _ -> server.start());
             Cluster.step(progress, "hosts", _ -> small.addHosts());
             Cluster.step(progress, "datastore", _ -> {
-                small.lab()
-                        .client()
-                        .post("/datastores", Map.of("name", "nfs", "sharedPath", Map.of("path", NfsServer.MOUNTED)));
+                Map<String, ?> export = Map.of("server", NfsServer.address(), "export", NfsServer.EXPORT);
+                small.lab().client().post("/datastores", Map.of("name", "nfs", "nfs", export));
                 small.until(small.cluster()::well, "not every host holds its lease");
                 return "both hosts hold their leases";
             });
@@ -59,6 +58,14 @@ final class PausedSmallCluster implements PausedCluster {
             small.close();
             throw e;
         }
+    }
+
+    SmallCluster small() {
+        return small;
+    }
+
+    CountingGuest guest() {
+        return guest;
     }
 
     @Override

@@ -72,7 +72,7 @@ final class PausesBench implements Callable<Integer> {
         if (LabLauncher.inside()) {
             return measure(place, chosen);
         }
-        if (place == PauseCase.Place.SAN || place == PauseCase.Place.NFS) {
+        if (place == PauseCase.Place.SAN) {
             SanHost.fetchPackages(Programs.here());
         }
         if (place == PauseCase.Place.NFS) {

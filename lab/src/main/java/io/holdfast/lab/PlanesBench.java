@@ -81,7 +81,8 @@ final class PlanesBench implements Callable<Integer> {
                 DailyTasks.class,
                 FirmwareStory.Run.class,
                 HealingStory.class,
-                NodesStory.class
+                NodesStory.class,
+                QualifyStory.class
             })
     static final class Scenarios {
         @Command(

@@ -24,6 +24,9 @@ final class SanHost implements AutoCloseable {
     private final Fabric fabric = new Fabric();
     private Optional<SmallVm> vm = Optional.empty();
     private Map<String, String> enrolment = Map.of();
+    private Optional<Path> kernel = Optional.empty();
+    private List<String> drives = List.of();
+    private String beforeAgent = "true";
 
     /** For the parameters, see {@link SmallCluster}. */
     SanHost(int number, Lab lab, String storage, boolean resets) {
@@ -54,7 +57,7 @@ final class SanHost implements AutoCloseable {
         }
     }
 
-    private static Path packages(Programs programs) {
+    static Path packages(Programs programs) {
         return programs.home().resolve(".tools/lab/san-packages");
     }
 
@@ -74,6 +77,13 @@ final class SanHost implements AutoCloseable {
         enrolment = files;
     }
 
+    /** From the next boot on: another kernel, drives as for {@link SmallVm}, and a script before keeper and agent. */
+    void equip(Path otherKernel, List<String> moreDrives, String script) {
+        kernel = Optional.of(otherKernel);
+        drives = moreDrives;
+        beforeAgent = script;
+    }
+
     /** Begins to boot. The VM ends with the calling thread. Does nothing when it has power. */
     boolean powerOn() {
         if (vm.isPresent()) {
@@ -83,7 +93,9 @@ final class SanHost implements AutoCloseable {
         for (Network network : Network.values()) {
             arguments.add(network.port(port()) + "," + network.mac(FIRST_ADDRESS + number));
         }
-        vm = Optional.of(new SmallVm(lab.programs(), arguments));
+        arguments.addAll(drives);
+        vm = Optional.of(kernel.map(other -> new SmallVm(lab.programs(), other, arguments))
+                .orElseGet(() -> new SmallVm(lab.programs(), arguments)));
         return true;
     }
 
@@ -91,9 +103,11 @@ final class SanHost implements AutoCloseable {
     void start() {
         Path script = lab.programs().home().resolve(".tools/lab/guest-source/san-host.sh");
         run("modprobe softdog soft_noboot=" + (resets ? 0 : 1));
-        run("bash " + script + " " + number + " " + packages(lab.programs()) + " " + storage);
+        Path packages = storage.equals("nfs") ? NfsServer.packages(lab.programs()) : packages(lab.programs());
+        run("bash " + script + " " + number + " " + packages + " " + storage);
         enrolment.forEach(
                 (name, content) -> run("printf %s " + Programs.quoted(List.of(content)) + " >/etc/holdfast/" + name));
+        run(beforeAgent);
         List<String> agent = lab.programs().agent(Lab.AGENT_PROPERTIES);
         List<String> keeper = new ArrayList<>(agent);
         keeper.add(keeper.size() - 1, "--keeper");

@@ -64,13 +64,18 @@ final class SmallCluster implements AutoCloseable {
 
     /** Makes the VM, with this file as its first disk, and an empty second one. */
     void addGuest(String datastore, Path disk) {
+        addGuest(VM, "upload", datastore, disk);
+    }
+
+    /** The same with other names for the VM and its first volume. */
+    void addGuest(String vm, String upload, String datastore, Path disk) {
         JsonNode volume = api.post(
                 "/volumes",
                 Map.of(
                         "datastore",
                         datastore,
                         "name",
-                        "upload",
+                        upload,
                         "sizeBytes",
                         disk.toFile().length(),
                         "upload",
@@ -82,7 +87,7 @@ final class SmallCluster implements AutoCloseable {
         Map<String, ?> plain = Map.of("machine", "pc", "drive", false);
         List<?> disks = List.of(first, empty);
         api.post(
-                "/vms", Map.of("name", VM, "cpuCores", 1, "memoryBytes", 64L << 20, "disks", disks, "hardware", plain));
+                "/vms", Map.of("name", vm, "cpuCores", 1, "memoryBytes", 64L << 20, "disks", disks, "hardware", plain));
     }
 
     void start() {

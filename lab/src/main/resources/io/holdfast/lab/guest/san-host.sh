@@ -1,16 +1,17 @@
 #!/bin/bash
 # san-host.sh N PACKAGES iscsi|nfs: makes the small VM a hypervisor host with two iSCSI paths, as docs/guides/san.md describes
-# one, or with the lab's NFS export at /srv/vms.
+# one, or with an NFS client and Debian's own qemu.conf.
 # PACKAGES is a folder with Debian's packages unpacked that this machine should not install.
 set -e
 n=$1
 tar -C "$2" -c . | tar -C / -x --keep-directory-symlink
-mkdir -p /dev/{pts,shm} /run/lock/iscsi /etc/{holdfast,libvirt} /var/lib/{holdfast,libvirt} /var/log/libvirt/qemu /run/tmp
+mkdir -p /dev/{pts,shm} /run/lock/iscsi /etc/{holdfast,libvirt,iscsi} /var/lib/{holdfast,libvirt} /var/log/libvirt/qemu /run/tmp
 mount -t devpts devpts /dev/pts
 # The lease keeper parks guests with its freezer.
 mount -t cgroup2 none /sys/fs/cgroup
 # An upload waits here, and wants much free room.
 mount -t tmpfs -o size=4g tmpfs /var/lib/holdfast
+cp /etc/libvirt/qemu.conf /run/
 # So does the scratch space of a backup.
 for folder in /etc/libvirt /var/lib/libvirt; do mount -t tmpfs -o size=4g tmpfs $folder; done
 hostname "host$n"
@@ -44,9 +45,7 @@ defaults {
 X
 install -D -t /etc/udev/rules.d "$(dirname "$0")/../../../packaging/debian/57-holdfast.rules"
 if [ "$3" = nfs ]; then
-  modprobe nfsv4
-  mkdir -p /srv/vms
-  mount -i -t nfs4 -o "vers=4.2,addr=10.77.2.3,clientaddr=10.77.2.$((10 + n))" 10.77.2.3:/ /srv/vms
+  cp /run/qemu.conf /etc/libvirt/
 else
   /lib/systemd/systemd-udevd --daemon
   iscsid
@@ -54,9 +53,7 @@ else
   for portal in 10.77.2.2 10.77.3.2; do iscsiadm -m discovery -t sendtargets -p $portal; done
   iscsiadm -m node --login
   udevadm settle
-fi
-
-cat >/etc/libvirt/qemu.conf <<X
+  cat >/etc/libvirt/qemu.conf <<X
 user = "root"
 group = "root"
 dynamic_ownership = 0
@@ -65,6 +62,7 @@ security_driver = "none"
 namespaces = []
 cgroup_controllers = []
 X
+fi
 echo 'auth_unix_rw = "none"' >/etc/libvirt/libvirtd.conf
 virtlogd --daemon
 libvirtd --daemon

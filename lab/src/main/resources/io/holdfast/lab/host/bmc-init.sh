@@ -1,5 +1,5 @@
 #!/bin/bash
-# bmc-init.sh N: the BMC of host N: OpenIPMI's simulator, on its own cable of the management network.
+# bmc-init.sh N [PROGRAM…]: the BMC of host N: OpenIPMI's simulator or that program, on its own cable of the management network.
 set -e
 # A BMC has a processor of its own: here it goes before the guests.
 renice -n -10 -p $$ >/dev/null 2>&1 || true
@@ -11,6 +11,8 @@ ip link set lo up
 while ! ip link show m0 >/dev/null 2>&1; do sleep 0.01; done
 ip addr add 10.77.1.$((110 + n))/24 dev m0
 ip link set m0 up
+shift
+[ $# -eq 0 ] || exec "$@" 10.77.1.$((110 + n)) "$B" "$n" /run/lab/bin/chassis.sh
 cat >"$B/lan.conf" <<X
 name "host$n"
 set_working_mc 0x20
