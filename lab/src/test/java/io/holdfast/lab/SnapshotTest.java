@@ -68,7 +68,11 @@ final class SnapshotTest {
         String first = host();
         SharedLab.lab().apply(new Fault.Call(Fault.POWER_CUT, Optional.of(first), Optional.empty()));
         Waiting.until(
-                () -> vm().state().equals("running") && !host().equals(first),
+                () -> {
+                    // One answer: between two, it can go from running there to starting here.
+                    Api.Vm now = vm();
+                    return now.state().equals("running") && !now.host().name().equals(first);
+                },
                 200,
                 60_000,
                 () -> VM + " does not come back: " + vm());

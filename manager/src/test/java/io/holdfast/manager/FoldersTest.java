@@ -161,7 +161,7 @@ class FoldersTest extends InventoryRig {
         panel.set(cluster.bmc(victim), PowerState.OFF);
         cluster.host(victim).powerOff();
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.vm("vm1").path("state").asText().equals("running")
-                        && !cluster.hostOf("vm1").equals(victim));
+                .until(() -> !cluster.hostOf("vm1").equals(victim)
+                        && cluster.vm("vm1").path("state").asText().equals("running"));
     }
 }
