@@ -33,8 +33,10 @@ final class ButtonsTest {
         Path shots = Files.createDirectories(Programs.here().home().resolve("lab/target/console-shots"));
         try (ConsoleScript trials = new ConsoleScript(lab, "buttons", Map.of("HOLDFAST_SHOTS", shots.toString()))) {
             String said = trials.lines().peek(System.out::println).collect(Collectors.joining("\n"));
+            // The summary of a whole run shows only a failure's first lines.
+            String failures = said.replaceAll("(?m)^OK .*\\n", "");
             assertThat(trials.exitCode())
-                    .as("the trials (pictures: lab/target/console-shots)%n%s", said)
+                    .as("the trials (pictures: lab/target/console-shots)%n%s", failures)
                     .isZero();
             assertThat(said).contains("RESULT passed");
         }
