@@ -63,6 +63,15 @@ class CopyRoomTest {
     }
 
     @Test
+    void lateReportsOfAllHostsRefuseNoWork() {
+        hosts.forEach(host -> host.reportsLate = true);
+        await().until(() -> manager.get("/hosts").items().valueStream()
+                .noneMatch(host -> host.path("state").asText().equals("ok")));
+        Answer created = manager.post("/vms", VM.formatted("web"));
+        assertThat(created.status()).as("%s", created.body()).isEqualTo(201);
+    }
+
+    @Test
     void copyIsJudgedByWhatItWillHold() {
         manager.post("/vms", VM.formatted("crammed"));
         manager.post("/vms", VM.formatted("airy"));

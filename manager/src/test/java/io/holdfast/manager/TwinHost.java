@@ -59,6 +59,9 @@ final class TwinHost {
     /** Its mounts have failed, so it has never held a lease. */
     volatile boolean unmounted;
 
+    /** It sends no reports, but carries out commands. */
+    volatile boolean reportsLate;
+
     private long reports;
     private long sequence;
     private long highestEpoch;
@@ -137,7 +140,7 @@ final class TwinHost {
     }
 
     void beat(Collection<AgentListener> managers, List<TwinHost> all) {
-        if (!powered) {
+        if (!powered || reportsLate) {
             return;
         }
         sequence++;

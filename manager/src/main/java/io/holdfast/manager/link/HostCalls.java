@@ -1,6 +1,8 @@
 package io.holdfast.manager.link;
 
 import io.holdfast.core.State;
+import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
@@ -24,6 +26,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The one way in which work outside the core has a host do something, and waits for its answer. */
@@ -141,6 +144,9 @@ public final class HostCalls {
     /** A connected host that holds the leases of these datastores; null: none. */
     public static @Nullable Host reaching(State state, Datastore... datastores) {
         List<Host> all = allReaching(state, datastores);
+        if (all.isEmpty()) {
+            all = reachingAmong(connected(state).stream().filter(host -> mayAnswer(state, host)), state, datastores);
+        }
         // One in maintenance may be reset or switched off at any moment.
         if (all.stream().anyMatch(host -> host.admin() != AdminState.MAINTENANCE)) {
             all = all.stream()
@@ -170,8 +176,12 @@ public final class HostCalls {
 
     /** The connected hosts that hold the leases of these datastores. */
     public static List<Host> allReaching(State state, Datastore... datastores) {
-        return answering(state).stream()
-                .filter(candidate -> Arrays.stream(datastores).allMatch(datastore -> has(state, candidate, datastore)))
+        return reachingAmong(answering(state).stream(), state, datastores);
+    }
+
+    private static List<Host> reachingAmong(Stream<Host> hosts, State state, Datastore... datastores) {
+        return hosts.filter(
+                        candidate -> Arrays.stream(datastores).allMatch(datastore -> has(state, candidate, datastore)))
                 .toList();
     }
 
@@ -191,6 +201,15 @@ public final class HostCalls {
     static boolean answers(State state, Host host) {
         var health = state.health().get(host.id());
         return health != null && health.suspicion() == null;
+    }
+
+    /** One late report makes a host suspect, and a pause of this manager makes them all. Only a verdict counts here. */
+    static boolean mayAnswer(State state, Host host) {
+        var health = state.health().get(host.id());
+        return health != null
+                && (!(health.suspicion() instanceof Suspicion suspicion)
+                        || suspicion.verdict() == null
+                        || suspicion.verdict() == Verdict.MANAGER_SIDE);
     }
 
     /** Also those that are suspect. */

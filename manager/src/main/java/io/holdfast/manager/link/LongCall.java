@@ -86,7 +86,7 @@ public final class LongCall {
                 && state.epoch() == epoch
                 && connection != null
                 && connection(state) == connection
-                && HostCalls.answers(state, host)
+                && HostCalls.mayAnswer(state, host)
                 && datastores.stream().allMatch(datastore -> HostCalls.has(state, host, datastore));
     }
 
