@@ -29,7 +29,7 @@ public final class GroupLock {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLock.class);
     private static final long LOOK_NANOS = 20_000_000;
     private static final long LONGEST_BACK_OFF_NANOS = 200_000_000;
-    /** For the changes of living hosts, beyond the time in which a dead one's claim ends. */
+    /** For one change of a living host, beyond the time in which a dead one's claim ends. */
     private static final long PATIENCE_NANOS = 30_000_000_000L;
 
     /** The command begins only when a line comes, so it never runs before the keeper knows its process. */
@@ -89,16 +89,19 @@ public final class GroupLock {
     /** When the storage leg was seen to hold, just before the present claim was written. */
     private long claimedNanos;
 
+    /** When a change of any host was last seen to end. A queue that moves is waited for, however long it is. */
+    private long movedNanos = System.nanoTime();
+
     public GroupLock(Host host) {
         this.host = host;
     }
 
     /** Runs one LVM command while no other host runs one. Waits for its turn. */
     void change(List<String> command) throws IOException {
-        long deadline = System.nanoTime() + host.expiryNanos() + host.inFlightNanos() + PATIENCE_NANOS;
+        long askedNanos = System.nanoTime();
         turn.lock();
         try {
-            GroupClaim own = acquire(deadline);
+            GroupClaim own = acquire(askedNanos);
             try {
                 run(command, own);
             } catch (IOException failed) {
@@ -107,6 +110,7 @@ public final class GroupLock {
                 throw failed;
             }
             release();
+            movedNanos = System.nanoTime();
         } finally {
             turn.unlock();
         }
@@ -127,7 +131,7 @@ public final class GroupLock {
         }
     }
 
-    private GroupClaim acquire(long deadline) throws IOException {
+    private GroupClaim acquire(long askedNanos) throws IOException {
         while (true) {
             claimedNanos = LibC.bootNanos();
             GroupClaim own = host.claim();
@@ -143,7 +147,8 @@ public final class GroupLock {
                 }
                 release();
             }
-            if (System.nanoTime() - deadline > 0) {
+            long stillNanos = Math.min(System.nanoTime() - askedNanos, System.nanoTime() - movedNanos);
+            if (stillNanos > host.expiryNanos() + host.inFlightNanos() + PATIENCE_NANOS) {
                 throw new IOException("the volume group can't be changed now: " + obstacle);
             }
             Tools.pause(ThreadLocalRandom.current().nextLong(LOOK_NANOS, LONGEST_BACK_OFF_NANOS));
