@@ -7,13 +7,17 @@ import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Progress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** {@code holdfast cluster shutdown} and {@code start}: each waits until it is over. */
 record ClusterPower(Session session, String cluster) {
+    /** Without any progress. */
     private static final Duration LIMIT = Duration.ofMinutes(30);
+
     private static final int MOST_NAMES = 5;
 
     int shutDown(String confirm) {
@@ -38,11 +42,17 @@ record ClusterPower(Session session, String cluster) {
         Api.ClusterShutdown now;
         try (Progress progress = session.progress()) {
             Progress.Step step = progress.begin(session.words().of(title));
-            now = Waiting.atMost(LIMIT)
-                    .until(
-                            () -> session.api().read(path() + "/shutdown", Api.ClusterShutdown::new),
-                            seen -> left.apply(seen).isEmpty(),
-                            seen -> step.detail(left.apply(seen)));
+            Waiting waiting = Waiting.atMost(LIMIT);
+            Set<String> stages = new HashSet<>();
+            now = waiting.until(
+                    () -> session.api().read(path() + "/shutdown", Api.ClusterShutdown::new),
+                    seen -> left.apply(seen).isEmpty(),
+                    seen -> {
+                        step.detail(left.apply(seen));
+                        if (stages.add(left.apply(seen))) {
+                            waiting.renew();
+                        }
+                    });
             if (left.apply(now).isEmpty()) {
                 step.done();
             } else {
