@@ -81,10 +81,24 @@ class LargeGuestTest {
 
     @Test
     void guestWithoutItsHugePagesIsAnAlarmWhileItRunsSo() {
-        world.told = (host, report) -> Told.withoutHugePages(report);
+        world.told = (host, report) -> Told.without(report, true, false);
         add(1, GIB, HUGE);
         assertThat(Told.alarms(world)).containsExactly(Message.ALARM_NO_HUGE_PAGES);
         world.request(new Request.StopVm(VM, true, 0));
+        world.run(2000);
+        assertThat(Told.alarms(world)).isEmpty();
+    }
+
+    @Test
+    void guestWithoutItsNetworkLimitIsAnAlarmUntilTheLimitIsLifted() {
+        add(1, GIB, Tuning.FAST);
+        world.request(new Request.ChangeVm(
+                stored().but().limits(new IoLimits(0, 0, 1 << 20)).build()));
+        world.told = (host, report) -> Told.without(report, false, true);
+        world.run(2000);
+        assertThat(Told.alarms(world)).containsExactly(Message.ALARM_NO_NETWORK_LIMIT);
+        world.request(new Request.ChangeVm(
+                stored().but().limits(new IoLimits(0, 0, 0)).build()));
         world.run(2000);
         assertThat(Told.alarms(world)).isEmpty();
     }

@@ -85,7 +85,7 @@ final class Told {
                 of.hardware());
     }
 
-    static Report withoutHugePages(Report of) {
+    static Report without(Report of, boolean hugePages, boolean networkLimit) {
         List<VmStatus> vms = of.vms().stream()
                 .map(one -> new VmStatus(
                         one.vm(),
@@ -97,7 +97,8 @@ final class Told {
                         one.copy(),
                         one.layout(),
                         one.pausedMillis(),
-                        true))
+                        hugePages,
+                        networkLimit))
                 .toList();
         return new Report(
                 of.sequence(),

@@ -26,7 +26,7 @@ final class GuestViews {
     private record Key(String vmId, long run) {}
 
     /** @param deviceChanges of the host, before libvirt was asked */
-    private record Reading(Layout layout, boolean withoutHugePages, long deviceChanges) {}
+    private record Reading(Layout layout, boolean withoutHugePages, boolean withoutNetworkLimit, long deviceChanges) {}
 
     private final VmCommands.Parts parts;
     private final Map<Key, Reading> readings = new ConcurrentHashMap<>();
@@ -48,6 +48,7 @@ final class GuestViews {
             reported.add(key);
             Reading reading = readings.get(key);
             vm.setWithoutHugePages(reading != null && reading.withoutHugePages());
+            vm.setWithoutNetworkLimit(reading != null && reading.withoutNetworkLimit());
             if (reading != null && reading.deviceChanges() == changes) {
                 vm.setLayout(reading.layout());
             } else if (vm.getState() == VmState.VM_RUNNING || vm.getState() == VmState.VM_PAUSED) {
@@ -87,7 +88,7 @@ final class GuestViews {
                     .read(parts.environment().get().datastores().values());
             LiveShape shape = new LiveShape(live);
             parts.localRuns().diskLimit(key.vmId(), shape.hasDiskLimit());
-            readings.put(key, new Reading(layout, shape.withoutHugePages(), changes));
+            readings.put(key, new Reading(layout, shape.withoutHugePages(), shape.withoutNetworkLimit(), changes));
             return true;
         } catch (Hypervisor.Failure | ParserConfigurationException | SAXException | IOException e) {
             LOG.debug("libvirt doesn't describe VM {}; it's asked again", key.vmId(), e);

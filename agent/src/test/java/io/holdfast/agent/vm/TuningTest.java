@@ -213,9 +213,10 @@ class TuningTest {
                 .isTrue();
         assertThat(IoXml.cardHas(Dom.elements(domain, "interface").getFirst(), start.getLimits()))
                 .isTrue();
-        assertThat(defined(IoXml.withoutCardLimits(xml(false, false))))
-                .contains("iotune")
-                .doesNotContain("bandwidth");
+        String without = defined(IoXml.withoutCardLimits(xml(false, false)));
+        assertThat(without).contains("iotune").doesNotContain("bandwidth");
+        assertThat(new LiveShape(Dom.parse(without)).withoutNetworkLimit()).isTrue();
+        assertThat(new LiveShape(Dom.parse(given)).withoutNetworkLimit()).isFalse();
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param layout null: not told
  * @param pausedMillis how long it has been {@link VmState#PAUSED}
  * @param withoutHugePages it should have huge pages, and its host had too few
+ * @param withoutNetworkLimit it was started without the limit of its cards, which its host could not set
  */
 public record VmStatus(
         VmId vm,
@@ -21,7 +22,8 @@ public record VmStatus(
         @Nullable MemoryCopy copy,
         @Nullable GuestLayout layout,
         long pausedMillis,
-        boolean withoutHugePages) {
+        boolean withoutHugePages,
+        boolean withoutNetworkLimit) {
     /** A run of an agent that tells no more. */
     public VmStatus(
             VmId vm,
@@ -31,7 +33,7 @@ public record VmStatus(
             String detail,
             GuestHeartbeat heartbeat,
             @Nullable MemoryCopy copy) {
-        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0, false);
+        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0, false, false);
     }
 
     /** A run whose memory stays where it is. */

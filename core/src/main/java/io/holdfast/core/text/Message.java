@@ -291,6 +291,10 @@ public enum Message implements Wording {
             WARNING,
             "{0} runs without huge pages, because host {1} had too few. Move it, or start it anew.",
             "主机 {1} 的大页不足，{0} 正在不使用大页的情况下运行。请迁移或重新启动该虚拟机。"),
+    ALARM_NO_NETWORK_LIMIT(
+            WARNING,
+            "{0} runs without the limit of its network, because the kernel of host {1} lacks modules for traffic control.",
+            "主机 {1} 的内核缺少流量控制模块，{0} 正在没有网络限速的情况下运行。"),
     ALARM_RAN_TWICE(
             ERROR,
             "Host {1} killed {0}, because another host had started it. Both may have written to its disks: check its file systems.",

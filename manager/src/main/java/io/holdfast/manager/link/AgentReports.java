@@ -196,7 +196,8 @@ public final class AgentReports {
                         : null,
                 vm.hasLayout() ? layout(vm.getLayout(), vms.get(new VmId(vm.getVmId()))) : null,
                 vm.getPausedMillis(),
-                vm.getWithoutHugePages());
+                vm.getWithoutHugePages(),
+                vm.getWithoutNetworkLimit());
     }
 
     private static GuestLayout layout(Layout layout, @Nullable Vm vm) {

@@ -100,8 +100,9 @@ public record IoXml(boolean fast, int cores, IoLimits limits) {
         return TC.matcher(complaint).find() && domain.contains("<bandwidth>");
     }
 
-    /** A limit must not keep a VM down. */
+    /** A limit must not keep a VM down. The domain bears a mark, so that an agent that restarts still tells of it. */
     public static String withoutCardLimits(String domain) {
-        return domain.replaceAll("<bandwidth>.*?</bandwidth>", "");
+        return domain.replaceAll("<bandwidth>.*?</bandwidth>", "")
+                .replace("<holdfast:placement ", "<holdfast:placement " + LiveShape.LIMIT_DROPPED + "='yes' ");
     }
 }

@@ -18,6 +18,9 @@ public final class LiveShape {
     /** Of the domain's placement. It outlasts a host that has no huge pages. */
     public static final String WISH = "hugePages";
 
+    /** Of the domain's placement: it was started without the limits of its cards. */
+    static final String LIMIT_DROPPED = "networkLimitDropped";
+
     /** Linux takes added memory in blocks of this size. */
     private static final long STEP_BYTES = 128L << 20;
 
@@ -30,7 +33,15 @@ public final class LiveShape {
     }
 
     boolean wishesHugePages() {
-        return all("holdfast:placement").stream().anyMatch(placement -> placement.hasAttribute(WISH));
+        return marked(WISH);
+    }
+
+    private boolean marked(String mark) {
+        return all("holdfast:placement").stream().anyMatch(placement -> placement.hasAttribute(mark));
+    }
+
+    public boolean withoutNetworkLimit() {
+        return marked(LIMIT_DROPPED) && all("bandwidth").isEmpty();
     }
 
     public boolean hasHugePages() {

@@ -68,7 +68,8 @@ public final class AlarmEnds {
                                 (report, part) ->
                                         report.vms().stream().noneMatch(run -> run.state() == VmState.PARKED));
             case ALARM_GUEST_PAUSED -> !PausedGuests.lasts(turn, new VmId(alarm.subject()));
-            case ALARM_NO_HUGE_PAGES -> !MissingHugePages.lasts(turn, new VmId(alarm.subject()));
+            case ALARM_NO_HUGE_PAGES -> !MissingTuning.lacksHugePages(turn, new VmId(alarm.subject()));
+            case ALARM_NO_NETWORK_LIMIT -> !MissingTuning.lacksNetworkLimit(turn, new VmId(alarm.subject()));
             case ALARM_NFS_UNSAFE ->
                 reports(
                         turn,

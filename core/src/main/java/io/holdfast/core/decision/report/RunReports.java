@@ -103,7 +103,7 @@ public final class RunReports {
         }
         GuestLayouts.reported(turn, status);
         PausedGuests.reported(turn, placement, status);
-        MissingHugePages.reported(turn, placement, status);
+        MissingTuning.reported(turn, placement, status);
         IoErrors.reported(turn, placement, status);
         Shutdowns.reported(turn, placement, status);
     }
