@@ -31,8 +31,9 @@ final class GuestIo implements SizesCase {
         }
         Path console = LabPaths.INSIDE.root().resolve("plain.serial");
         Path log = LabPaths.INSIDE.log().resolve("plain-console.log");
-        Process qemu =
-                Shell.start(LabPaths.INSIDE.log().resolve("plain.log"), plain(lab.file("plain.raw"), console, log));
+        boolean kvm = lab.api().get("/hosts/host1").path("accelerator").asText().equalsIgnoreCase("kvm");
+        Process qemu = Shell.start(
+                LabPaths.INSIDE.log().resolve("plain.log"), plain(kvm, lab.file("plain.raw"), console, log));
         List<Long> ownMillis = new ArrayList<>();
         List<Long> plainMillis = new ArrayList<>();
         try (SizesGuest own = lab.start("own.raw", DISK_BYTES, Map.of(), Map.of());
@@ -59,12 +60,12 @@ final class GuestIo implements SizesCase {
         return new Result(ownMillis, ratio <= LIMIT, verdict, Map.of("plainMillis", plainMillis, "ratio", ratio));
     }
 
-    /** It has no device but the disk and the console. Like the agent, it takes KVM where that works. */
-    private static List<String> plain(Path disk, Path console, Path log) {
-        String words =
-                "qemu-system-x86_64 -nodefaults -display none -machine q35 -m 128 -accel kvm -accel tcg,tb-size=64"
-                        + " -object iothread,id=io -device virtio-scsi-pci,iothread=io -device scsi-hd,drive=disk"
-                        + " -serial chardev:console";
+    /** It has no device but the disk and the console. @param kvm as the agent has found it */
+    private static List<String> plain(boolean kvm, Path disk, Path console, Path log) {
+        String words = "qemu-system-x86_64 -nodefaults -display none -machine q35 -m 128 -accel "
+                + (kvm ? "kvm" : "tcg,tb-size=64")
+                + " -object iothread,id=io -device virtio-scsi-pci,iothread=io -device scsi-hd,drive=disk"
+                + " -serial chardev:console";
         List<String> command = new ArrayList<>(List.of(words.split(" ")));
         command.addAll(List.of("-drive", "if=none,id=disk,format=raw,cache=none,aio=native,file=" + disk));
         command.addAll(List.of("-chardev", "socket,id=console,server=on,wait=off,path=" + console + ",logfile=" + log));
