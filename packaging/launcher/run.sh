@@ -74,6 +74,7 @@ lab_packages() {
     storage) printf 'storage\nceph\n' ;;
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;
   esac
+  case " $* " in *[\ =]"outlets "*) echo outlets ;; esac
   case " $* " in *" --storage ceph "* | *" --storage=ceph "*) echo ceph ;; esac
   case " $* " in *" --storage san "* | *" --storage=san "*) echo storage ;; esac
   case " $* " in " bench management "* | *" --management pair "* | *" --management=pair "*) echo management ;; esac

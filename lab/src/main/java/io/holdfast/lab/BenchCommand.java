@@ -53,7 +53,7 @@ final class BenchCommand implements Callable<Integer> {
                 names = "--cases",
                 split = ",",
                 description =
-                        "which cases (default: all). On iscsi: bmc, hang, lease-only, agent-killed. On ceph: lock-out")
+                        "which cases (default: all). On iscsi: bmc, hang, lease-only, agent-killed; outlets only by name, and alone. On ceph: lock-out")
         List<String> cases = List.of();
 
         @Option(names = "--storage", description = "iscsi (default) or ceph")
@@ -70,8 +70,14 @@ final class BenchCommand implements Callable<Integer> {
             }
             List<FailoverBench.Case> possible = FailoverBench.Case.on(options);
             List<FailoverBench.Case> chosen = cases.isEmpty()
-                    ? possible
+                    ? possible.stream()
+                            .filter(one -> one != FailoverBench.Case.OUTLETS)
+                            .toList()
                     : cases.stream().map(FailoverBench.Case::named).toList();
+            if (chosen.contains(FailoverBench.Case.OUTLETS) && chosen.size() > 1) {
+                throw new LabException("--cases " + String.join(",", cases)
+                        + ": outlets runs alone, because its PDU would change the other cases");
+            }
             if (!possible.containsAll(chosen)) {
                 throw new LabException("--cases " + String.join(",", cases)
                         + ": lock-out needs --storage ceph, and the other cases need --storage iscsi");

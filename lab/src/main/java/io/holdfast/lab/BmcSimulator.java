@@ -41,25 +41,33 @@ final class BmcSimulator {
     }
 
     void start(boolean redfish) {
+        List<String> program = new ArrayList<>();
+        if (redfish) {
+            program.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            program.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx32m", "-XX:-UsePerfData"));
+            program.add("-Dsun.net.httpserver.nodelay=true");
+            program.addAll(List.of("-cp", System.getProperty("java.class.path"), RedfishBmc.class.getName()));
+        }
+        run(program, redfish ? READY : "");
+    }
+
+    /**
+     * @param program gets address and folder as further arguments; empty: ipmi_sim
+     * @param ready what it prints once it answers
+     */
+    void run(List<String> program, String ready) {
         Path log = paths.bmc("host" + number).resolve("log");
         List<String> init = new ArrayList<>(
                 List.of("bash", paths.bin().resolve("bmc-init.sh").toString(), String.valueOf(number)));
-        if (redfish) {
-            init.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            init.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx32m", "-XX:-UsePerfData"));
-            init.add("-Dsun.net.httpserver.nodelay=true");
-            init.addAll(List.of("-cp", System.getProperty("java.class.path"), RedfishBmc.class.getName()));
-        }
+        init.addAll(program);
         Machine machine = Machine.start(log, init.toArray(String[]::new));
         fabric.plug(machine.pid(), port(), Network.MANAGEMENT, FIRST_ADDRESS + number);
-        if (redfish) {
-            Waiting.until(() -> ready(log), 50, START_LIMIT_MILLIS, () -> "a BMC has not started; see " + log);
-        }
+        Waiting.until(() -> says(log, ready), 50, START_LIMIT_MILLIS, () -> "a BMC has not started; see " + log);
     }
 
-    private static boolean ready(Path log) {
+    private static boolean says(Path log, String words) {
         try {
-            return Files.readString(log).contains(READY);
+            return Files.readString(log).contains(words);
         } catch (IOException notYet) {
             return false;
         }

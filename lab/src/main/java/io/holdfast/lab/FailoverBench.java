@@ -47,6 +47,8 @@ final class FailoverBench {
         LEASE_ONLY(Fault.POWER_LOSS),
         /** The same on Ceph, which can lock a host out. */
         LOCK_OUT(Fault.POWER_LOSS),
+        /** The same on iSCSI, where a PDU feeds the host. */
+        OUTLETS(Fault.POWER_LOSS),
         /** SIGKILL to the agent of a healthy host. */
         AGENT_KILLED(Fault.AGENT_KILL);
 
@@ -97,6 +99,9 @@ final class FailoverBench {
     /** @return 0 when in every trial all VMs came back, no disk had two writers and nothing acknowledged was lost */
     int run(Optional<Path> json) {
         Session session = Session.begin(options, terminal);
+        if (cases.contains(Case.OUTLETS)) {
+            PduSimulator.feed(session.lab());
+        }
         for (Case one : cases) {
             figures.put(one, new Figures());
             for (int trial = 1; trial <= trials; trial++) {
@@ -175,6 +180,9 @@ final class FailoverBench {
         }
         host.endHang();
         session.lab().apply(call(Fault.POWER_ON, host));
+        if (one == Case.OUTLETS) {
+            session.lab().client().post("/hosts/" + host.name() + "/actions/power-on", Map.of());
+        }
         try (Progress quiet = new Progress(Terminal.plain(new PrintStream(OutputStream.nullOutputStream())))) {
             Progress.Step step = quiet.begin("back");
             session.cluster().awaitHosts(step);
