@@ -65,7 +65,9 @@ class CopyRoomTest {
     @Test
     void lateReportsOfAllHostsRefuseNoWork() {
         hosts.forEach(host -> host.reportsLate = true);
-        await().until(() -> manager.get("/hosts").items().valueStream()
+        await().until(() -> manager.get("/hosts")
+                .items()
+                .valueStream()
                 .noneMatch(host -> host.path("state").asText().equals("ok")));
         Answer created = manager.post("/vms", VM.formatted("web"));
         assertThat(created.status()).as("%s", created.body()).isEqualTo(201);

@@ -117,9 +117,9 @@ class QualifyRoutesTest {
                             .at("/qualification/watchdogResetMillis")
                             .asInt())
                     .isEqualTo(-1);
-            await().atMost(LONG)
-                    .until(() ->
-                            manager.post(MAINTENANCE, "{\"enabled\": false}").status() == 200);
+            assertThat(manager.post(MAINTENANCE, "{\"enabled\": false}").status())
+                    .as("the manual's next command, at once")
+                    .isEqualTo(200);
         }
     }
 

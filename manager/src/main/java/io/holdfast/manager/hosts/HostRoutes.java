@@ -248,7 +248,7 @@ public final class HostRoutes {
         }
         var found = directory.host(context.pathParam("host"));
         HostId id = found.thing().id();
-        tasks.load();
+        tasks.lookAt(TaskKind.QUALIFY, Task.Subject.of(found.thing()));
         writes.submit(
                 context,
                 found.loop(),
@@ -285,7 +285,7 @@ public final class HostRoutes {
         boolean drain = fields.flag("drain", true);
         fields.end();
         AdminState admin = !enabled ? AdminState.ENABLED : drain ? AdminState.MAINTENANCE : AdminState.DISABLED;
-        tasks.load();
+        tasks.lookAt(TaskKind.QUALIFY, Task.Subject.of(found.thing()));
         StorageHostGuard guard = admin == AdminState.MAINTENANCE
                 ? StorageHostGuard.ask(ceph, found.loop().state())
                 : StorageHostGuard.NONE;

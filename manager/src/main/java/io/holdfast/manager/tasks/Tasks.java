@@ -234,6 +234,14 @@ public final class Tasks {
         return records.open(kind, subject) != null;
     }
 
+    /** Makes {@link #underWay} know of work that has ended since the last look. May wait. */
+    public void lookAt(TaskKind kind, Task.Subject subject) {
+        load();
+        if (records.open(kind, subject) instanceof TaskStatus open) {
+            var _ = refresh(open.task().id());
+        }
+    }
+
     /** Those under way first, then the newest. Of very many, only some are looked at anew. */
     public List<TaskStatus> list(Predicate<Task> wanted) {
         load();
@@ -253,7 +261,7 @@ public final class Tasks {
     }
 
     /** Reads the stored tasks, unless this leader has done so. {@link #underWay} knows none before. May wait. */
-    public void load() {
+    private void load() {
         if (leadership.leads()) {
             records.load(leadership.epoch());
         }
