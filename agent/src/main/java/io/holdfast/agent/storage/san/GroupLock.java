@@ -89,7 +89,7 @@ public final class GroupLock {
     /** When the storage leg was seen to hold, just before the present claim was written. */
     private long claimedNanos;
 
-    /** When a change of any host was last seen to end. A queue that moves is waited for, however long it is. */
+    /** When the last change of this host ended. Its queue is waited for while it moves, however long it is. */
     private long movedNanos = System.nanoTime();
 
     public GroupLock(Host host) {
