@@ -2,6 +2,7 @@ package io.holdfast.manager.qualify;
 
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.MoveWays;
+import io.holdfast.core.decision.readiness.QualifyRules;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.Bmc;
@@ -233,7 +234,7 @@ final class QualifyRun {
     }
 
     private Finding move() {
-        Host peer = peer(other -> QualifyGuard.measures(candidate.health(other.id())))
+        Host peer = peer(other -> QualifyRules.measures(candidate.health(other.id())))
                 .orElse(null);
         if (peer == null) {
             return Finding.skipped(QualifyText.NO_PEER);
