@@ -127,7 +127,10 @@ public record Placement(
 
     /** What this placement says about one host: the placement itself, its source or its target; null: nothing. */
     public @Nullable Placement on(HostId asked) {
-        if (source != null && source.host().equals(asked)) {
+        if (source == null) {
+            return host.equals(asked) ? this : null; // No copy: this is asked for each VM of each report.
+        }
+        if (source.host().equals(asked)) {
             return sourceOnly();
         }
         return host.equals(asked) ? targetOnly() : null;
