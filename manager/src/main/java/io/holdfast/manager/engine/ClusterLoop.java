@@ -52,6 +52,7 @@ public final class ClusterLoop implements AutoCloseable {
      */
     private static final int QUEUE_LIMIT = 20_000;
 
+    private static final int DROPS_A_LINE = 1000;
     private static final long RETRY_MILLIS = 500;
 
     private final ClusterId cluster;
@@ -65,6 +66,8 @@ public final class ClusterLoop implements AutoCloseable {
     private volatile State state;
     private volatile boolean stopped;
     private volatile Limits limits = Limits.NONE;
+    /** Guarded by {@link #intake}. */
+    private long dropped;
 
     /**
      * What the loop needs from outside. Its methods are called on the loop's thread, and must not wait for the network.
@@ -208,7 +211,14 @@ public final class ClusterLoop implements AutoCloseable {
         synchronized (intake) {
             if (!queue.offer(new Item.Learned(what.apply(clock.get())))) {
                 tickWaits.set(false); // It may have been the tick, and then no other would ever follow.
-                LOG.warn("Cluster {} is more than {} events behind: dropped one", cluster, QUEUE_LIMIT);
+                // A line for each would fill the disk, and slow the manager down further.
+                if (dropped++ % DROPS_A_LINE == 0) {
+                    LOG.warn(
+                            "Cluster {} is more than {} events behind: {} dropped so far",
+                            cluster,
+                            QUEUE_LIMIT,
+                            dropped);
+                }
             }
         }
     }
