@@ -81,6 +81,7 @@ public final class GroupLock {
     }
 
     private final Host host;
+    private final long patienceNanos;
     private final ReentrantLock turn = new ReentrantLock(true);
     private final Map<Integer, Watch> watches = new HashMap<>();
     /** A write of the claim has failed. Until then it could still land on top of a later one. */
@@ -93,7 +94,12 @@ public final class GroupLock {
     private long movedNanos = System.nanoTime();
 
     public GroupLock(Host host) {
+        this(host, PATIENCE_NANOS);
+    }
+
+    GroupLock(Host host, long patienceNanos) {
         this.host = host;
+        this.patienceNanos = patienceNanos;
     }
 
     /** Runs one LVM command while no other host runs one. Waits for its turn. */
@@ -148,7 +154,7 @@ public final class GroupLock {
                 release();
             }
             long stillNanos = Math.min(System.nanoTime() - askedNanos, System.nanoTime() - movedNanos);
-            if (stillNanos > host.expiryNanos() + host.inFlightNanos() + PATIENCE_NANOS) {
+            if (stillNanos > host.expiryNanos() + host.inFlightNanos() + patienceNanos) {
                 throw new IOException("the volume group can't be changed now: " + obstacle);
             }
             Tools.pause(ThreadLocalRandom.current().nextLong(LOOK_NANOS, LONGEST_BACK_OFF_NANOS));

@@ -8,6 +8,7 @@ import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.protocol.lease.GroupClaim;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -96,6 +97,32 @@ class VolumeGroupTest {
 
         first.die();
         assertThat(change.get()).isTrue();
+    }
+
+    @Test
+    void aChangeGivesUpBesideAClaimThatStays() throws IOException {
+        claim(group.host(0));
+        assertThatThrownBy(() -> new GroupLock(group.host(1), 0).change(List.of("true")))
+                .hasMessageContaining("can't be changed now");
+    }
+
+    @Test
+    void theTimeBehindThisHostsOwnChangesCostsNoPatience(@TempDir Path folder) throws Exception {
+        Duration patience = Duration.ofSeconds(4);
+        GroupLock lock = new GroupLock(group.host(1), patience.toNanos());
+        Path go = folder.resolve("go");
+        CompletableFuture<Boolean> first = GroupKills.begin(
+                () -> lock.change(List.of("sh", "-c", "until [ -e $0 ]; do sleep 0.1; done", go.toString())));
+        group.host(1).began.join();
+        CompletableFuture<Boolean> second = GroupKills.begin(() -> lock.change(List.of("true")));
+        claim(group.host(0));
+        Thread.sleep(patience.plus(A_WHILE));
+
+        Files.createFile(go);
+        assertThat(first.get()).isTrue();
+        Thread.sleep(A_WHILE);
+        group.host(0).die();
+        assertThat(second.get()).isTrue();
     }
 
     @Test
