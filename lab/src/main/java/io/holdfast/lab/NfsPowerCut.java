@@ -198,6 +198,7 @@ final class NfsPowerCut implements SizesCase {
                                     .findValuesAsText("lockMillis")
                                     .equals(List.of("90000", "90000")),
                     "not every host tells the server's lease");
+            awaitLocks();
             small.addGuest(
                     "locker",
                     "locker",
@@ -207,6 +208,14 @@ final class NfsPowerCut implements SizesCase {
             small.cluster().awaitState("locker", "running");
             more.put("version4Millis", powerCut("locker").runsMillis());
             return "on NFS 4.2 the hosts tell the server's lease, and the guest has come back";
+        }
+
+        /** The server has restarted, and gives no new lock during its grace. QEMU's tools need one. */
+        private void awaitLocks() {
+            long begun = System.nanoTime();
+            String lock = "cd $(findmnt -fn -t nfs4 -o TARGET); timeout 3 flock tried echo locked && rm tried || true";
+            small.until(() -> small.hosts().getFirst().run(lock).contains("locked"), "the server gives no lock");
+            terminal.line("  the restarted server gave a lock of version 4 after " + millisSince(begun) + " ms");
         }
 
         private String unmounts() {
