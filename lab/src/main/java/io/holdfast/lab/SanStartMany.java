@@ -51,12 +51,15 @@ final class SanStartMany implements SizesCase {
                     PROGRAM));
             long lvs = makeGroup(java, lun, folder);
             terminal.line("  1,000 volumes of 12 segments; one lvs takes " + lvs + " ms on this machine itself");
-            List<Long> millis = starts(programs, java, lun, trials);
+            String said = starts(programs, java, lun, trials);
+            List<Long> millis = figures(said, "millis ");
+            long bare = figures(said, "bare ").getFirst();
+            terminal.line("  without udev they are active after " + bare + " ms");
             return new Result(
                     millis,
                     millis.stream().allMatch(one -> one <= LIMIT_MILLIS),
                     "40 disks are active after " + millis + " ms in an emulated host (limit " + LIMIT_MILLIS + ")",
-                    Map.of("lvsMillis", lvs));
+                    Map.of("lvsMillis", lvs, "withoutUdevMillis", bare));
         } finally {
             Shell.run("rm", "-r", folder.toString());
         }
@@ -65,14 +68,14 @@ final class SanStartMany implements SizesCase {
     private static long makeGroup(String java, Path lun, Path folder) {
         String loop = Shell.run("losetup", "--find", "--show", lun.toString()).strip();
         try {
-            return millis(Shell.patiently(List.of("sh", "-c", java + " make " + loop + " " + folder + "/group")))
-                    .getFirst();
+            String said = Shell.patiently(List.of("sh", "-c", java + " make " + loop + " " + folder + "/group"));
+            return figures(said, "millis ").getFirst();
         } finally {
             Shell.run("losetup", "--detach", loop);
         }
     }
 
-    private static List<Long> starts(Programs programs, String java, Path lun, int trials) {
+    private static String starts(Programs programs, String java, Path lun, int trials) {
         try (SmallVm vm = new SmallVm(programs, List.of("640", "if=virtio,format=raw,file=" + lun))) {
             vm.run("""
                     tar -C %s -c . | tar -C / -x --keep-directory-symlink
@@ -99,14 +102,14 @@ final class SanStartMany implements SizesCase {
             if (!said.contains("whole\nended")) {
                 throw new LabException(said);
             }
-            return millis(said);
+            return said;
         }
     }
 
-    private static List<Long> millis(String said) {
+    private static List<Long> figures(String said, String label) {
         return said.lines()
-                .filter(line -> line.startsWith("millis "))
-                .map(line -> Long.parseLong(line.substring("millis ".length())))
+                .filter(line -> line.startsWith(label))
+                .map(line -> Long.parseLong(line.substring(label.length())))
                 .toList();
     }
 }

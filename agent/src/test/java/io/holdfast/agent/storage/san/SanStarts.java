@@ -58,12 +58,18 @@ public final class SanStarts {
         // It also loads the classes, as a running agent has.
         sameAsLvm();
         for (int trial = 1; trial <= Integer.parseInt(arguments[1]); trial++) {
-            int first = trial;
-            List<Integer> some = IntStream.range(0, DISKS)
-                    .mapToObj(disk -> (first + disk * VOLUMES / DISKS) % VOLUMES)
-                    .toList();
-            System.out.println("millis " + start(some));
+            System.out.println("millis " + start(spread(trial)));
         }
+        // Udev starts three programs for each device, and an emulated host is slow at that.
+        Tools.run(List.of("udevadm", "control", "--exit"));
+        Files.deleteIfExists(Path.of("/run/udev/control"));
+        System.out.println("bare " + start(spread(0)));
+    }
+
+    private static List<Integer> spread(int first) {
+        return IntStream.range(0, DISKS)
+                .mapToObj(disk -> (first + disk * VOLUMES / DISKS) % VOLUMES)
+                .toList();
     }
 
     /** What is written through the agent's device, also after it has grown while open, is read through LVM's. */
