@@ -31,7 +31,11 @@ final class QualifyStory implements Callable<Integer> {
             modprobe -a virtio_blk ext4 lpc_ich iTCO_wdt
             mount /dev/vda /var/lib/holdfast
             echo watchdog.identity=iTCO_wdt >>/etc/holdfast/agent.properties
-            """;
+            # In place of systemd: a descriptor stays open in a socket that nobody reads.
+            setsid perl -MSocket -e 'socket S, AF_UNIX, SOCK_DGRAM, 0; bind S, pack_sockaddr_un shift; sleep' \
+                %1$s >/dev/null 2>&1 &
+            until [ -S %1$s ]; do sleep 0.2; done
+            """.formatted(SanHost.NOTIFY_SOCKET);
 
     @Option(names = "--bmc", description = "hosts in namespaces instead: with BMCs and guests, and a played watchdog")
     boolean bmc;
@@ -73,6 +77,8 @@ final class QualifyStory implements Callable<Integer> {
         host.equip(kernel, List.of("if=virtio,format=raw,file=" + disk), INTEL_WATCHDOG);
         try (Progress progress = new Progress(terminal)) {
             Cluster.step(progress, "manager", _ -> small.cluster().startManager());
+            // Tgt forgets reservations, so a lock-out needs a watchdog that keeps W. Intel's takes 6 s at least.
+            lab.client().patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", Map.of("profile", "standard")));
             Cluster.step(progress, "hosts with multipath", _ -> san.addHosts());
             Cluster.step(progress, "reserved SAN", _ -> san.addDatastore(1));
         }

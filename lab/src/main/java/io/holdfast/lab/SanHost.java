@@ -12,6 +12,9 @@ import java.util.Optional;
  * keeper.
  */
 final class SanHost implements AutoCloseable {
+    /** Where the keeper looks for a store of descriptors. There is none unless a script has made it. */
+    static final String NOTIFY_SOCKET = "/run/notify";
+
     private static final String MEBIBYTES = "1280";
     private static final int FIRST_ADDRESS = 10;
     /** Installed here, they would bring udev and an initial file system to this machine. */
@@ -111,6 +114,7 @@ final class SanHost implements AutoCloseable {
         List<String> agent = lab.programs().agent(Lab.AGENT_PROPERTIES);
         List<String> keeper = new ArrayList<>(agent);
         keeper.add(keeper.size() - 1, "--keeper");
+        keeper.addAll(0, List.of("env", "NOTIFY_SOCKET=" + NOTIFY_SOCKET));
         for (List<String> program : List.of(keeper, agent)) {
             run("cd /etc/holdfast; setsid " + Programs.quoted(program) + " >>/run/agent.log 2>&1 &");
         }
