@@ -5,6 +5,7 @@ import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.readiness.QualifyRules;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -268,7 +269,7 @@ final class QualifyRun {
             return Finding.skipped(QualifyText.NO_PEER);
         }
         if (!candidate.await(LEASES, SECOND, () -> registered(peer, datastore))) {
-            return Finding.of(false, QualifyText.NOT_REGISTERED.of());
+            return Finding.of(false, whyNoPromise());
         }
         requireEmpty();
         Measured _ = candidate.measure(Measure.newBuilder().setBeEmpty(true));
@@ -294,6 +295,14 @@ final class QualifyRun {
         return candidate.await(LEASES, SECOND, () -> registered(peer, datastore))
                 ? Finding.of(true, QualifyText.PREEMPTED.of(figures.preemptMillis))
                 : Finding.of(false, QualifyText.NOT_REGISTERED.of());
+    }
+
+    private Words whyNoPromise() {
+        int wanted = candidate.state().cluster().settings().lease().watchdogMillis();
+        boolean kept = candidate.health().report() instanceof Report last
+                && last.watchdog().armed()
+                && last.watchdog().timeoutMillis() <= wanted;
+        return kept ? QualifyText.NOT_REGISTERED.of() : QualifyText.NOT_LOCKABLE.of(wanted);
     }
 
     private boolean registered(Host peer, Datastore datastore) {

@@ -103,7 +103,8 @@ final class Registration {
             }
             reserve(lease, lun, keys);
             if (!lockable) {
-                throw new IOException("the array forgets reservations without power, and this host has no watchdog");
+                throw new IOException("the array forgets reservations without power,"
+                        + " and this host has no watchdog that keeps the time of the lease profile");
             }
         }
     }
