@@ -30,7 +30,7 @@ enum QualifyText {
             "The host has not registered its paths. See on it: journalctl -u holdfast-agent",
             "主机尚未注册其路径。请在该主机上查看：journalctl -u holdfast-agent"),
     NOT_LOCKABLE(
-            "The array can not lock this host out. If it forgets reservations without power, the host needs a watchdog that resets it within {0} ms. Choose a lease profile that the watchdog keeps, and see on the host: journalctl -u holdfast-agent",
+            "The array can't lock this host out. If it forgets reservations without power, the host needs a watchdog that resets it within {0} ms. Choose a lease profile that the watchdog keeps, and see on the host: journalctl -u holdfast-agent",
             "阵列无法隔离该主机。如果阵列断电后会丢失预留，主机需要能在 {0} 毫秒内复位的看门狗。请选择看门狗能够满足的租约配置，并在该主机上查看：journalctl -u holdfast-agent"),
     NOT_KEPT_OUT(
             "The host still writes without its key. This array locks nobody out: ask its maker about persistent reservations.",
