@@ -80,6 +80,11 @@ final class QualifyStory implements Callable<Integer> {
             // Tgt forgets reservations, so a lock-out needs a watchdog that keeps W. Intel's takes 6 s at least.
             lab.client().patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", Map.of("profile", "standard")));
             Cluster.step(progress, "hosts with multipath", _ -> san.addHosts());
+            // An emulated agent that has just connected is too busy to look for the LUN in time.
+            small.until(
+                    () -> lab.client().hosts().stream()
+                            .allMatch(each -> each.state().equals("ok")),
+                    "not every host reports");
             Cluster.step(progress, "reserved SAN", _ -> san.addDatastore(1));
         }
         long expiryMillis = 1000
