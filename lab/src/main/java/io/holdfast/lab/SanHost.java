@@ -114,7 +114,9 @@ final class SanHost implements AutoCloseable {
         List<String> agent = lab.programs().agent(Lab.AGENT_PROPERTIES);
         List<String> keeper = new ArrayList<>(agent);
         keeper.add(keeper.size() - 1, "--keeper");
-        keeper.addAll(0, List.of("env", "NOTIFY_SOCKET=" + NOTIFY_SOCKET));
+        if (beforeAgent.contains(NOTIFY_SOCKET)) {
+            keeper.addAll(0, List.of("env", "NOTIFY_SOCKET=" + NOTIFY_SOCKET));
+        }
         for (List<String> program : List.of(keeper, agent)) {
             run("cd /etc/holdfast; setsid " + Programs.quoted(program) + " >>/run/agent.log 2>&1 &");
         }
