@@ -209,8 +209,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         adoption = new Adoption(processes, localRuns, journal, ends, boot.bootId());
         leases = new Leases(configuration.hostId(), machine.mark(), areas, keeper, this);
         StorageWaits waits = new StorageWaits(leases);
-        libvirtd = new HungLibvirtd(localRuns, waits::excused);
         hypervisor = new LibVirtConnection(configuration.libvirtUri(), this);
+        libvirtd = new HungLibvirtd(localRuns, waits::excused, hypervisor::connected);
         ioErrors = new IoErrors(
                 localRuns,
                 hypervisor,

@@ -28,6 +28,7 @@ import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.SharedPath;
+import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
 import io.holdfast.protocol.agent.VirtualMachine;
@@ -372,6 +373,37 @@ class HostTest {
         assertThat(refused.getNothingRunning()).isTrue();
         assertThat(refused.getMessage()).contains("run 99 of host host-2");
         host.writeLeases(LeaseAreaLayout.ownershipOffset(OWNERSHIP), owner);
+    }
+
+    @Test
+    @Order(6)
+    void callsOutlastALibvirtdThatStandsStillAndTheHostSaysThatItDoes() throws Exception {
+        startRun();
+        List<String> calls = List.of("first-call", "second-call");
+        host.run("pkill", "-STOP", "libvirtd");
+        try {
+            for (String call : calls) {
+                manager.send(Command.newBuilder()
+                        .setOperationId(call)
+                        .setEpoch(1)
+                        .setShutDownVm(ShutDownVm.newBuilder().setVmId(VM).setRun(run))
+                        .build());
+            }
+            manager.awaitReport("libvirt is silent", SOON, r -> !r.getLibvirtConnected() && !r.getInventoryComplete());
+        } finally {
+            host.run("pkill", "-CONT", "libvirtd");
+        }
+        for (String call : calls) {
+            assertThat(manager.awaitResult(call, SOON).getOutcome()).isEqualTo(Outcome.DONE);
+        }
+        manager.awaitReport("libvirt is back", SOON, Report::getInventoryComplete);
+        host.awaitGuestWrites(SOON);
+        manager.ask(
+                Command.newBuilder()
+                        .setStopVm(StopVm.newBuilder().setVmId(VM).setRun(run).setForce(true)),
+                SOON);
+        awaitState(VmState.VM_ENDED);
+        acknowledgeAndGoOn();
     }
 
     @Test

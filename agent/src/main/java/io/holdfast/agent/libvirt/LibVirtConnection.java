@@ -20,12 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The connection to libvirtd. {@link #run} belongs to a thread of its own: it connects, reads the inventory, hands on
  * events, and connects again when libvirtd died. Every other method may be called from any platform thread and fails
- * while there's no connection.
+ * while there's no connection, or libvirtd is silent. A call that is under way waits until libvirtd answers or dies.
  */
 public final class LibVirtConnection implements Hypervisor, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LibVirtConnection.class);
-    private static final int KEEPALIVE_SECONDS = 2;
-    private static final int KEEPALIVE_COUNT = 5;
     private static final long RECONNECT_MILLIS = 300;
     private static final long INVENTORY_MILLIS = 10_000;
 
@@ -46,6 +44,7 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
     private final Listener listener;
     private final DomainEvents events;
     private final Lifecycles lifecycles;
+    private final Keepalive keepalive;
     private MemorySegment connection = MemorySegment.NULL;
     private volatile boolean inventoryComplete;
     private String lastError = "";
@@ -55,6 +54,7 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
         this.listener = listener;
         events = new DomainEvents();
         lifecycles = new Lifecycles(listener);
+        keepalive = new Keepalive(uri, events.closedStub());
     }
 
     @Override
@@ -96,9 +96,11 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
     }
 
     private boolean connect() throws Throwable {
-        MemorySegment opened;
-        try (Arena arena = Arena.ofConfined()) {
-            opened = (MemorySegment) LibVirt.OPEN.invokeExact(arena.allocateFrom(uri));
+        MemorySegment opened = MemorySegment.NULL;
+        if (keepalive.open()) {
+            try (Arena arena = Arena.ofConfined()) {
+                opened = (MemorySegment) LibVirt.OPEN.invokeExact(arena.allocateFrom(uri));
+            }
         }
         if (opened.address() == 0) {
             String error = LibVirt.lastError();
@@ -109,8 +111,7 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
             return false;
         }
         lastError = "";
-        int ignored = (int) LibVirt.SET_KEEPALIVE.invokeExact(opened, KEEPALIVE_SECONDS, KEEPALIVE_COUNT);
-        ignored = (int)
+        int ignored = (int)
                 LibVirt.REGISTER_CLOSE.invokeExact(opened, events.closedStub(), MemorySegment.NULL, MemorySegment.NULL);
         ignored = (int) LibVirt.REGISTER_EVENT.invokeExact(
                 opened,
@@ -139,6 +140,9 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
             } else if (event instanceof Event.Closed(long which) && which == served.address()) {
                 break;
             }
+            if (!keepalive.answered() && awaitAnswer()) {
+                nextInventory = System.nanoTime();
+            }
             if (System.nanoTime() >= nextInventory) {
                 readInventory();
                 nextInventory = System.nanoTime() + INVENTORY_MILLIS * 1_000_000;
@@ -148,6 +152,14 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
             }
         }
         disconnect(served);
+    }
+
+    /** False: libvirtd has died instead. */
+    private boolean awaitAnswer() throws Throwable {
+        inventoryComplete = false;
+        LOG.warn("libvirt {}: it has stopped answering; VMs go on", uri);
+        listener.connectionChanged();
+        return keepalive.open();
     }
 
     private void disconnect(MemorySegment served) throws Throwable {
@@ -175,12 +187,12 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
 
     @Override
     public synchronized boolean connected() {
-        return connection.address() != 0;
+        return connection.address() != 0 && keepalive.answered();
     }
 
     /** Libvirt has been read since its last reconnection. */
     public boolean inventoryComplete() {
-        return inventoryComplete;
+        return inventoryComplete && connected();
     }
 
     /** Something done with a connection that can't be freed meanwhile. */
@@ -194,7 +206,7 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
         try {
             synchronized (this) {
                 borrowed = connection;
-                if (borrowed.address() == 0) {
+                if (!connected()) {
                     throw new Failure("libvirtd doesn't answer on " + uri + "; start it", false, false);
                 }
                 int ignored = (int) LibVirt.REF.invokeExact(borrowed);

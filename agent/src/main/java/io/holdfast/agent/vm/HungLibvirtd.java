@@ -38,10 +38,13 @@ public final class HungLibvirtd implements Runnable {
     /** Looks are counted, not time: an agent that stood still itself must not blame the daemon. */
     private final AtomicInteger silentLooks = new AtomicInteger();
 
-    /** @param excused the run waits for its storage, and so may the daemon: a new one would hang as well */
-    public HungLibvirtd(LocalRuns runs, Predicate<LocalRun> excused) {
+    /**
+     * @param excused the run waits for its storage, and so may the daemon: a new one would hang as well
+     * @param answers the daemon's keepalive does. Without it, a guest that is leaving waits as a start does
+     */
+    public HungLibvirtd(LocalRuns runs, Predicate<LocalRun> excused, BooleanSupplier answers) {
         this(
-                () -> runs.all().stream().anyMatch(run -> run.pid() == 0 && !excused.test(run)),
+                () -> runs.all().stream().anyMatch(run -> waits(run, answers) && !excused.test(run)),
                 HungLibvirtd::killDaemon,
                 HungLibvirtd::endAgent);
     }
@@ -50,6 +53,10 @@ public final class HungLibvirtd implements Runnable {
         this.startWaits = startWaits;
         this.kill = kill;
         this.restartAgent = restartAgent;
+    }
+
+    private static boolean waits(LocalRun run, BooleanSupplier answers) {
+        return run.pid() == 0 || (run.transfer() == LocalRun.Transfer.OUTGOING && !answers.getAsBoolean());
     }
 
     /** The daemon has listed its domains. */
@@ -97,7 +104,7 @@ public final class HungLibvirtd implements Runnable {
             int pid = Integer.parseInt(Files.readString(PID_FILE).strip());
             // The file may be left over from a daemon whose number another process has now.
             if (Files.readString(Path.of("/proc/" + pid + "/comm")).strip().equals("libvirtd")) {
-                LOG.error("libvirtd hangs in the middle of a start: it is killed; VMs go on");
+                LOG.error("libvirtd hangs in the middle of a start or a move: it is killed; VMs go on");
                 ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
             }
         } catch (IOException | NumberFormatException e) {
