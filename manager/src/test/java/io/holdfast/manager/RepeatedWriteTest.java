@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.holdfast.manager.store.OperationRecord;
 import io.holdfast.manager.store.Transaction;
+import io.holdfast.manager.tasks.TaskKind;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -84,6 +85,25 @@ class RepeatedWriteTest {
             assertThat(manager.send("PATCH", "/clusters/default", "{}", KEY[0], "older")
                             .status())
                     .isEqualTo(422);
+        }
+    }
+
+    @Test
+    void theDeletionOfASnapshotIsRepeatedWhileItsFirstTryIsAtWork() {
+        try (TaskWorld world = new TaskWorld(directory)) {
+            String snapshots = "/vms/" + world.stoppedVm() + "/snapshots";
+            world.finish("POST", snapshots, "{'name': 'before'}");
+            world.agents.findings.diskWorkLasts = true;
+            world.killAt(TaskKind.SNAPSHOT_DELETION, 1);
+            world.send("DELETE", snapshots + "/before", "", KEY);
+            String task = world.task();
+            assertThat(world.spare()).isTrue();
+            world.replaceLeader();
+
+            RestClient.Answer again = world.send("DELETE", snapshots + "/before", "", KEY);
+
+            assertThat(again.body().path("taskId").asText()).as("%s", again).isEqualTo(task);
+            assertThat(world.send("DELETE", snapshots + "/before", "").code()).isEqualTo("reject-snapshot-work");
         }
     }
 

@@ -19,6 +19,9 @@ final class TwinFindings {
     /** Why work on the disks of a VM that is off fails; empty: it does not. */
     volatile String diskWorkFailure = "";
 
+    /** Such work never ends. */
+    volatile boolean diskWorkLasts;
+
     void answer(Command command, CommandResult.Builder result) {
         if (command.hasMarkReplaced()) {
             MarkReplaced mark = command.getMarkReplaced();

@@ -414,6 +414,9 @@ final class TwinHost {
                 command.getWorkOnDisks().getWorkList().forEach(work -> world.snapshot(work));
                 highestRun.put(vm.getVmId(), vm.getRun());
                 running.put(vm.getVmId(), vm.getRun());
+                if (world.findings.diskWorkLasts) {
+                    return;
+                }
                 String failure = world.findings.diskWorkFailure;
                 end(vm.getVmId(), failure.isEmpty() ? EndCause.END_CAUSE_DISKS_DONE : EndCause.END_CAUSE_DISKS_FAILED);
                 ended.computeIfPresent(

@@ -176,12 +176,19 @@ public final class SnapshotRoutes {
             works.delete(
                     loop, store(context, loop, Request.DeleteSnapshot.class, task), id, later(context, loop, taskId));
         } catch (ProblemException refused) {
-            // The former try's run may have ended just now.
-            if (refused.status() != ProblemText.NOT_FOUND.status() || !deletedByFormerTry(context)) {
+            // The former try's run may still be at it, or have ended just now.
+            if (!deletingByFormerTry(loop, id, taskId) && !deletedByFormerTry(context)) {
                 throw refused;
             }
         }
         answer(context, loop, id, 202, task);
+    }
+
+    private boolean deletingByFormerTry(ClusterLoop loop, SnapshotId id, String task) {
+        return tasks.get(task).isPresent()
+                && loop.state().snapshots().get(id) instanceof Snapshot now
+                && now.stage() == Snapshot.Stage.DELETING
+                && now.inRun();
     }
 
     /** A leader that dies after the first step has stored the task, but no answer. */
@@ -234,6 +241,9 @@ public final class SnapshotRoutes {
     }
 
     private void revert(Context context) {
+        if (writes.replayed(context)) {
+            return;
+        }
         var found = directory.snapshot(context.pathParam("vm"), context.pathParam("snapshot"));
         Fields.of(context.body()).end();
         SnapshotId id = found.thing().id();
