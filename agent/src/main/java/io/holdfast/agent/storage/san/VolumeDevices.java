@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Map;
  */
 final class VolumeDevices {
     private static final long SECTOR = 512;
+    private static final Path BLOCK = Path.of("/sys/block");
 
     /** @param node such as /dev/dm-7 */
     record Device(Path node, String uuid, long bytes) {}
@@ -25,6 +27,7 @@ final class VolumeDevices {
     private final Path folder;
     private final FileLeaseArea.Place lun;
     private final Lvm lvm;
+    private volatile Map<String, Device> last = Map.of();
 
     VolumeDevices(Path folder, FileLeaseArea.Place lun, Lvm lvm) {
         this.folder = folder;
@@ -34,23 +37,37 @@ final class VolumeDevices {
 
     /** By the names of their logical volumes. The kernel is asked: udev's links may lag. */
     Map<String, Device> all() throws IOException {
-        String prefix = deviceName("");
         Map<String, Device> devices = new HashMap<>();
-        try (DirectoryStream<Path> maps = Files.newDirectoryStream(Path.of("/sys/block"), "dm-*")) {
-            for (Path map : maps) {
-                String name = MultipathDevice.attribute(map.resolve("dm/name"));
-                String sectors = name.startsWith(prefix) ? MultipathDevice.attribute(map.resolve("size")) : "";
-                if (!sectors.isEmpty()) {
-                    devices.put(
-                            name.substring(prefix.length()),
-                            new Device(
-                                    Path.of("/dev").resolve(map.getFileName()),
-                                    MultipathDevice.attribute(map.resolve("dm/uuid")),
-                                    SECTOR * Long.parseLong(sectors)));
-                }
+        try (DirectoryStream<Path> maps = Files.newDirectoryStream(BLOCK, "dm-*")) {
+            maps.forEach(map -> read(map, devices));
+        }
+        last = Map.copyOf(devices);
+        return devices;
+    }
+
+    /** Those of these devices that still are where {@link #all} has last seen them. It reads no other device. */
+    Map<String, Device> known(Collection<String> names) {
+        Map<String, Device> devices = new HashMap<>();
+        for (String name : names) {
+            if (last.get(name) instanceof Device before) {
+                read(BLOCK.resolve(before.node().getFileName()), devices);
             }
         }
         return devices;
+    }
+
+    private void read(Path map, Map<String, Device> into) {
+        String prefix = deviceName("");
+        String name = MultipathDevice.attribute(map.resolve("dm/name"));
+        String sectors = name.startsWith(prefix) ? MultipathDevice.attribute(map.resolve("size")) : "";
+        if (!sectors.isEmpty()) {
+            into.put(
+                    name.substring(prefix.length()),
+                    new Device(
+                            Path.of("/dev").resolve(map.getFileName()),
+                            MultipathDevice.attribute(map.resolve("dm/uuid")),
+                            SECTOR * Long.parseLong(sectors)));
+        }
     }
 
     /** As the device mapper calls it. Neither name has a dash, which LVM would double. */

@@ -216,7 +216,10 @@ public final class VolumeGroup {
         try {
             synchronized (this) {
                 Map<String, GroupMetadata.Volume> all = lvm.metadata().volumes();
-                Map<String, VolumeDevices.Device> mapped = createAwaited(all);
+                Map<String, VolumeDevices.Device> mapped = devices.known(names);
+                if (!mapped.keySet().containsAll(names)) {
+                    mapped = createAwaited(all);
+                }
                 for (String volume : Set.copyOf(volumes)) {
                     String name = logical(volume);
                     ready(volume, name, all.get(name), mapped.get(name));
