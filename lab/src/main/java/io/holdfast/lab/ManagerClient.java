@@ -26,6 +26,8 @@ public final class ManagerClient {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofSeconds(40);
+    /** As long as the command line waits: each host looks at a new storage, and emulated ones are slow. */
+    private static final Duration DATASTORE_LIMIT = Duration.ofSeconds(120);
     /** A question to a pair whose active node has just died is asked again soon. */
     private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
 
@@ -181,7 +183,7 @@ public final class ManagerClient {
         String asked = method + " " + path;
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
-                    .timeout(method.equals("GET") ? ASK_LIMIT : LIMIT)
+                    .timeout(method.equals("GET") ? ASK_LIMIT : path.startsWith("/datastore") ? DATASTORE_LIMIT : LIMIT)
                     .header("Authorization", RootKey.header())
                     .header("Accept-Language", "en");
             if (body.isPresent()) {

@@ -56,10 +56,11 @@ mount --bind -o ro / share
 mount --bind -o ro kernel share/run
 virtiofsd --socket-path=/run/files -o source=/run/share -o cache=always -o sandbox=chroot </dev/null 2>virtiofsd.log &
 until [ -S files ]; do kill -0 $! && sleep 0.05 || exit; done
+# Without norandmaps, QEMU translates a program anew at each start, and short ones take twice as long.
 qemu-system-x86_64 -machine q35,memory-backend=memory -accel tcg -cpu max -nodefaults -display none -no-reboot \
   -global ICH9-LPC.noreboot=false "${cards[@]}" \
   -m "$memory" -object "memory-backend-memfd,id=memory,size=$memory,share=on" \
-  -kernel "$guest/vmlinux" -initrd initrd -append 'console=ttyS0 quiet cryptomgr.notests no_timer_check mitigations=off panic=-1' \
+  -kernel "$guest/vmlinux" -initrd initrd -append 'console=ttyS0 quiet cryptomgr.notests no_timer_check mitigations=off norandmaps panic=-1' \
   -chardev socket,id=files,path=files -device vhost-user-fs-pci,chardev=files,tag=machine \
   -chardev stdio,id=shell -device virtio-serial-pci -device virtserialport,chardev=shell -serial file:console
 cat virtiofsd.log console >&2
