@@ -76,7 +76,7 @@ final class SanStartMany implements SizesCase {
     }
 
     private static String starts(Programs programs, String java, Path lun, int trials) {
-        try (SmallVm vm = new SmallVm(programs, List.of("640", "if=virtio,format=raw,file=" + lun))) {
+        try (SmallVm vm = new SmallVm(programs, List.of("640", "cpus=2", "if=virtio,format=raw,file=" + lun))) {
             vm.run("""
                     tar -C %s -c . | tar -C / -x --keep-directory-symlink
                     install -D -t /etc/udev/rules.d %s
@@ -92,7 +92,7 @@ final class SanStartMany implements SizesCase {
                             LUN_BYTES / 512,
                             java,
                             trials));
-            // Each look takes the VM's only processor from the starts.
+            // Each look takes a processor from the starts.
             Waiting.until(
                     () -> vm.run("cat /run/said").contains("ended"),
                     15_000,

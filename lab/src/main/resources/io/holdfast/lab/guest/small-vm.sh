@@ -1,5 +1,5 @@
 #!/bin/bash
-# small-vm.sh GUEST [MEBIBYTES [TAP,MAC | DRIVE...]]: a VM for the parts of Linux that this machine's kernel may lack, such as bonding.
+# small-vm.sh GUEST [MEBIBYTES [TAP,MAC | DRIVE | cpus=N...]]: a VM for the parts of Linux that this machine's kernel may lack, such as bonding.
 # GUEST is the target of guest-image.sh. The VM has a network card for each TAP. It sees this machine's programs, and
 # what it writes stays in its memory. A DRIVE is as for QEMU's -drive, and begins with "if=".
 # Standard input and output are a shell in the VM; "exit" ends it. Keep the input open.
@@ -13,6 +13,7 @@ guest=$(readlink -f "$1") memory=${2:-384}M
 cards=()
 for card in "${@:3}"; do
   if [[ $card == if=* ]]; then cards+=(-drive "$card") && continue; fi
+  if [[ $card == cpus=* ]]; then cards+=(-smp "$card") && continue; fi
   tap=${card%,*}
   cards+=(-netdev "tap,id=$tap,ifname=$tap,script=no,downscript=no")
   cards+=(-device "virtio-net-pci,netdev=$tap,mac=${card#*,},romfile=")

@@ -75,7 +75,10 @@ final class VolumeDevices {
         return folder.getFileName() + "-" + volume;
     }
 
-    /** Makes the devices of these volumes, with one process. */
+    /**
+     * Makes the devices of these volumes, with one process. It does not wait for udev, which may be busy with dead
+     * paths just when guests must start: the kernel makes the node, and {@link #link} the link.
+     */
     void create(Map<String, GroupMetadata.Volume> volumes) throws IOException {
         if (volumes.isEmpty()) {
             return;
@@ -92,7 +95,7 @@ final class VolumeDevices {
             }
         }
         if (!concise.isEmpty()) {
-            Tools.run(List.of("dmsetup", "create", "--concise"), String.join(";", concise));
+            Tools.run(List.of("dmsetup", "create", "--noudevsync", "--concise"), String.join(";", concise));
         }
     }
 

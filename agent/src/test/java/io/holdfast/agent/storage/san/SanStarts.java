@@ -57,6 +57,11 @@ public final class SanStarts {
         }
         // It also loads the classes, as a running agent has.
         sameAsLvm();
+        Tools.run(List.of("udevadm", "control", "--stop-exec-queue"));
+        Path device = new VolumeGroups("machine", _ -> NO_LEASE).of(SAN).open(volume(VOLUMES - 1));
+        System.out.println("while udev stands still " + VolumeGroup.deviceBytes(device));
+        Tools.run(List.of("udevadm", "control", "--start-exec-queue"));
+        Tools.run(List.of("dmsetup", "remove", "--retry", "holdfast.many-" + logical(VOLUMES - 1)));
         for (int trial = 1; trial <= Integer.parseInt(arguments[1]); trial++) {
             System.out.println("millis " + start(spread(trial)));
         }
