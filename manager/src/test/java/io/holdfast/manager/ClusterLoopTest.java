@@ -9,19 +9,23 @@ import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.health.Hello;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.TimelineRecord;
 import java.lang.reflect.Proxy;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -87,12 +91,38 @@ class ClusterLoopTest {
         }
     }
 
+    @Test
+    void aLoopThatIsBehindTakesTheFirstAndTheLastReportBetweenTicks() throws Exception {
+        AtomicLong nanos = new AtomicLong(1);
+        Shell shell = new Shell();
+        Report report = AgentReports.report(
+                io.holdfast.protocol.agent.Report.getDefaultInstance(),
+                restored().vms());
+        try (ClusterLoop loop = new ClusterLoop(restored(), ledger(), () -> new Now(nanos.get(), 0), shell)) {
+            loop.learn(now -> connected(now, "boot-1"));
+            for (int instant = 1; instant <= 100; instant++) {
+                nanos.set(instant);
+                loop.learn(now -> new Event.HostReported(now, HOST, report));
+                if (instant == 60) {
+                    loop.tick();
+                }
+            }
+            loop.start();
+            assertThat(loop.mark().get(10, TimeUnit.SECONDS)).isTrue();
+        }
+        assertThat(shell.heardNanos).containsExactly(0L, 1L, 60L, 61L, 100L);
+    }
+
     private static final class Shell implements ClusterLoop.Shell {
+        final Set<Long> heardNanos = new LinkedHashSet<>();
+
         @Override
         public void carryOut(ClusterLoop loop, Command command) {}
 
         @Override
-        public void stepped(ClusterLoop loop, State state, List<Change> changes, List<TimelineRecord> lines) {}
+        public void stepped(ClusterLoop loop, State state, List<Change> changes, List<TimelineRecord> lines) {
+            state.health().values().forEach(host -> heardNanos.add(host.heardNanos()));
+        }
 
         @Override
         public boolean mayAct(long epoch) {

@@ -68,6 +68,8 @@ public final class ClusterLoop implements AutoCloseable {
     private volatile Limits limits = Limits.NONE;
     /** Guarded by {@link #intake}. */
     private long dropped;
+    /** Guarded by {@link #intake}. */
+    private final WaitingReports reports = new WaitingReports();
 
     /**
      * What the loop needs from outside. Its methods are called on the loop's thread, and must not wait for the network.
@@ -97,6 +99,8 @@ public final class ClusterLoop implements AutoCloseable {
     /** What waits in the queue. */
     private sealed interface Item {
         record Learned(Event event) implements Item {}
+
+        record Reported(WaitingReports.Place place) implements Item {}
 
         record Asked(Now now, Submission submission, CompletableFuture<Answer> answer) implements Item {}
 
@@ -209,7 +213,7 @@ public final class ClusterLoop implements AutoCloseable {
      */
     public void learn(Function<Now, Event> what) {
         synchronized (intake) {
-            if (!queue.offer(new Item.Learned(what.apply(clock.get())))) {
+            if (!offer(what.apply(clock.get()))) {
                 tickWaits.set(false); // It may have been the tick, and then no other would ever follow.
                 // A line for each would fill the disk, and slow the manager down further.
                 if (dropped++ % DROPS_A_LINE == 0) {
@@ -221,6 +225,19 @@ public final class ClusterLoop implements AutoCloseable {
                 }
             }
         }
+    }
+
+    private boolean offer(Event event) {
+        if (event instanceof Event.HostReported report) {
+            WaitingReports.Place place = new WaitingReports.Place(report);
+            boolean queued = queue.offer(new Item.Reported(place));
+            if (queued) {
+                reports.queued(report.host(), place);
+            }
+            return queued;
+        }
+        reports.before(event);
+        return queue.offer(new Item.Learned(event));
     }
 
     /** Lets time pass; at most one tick waits in the queue. */
@@ -275,6 +292,11 @@ public final class ClusterLoop implements AutoCloseable {
         try {
             switch (item) {
                 case Item.Learned learned -> learned(learned.event());
+                case Item.Reported reported -> {
+                    if (reported.place().report() instanceof Event.HostReported report) {
+                        learned(report);
+                    }
+                }
                 case Item.Asked asked -> asked(asked);
                 case Item.TakeOver take -> takenOver(take);
                 case Item.Follow follow -> followed(follow.stored());
