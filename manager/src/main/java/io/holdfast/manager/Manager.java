@@ -89,7 +89,6 @@ import org.slf4j.LoggerFactory;
 public final class Manager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
     private static final long TICK_MILLIS = 100;
-    private static final long POWER_SECONDS = 30;
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(10);
 
     private final World world;
@@ -340,7 +339,7 @@ public final class Manager implements AutoCloseable {
         renewal.start(workers);
         leading.startTicks(timers, TICK_MILLIS);
         workers.every("database-watch", Duration.ofMillis(TICK_MILLIS), database::look);
-        workers.every("power-monitor", Duration.ofSeconds(1), () -> Duration.ofSeconds(POWER_SECONDS), monitor::round);
+        workers.every("power-monitor", Duration.ofSeconds(1), monitor::pause, monitor::round);
         performance.start(workers);
         readiness.start(workers);
         LOG.info(

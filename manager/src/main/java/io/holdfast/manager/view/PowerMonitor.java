@@ -16,6 +16,7 @@ import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
 import io.holdfast.manager.work.Workers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,11 @@ public final class PowerMonitor {
     private static final int SIDE_BY_SIDE = 8;
 
     /** The questions of a round are spread out: a thousand processes at once would take the cores from a failover. */
-    private static final long APART_MILLIS = 25;
+    private static final long APART_MILLIS = 60;
+
+    private static final long LEAST_PAUSE_MILLIS = 30_000;
+    /** The check of readiness believes an answer for 150 s. */
+    private static final long LONGEST_PAUSE_MILLIS = 120_000;
 
     /** An address seldom changes its owner, and each question costs a BMC a session. */
     private static final long IDENTIFY_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -87,6 +92,14 @@ public final class PowerMonitor {
         this.sightings = sightings;
         this.live = live;
         this.workers = workers;
+    }
+
+    /** Between two rounds. It grows beyond 500 hosts, for each question is a process. */
+    public Duration pause() {
+        long hosts = clusters.states().stream()
+                .mapToLong(state -> state.hosts().size())
+                .sum();
+        return Duration.ofMillis(Math.clamp(hosts * APART_MILLIS, LEAST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS));
     }
 
     /** Asks every BMC that isn't being asked already; returns at once. */

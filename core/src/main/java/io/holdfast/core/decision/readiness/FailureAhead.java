@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * VMs would go. Without a proof or a place no VM comes back.
  */
 final class FailureAhead {
-    /** The manager asks each BMC twice a minute; an older answer says nothing of now. */
+    /** The manager asks each BMC at least every two minutes; an older answer says nothing of now. */
     private static final long ANSWER_COUNTS_MILLIS = 150_000;
 
     private final StepDraft turn;
