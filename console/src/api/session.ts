@@ -36,7 +36,7 @@ export function startSession(): () => void {
   }
 
   const stream = new EventStream({
-    url: `${apiBase}/events/stream?mostVms=${mostVms}&mostHosts=${mostHosts}`,
+    url: `${apiBase}/events/stream?mostVms=${mostVms}&mostHosts=${mostHosts}&countVms=false`,
     kinds: streamKinds,
     monitor: connection,
     onMessage: take,
@@ -47,7 +47,7 @@ export function startSession(): () => void {
 
   async function poll(): Promise<void> {
     try {
-      const { data } = await client.GET("/status");
+      const { data } = await client.GET("/status", { params: { query: { countVms: false } } });
       if (isEnded || !data) throw new Error("no status");
       if (!data.hosts) return whenStranger();
       observeServerTime(instant(data.now) ?? Number.NaN);
@@ -62,7 +62,7 @@ export function startSession(): () => void {
     }
   }
 
-  // The stream begins with the status, which costs a large manager a look at every VM.
+  // The stream begins with the status.
   stream.start();
   const timer = setInterval(poll, pollMillis);
   reconnect = () => {

@@ -149,7 +149,7 @@ function snapshot(data: Schemas["Snapshot"]): Live {
     isKnown: true,
     status: adaptStatus(data.status),
     // Pages begin with the first. That must not be an empty `default` beside the clusters that people work with.
-    clusters: data.clusters.map(adaptCluster).sort((a, b) => isInUse(b) - isInUse(a)),
+    clusters: data.clusters.map(adaptCluster).sort((a, b) => isInUse(b) - isInUse(a) || byName(a, b)),
     hosts: data.hosts.map(adaptHost),
     areHostsLeftOut: data.hostsLeftOut ?? false,
     // Pages sort by name at each change, which is quick for a list that is in order already.

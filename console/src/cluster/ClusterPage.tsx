@@ -19,7 +19,7 @@ import { HaBanner } from "./HaBanner";
 import { HostCard } from "./HostCard";
 import { Summary } from "./Summary";
 import { Unplaced } from "./Unplaced";
-import { useClusterView } from "./useClusterView";
+import { cardsPerPage, useClusterView } from "./useClusterView";
 
 const NextSteps = lazy(async () => ({ default: (await import("./NextSteps")).NextSteps }));
 const Pagination = lazy(() => import("antd/es/pagination"));
@@ -33,7 +33,7 @@ export function ClusterPage() {
   const cluster = live.clusters.find((item) => item.id === chosen) ?? live.clusters[0];
   usePageTitle(t("page.cluster"));
   const [number, setNumber] = useState(1);
-  const from = (number - 1) * mostHosts;
+  const from = (number - 1) * cardsPerPage;
   const { isLoading, page, error, hosts, vms, counted, failovers } = useClusterView(cluster?.id, from);
   if (page && from > 0 && from >= page.total) setNumber(1);
   const seesCluster = useMay("viewer", "some-cluster");
@@ -97,10 +97,10 @@ export function ClusterPage() {
         />
       )}
       <Suspense>
-        {isWhole && page && page.total > mostHosts ? (
+        {isWhole && page && page.total > cardsPerPage ? (
           <Pagination
             showSizeChanger={false}
-            pageSize={mostHosts}
+            pageSize={cardsPerPage}
             total={page.total}
             current={number}
             onChange={setNumber}

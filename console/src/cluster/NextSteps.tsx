@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { Button } from "antd";
 import { useState } from "react";
 import { client, unwrap } from "../api/client";
-import { useLive } from "../api/store";
+import { useLiveDatastores } from "../api/datastores";
 import { Panel } from "../common/Panel";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
@@ -32,7 +32,7 @@ async function loadFacts(cluster: string) {
 /** What a new cluster still lacks. It goes away when all is done, or when the person hides it in this browser. */
 export function NextSteps({ cluster, hosts }: { cluster: Cluster; hosts: readonly Host[] }) {
   const words = useWords();
-  const { datastores } = useLive();
+  const datastores = useLiveDatastores();
   const hiddenKey = `holdfast.next-steps.${cluster.id}`;
   const [isHidden, setHidden] = useState(() => localStorage.getItem(hiddenKey) !== null);
   const { data: facts } = useQuery({

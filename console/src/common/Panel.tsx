@@ -1,4 +1,4 @@
-import { Button, Typography } from "antd";
+import { Button } from "antd";
 import { type ReactNode, useId } from "react";
 import "./panel.css";
 import type { Light } from "../model/types";
@@ -65,15 +65,5 @@ export function Lit({ light, word, notes = [] }: { light: Light; word?: string; 
         </span>
       ))}
     </>
-  );
-}
-
-/** A line to type into a shell, with a button that copies it. */
-export function ShellLine({ line }: { line: string }) {
-  return (
-    <div className="shell-line">
-      <code>{line}</code>
-      <Typography.Text copyable={{ text: line }} />
-    </div>
   );
 }

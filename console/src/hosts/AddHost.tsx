@@ -7,7 +7,7 @@ import { client, type Schemas, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
 import { nameProblem, nameRules } from "../common/names";
-import { ShellLine } from "../common/Panel";
+import { ShellLine } from "../common/ShellLine";
 import { useWords } from "../common/Words";
 import type { Cluster, Host } from "../model/types";
 import { BmcFields, BmcLogin } from "./BmcForm";

@@ -42,5 +42,5 @@ it("the cluster's page then draws one page in the manager's order, and has the f
   expect(names("data-host")).toEqual(["zulu", "host-from-0"]);
   expect(names("data-vm")).toEqual(["here"]);
   fireEvent.click(await screen.findByTitle("2"));
-  await screen.findByText("host-from-48");
+  await screen.findByText("host-from-12");
 });

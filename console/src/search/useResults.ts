@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { useIdentity } from "../access/identity";
 import { client, unwrap } from "../api/client";
 import { useLive } from "../api/store";
@@ -18,8 +18,6 @@ export interface Result {
 }
 
 const mostHits = 20;
-/** Of fast typing only the end is asked for. */
-const pauseMillis = 60;
 
 /** What the manager finds for a text, and then the pages of the console with that title. */
 export function useResults(typed: string) {
@@ -27,11 +25,7 @@ export function useResults(typed: string) {
   const who = useIdentity();
   const hasClusters = useLive().clusters.length > 1;
   const [q, setQ] = useState(typed);
-  useEffect(() => {
-    const timer = setTimeout(setQ, pauseMillis, typed);
-    return () => clearTimeout(timer);
-  }, [typed]);
-  const { data, error, isPlaceholderData, isPending } = useQuery({
+  const { data, error, isPlaceholderData, isPending, isFetching } = useQuery({
     queryKey: ["search", q],
     enabled: q !== "",
     gcTime: 0,
@@ -40,6 +34,8 @@ export function useResults(typed: string) {
     queryFn: async ({ signal }) =>
       unwrap("search", await client.GET("/search", { params: { query: { q, limit: mostHits } }, signal })),
   });
+  // One question at a time: of what is typed meanwhile, only the end is asked for.
+  if (q !== typed && !isFetching) setQ(typed);
   const hits = typed && q && data ? data.items : [];
   const things = hits.map((hit): Result => {
     const match = hit.matched === "name" ? hit.match : `${t(`search.${hit.matched}`)} ${hit.match}`;

@@ -95,7 +95,16 @@ class EventStreamTest {
             assertThat(readUntil(port, "?mostHosts=1", null, "hosts").getFirst().data())
                     .contains("\"hostsLeftOut\":true", "\"hosts\":[],\"datastores\":[]", "\"name\":\"vm2\"");
             assertThat(readUntil(port, "?mostHosts=2", null, "hosts").getFirst().data())
-                    .contains("\"hostsLeftOut\":false", "leaseSlot");
+                    .contains("\"hostsLeftOut\":false", "leaseSlot", "\"vms\":{\"total\":2");
+            assertThat(readUntil(port, "?countVms=false", null, "hosts")
+                            .getFirst()
+                            .data())
+                    .contains("\"hosts\":{\"total\":2")
+                    .doesNotContain("\"vms\":{");
+            assertThat(manager.get("/status?countVms=false").body().fieldNames())
+                    .toIterable()
+                    .contains("hosts")
+                    .doesNotContain("vms");
         }
     }
 

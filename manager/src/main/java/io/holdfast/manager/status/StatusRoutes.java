@@ -12,6 +12,7 @@ import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.history.StoryRoutes;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Doorkeeper;
+import io.holdfast.manager.http.Page;
 import io.holdfast.manager.http.Query;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.Route;
@@ -104,8 +105,9 @@ public final class StatusRoutes {
         return List.of(
                 Route.get(
                         "/status",
-                        context ->
-                                Answers.json(context, Doorkeeper.caller(context).isPresent() ? figures() : leader())),
+                        context -> Answers.json(
+                                context,
+                                Doorkeeper.caller(context).isPresent() ? figures(countsVms(context)) : leader())),
                 Route.get("/openapi.yaml", StatusRoutes::document),
                 Route.get("/events/stream", this::stream));
     }
@@ -142,10 +144,14 @@ public final class StatusRoutes {
 
     /** The manager and the cluster in figures. */
     public ObjectNode status() {
-        return (ObjectNode) figures().json();
+        return (ObjectNode) figures(true).json();
     }
 
-    private Api.Status figures() {
+    private static boolean countsVms(Context context) {
+        return !Boolean.FALSE.equals(Page.flag(context, "countVms"));
+    }
+
+    private Api.Status figures(boolean countsVms) {
         Api.Status result = leader();
         Rights rights = Rights.present();
         List<State> states = rights.among(clusters.states());
@@ -155,11 +161,6 @@ public final class StatusRoutes {
                 .refusedMillis(ledger.refusedMillis()));
         int hosts = 0;
         int connected = 0;
-        int vms = 0;
-        int running = 0;
-        int safe = 0;
-        int recovering = 0;
-        int waiting = 0;
         int failovers = 0;
         int alarms = 0;
         for (State state : states) {
@@ -170,6 +171,22 @@ public final class StatusRoutes {
                         .count();
                 failovers += state.failovers().size();
             }
+            alarms += story.alarms(state).size();
+        }
+        result.hosts(new Api.Status.Hosts().total(hosts).connected(connected));
+        if (countsVms) {
+            result.vms(vmFigures(rights, states));
+        }
+        return result.activeFailovers(failovers).alarms(alarms);
+    }
+
+    private Api.Status.Vms vmFigures(Rights rights, List<State> states) {
+        int vms = 0;
+        int running = 0;
+        int safe = 0;
+        int recovering = 0;
+        int waiting = 0;
+        for (State state : states) {
             for (Vm vm : state.vms().values()) {
                 if (!rights.sees(state, vm)) {
                     continue;
@@ -185,17 +202,13 @@ public final class StatusRoutes {
                         ? 1
                         : 0;
             }
-            alarms += story.alarms(state).size();
         }
-        return result.hosts(new Api.Status.Hosts().total(hosts).connected(connected))
-                .vms(new Api.Status.Vms()
-                        .total(vms)
-                        .running(running)
-                        .recovering(recovering - waiting)
-                        .waiting(waiting)
-                        .protected_(safe))
-                .activeFailovers(failovers)
-                .alarms(alarms);
+        return new Api.Status.Vms()
+                .total(vms)
+                .running(running)
+                .recovering(recovering - waiting)
+                .waiting(waiting)
+                .protected_(safe);
     }
 
     /** Whether the caller sees no more VMs than its parameter {@code mostVms} allows. */
@@ -203,10 +216,12 @@ public final class StatusRoutes {
         Long most = Query.number(context, "mostVms");
         Rights rights = Rights.present();
         return most == null
-                || most
-                        >= rights.among(clusters.states()).stream()
+                || (most >= 0
+                        && rights.among(clusters.states()).stream()
                                 .flatMap(state -> state.vms().values().stream().filter(vm -> rights.sees(state, vm)))
-                                .count();
+                                .skip(most)
+                                .findAny()
+                                .isEmpty());
     }
 
     /** The same for {@code mostHosts}. */
@@ -230,8 +245,8 @@ public final class StatusRoutes {
         return kinds;
     }
 
-    private JsonNode snapshot(Set<String> leftOut) {
-        Api.Status status = figures();
+    private JsonNode snapshot(Set<String> leftOut, boolean countsVms) {
+        Api.Status status = figures(countsVms);
         Map<String, List<String>> tags = new LinkedHashMap<>();
         List<Api.Cluster> all = new ArrayList<>();
         List<Api.Host> hosts = new ArrayList<>();
@@ -291,13 +306,14 @@ public final class StatusRoutes {
             throw ProblemException.of(ProblemText.TOO_MANY_STREAMS, Integer.toString(EventHub.MOST_CLIENTS));
         }
         Set<String> leftOut = leftOut(context);
+        boolean countsVms = countsVms(context);
         context.contentType("text/event-stream");
         context.header("Cache-Control", "no-cache");
         context.header("X-Accel-Buffering", "no");
         StreamFilter filter = Rights.present().global() ? null : new StreamFilter(Rights.present(), clusters);
         BooleanSupplier stays = doorkeeper.stays(context);
-        EventHub.Client client =
-                hub.open(filter == null ? context.header("Last-Event-ID") : null, leftOut, () -> snapshot(leftOut));
+        EventHub.Client client = hub.open(
+                filter == null ? context.header("Last-Event-ID") : null, leftOut, () -> snapshot(leftOut, countsVms));
         OutputStream out = context.res().getOutputStream();
         try {
             long looked = nanos.getAsLong();
