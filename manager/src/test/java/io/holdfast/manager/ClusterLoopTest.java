@@ -100,7 +100,7 @@ class ClusterLoopTest {
                 restored().vms());
         try (ClusterLoop loop = new ClusterLoop(restored(), ledger(), () -> new Now(nanos.get(), 0), shell)) {
             loop.learn(now -> connected(now, "boot-1"));
-            for (int instant = 1; instant <= 100; instant++) {
+            for (int instant = 2; instant <= 100; instant++) {
                 nanos.set(instant);
                 loop.learn(now -> new Event.HostReported(now, HOST, report));
                 if (instant == 60) {
@@ -110,7 +110,7 @@ class ClusterLoopTest {
             loop.start();
             assertThat(loop.mark().get(10, TimeUnit.SECONDS)).isTrue();
         }
-        assertThat(shell.heardNanos).containsExactly(0L, 1L, 60L, 61L, 100L);
+        assertThat(shell.heardNanos).containsExactly(1L, 2L, 60L, 61L, 100L);
     }
 
     private static final class Shell implements ClusterLoop.Shell {
