@@ -23,8 +23,8 @@ final class DomainEvents {
         /** Numbers of virDomainEventType and its detail. */
         record Lifecycle(String uuid, int kind, int detail) implements Event {}
 
-        /** The connection of this number is gone. */
-        record Closed(long connection) implements Event {}
+        /** One of the connections is gone. */
+        record Closed() implements Event {}
     }
 
     private final BlockingQueue<Event> queue = new LinkedBlockingQueue<>();
@@ -87,7 +87,7 @@ final class DomainEvents {
 
     @SuppressWarnings("unused") // called by libvirt
     private void closed(MemorySegment connection, int reason, MemorySegment opaque) {
-        queue.add(new Event.Closed(connection.address()));
+        queue.add(new Event.Closed());
     }
 
     @SuppressWarnings("unused") // called by libvirt

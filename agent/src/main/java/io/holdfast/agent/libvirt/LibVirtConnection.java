@@ -137,7 +137,9 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
             Event event = events.queue().poll(wait, TimeUnit.MILLISECONDS);
             if (event instanceof Event.Lifecycle lifecycle) {
                 lifecycles.handOn(lifecycle);
-            } else if (event instanceof Event.Closed(long which) && which == served.address()) {
+            }
+            // The event of a closed connection only ends the wait: a new one may have the same address.
+            if ((int) LibVirt.IS_ALIVE.invokeExact(served) != 1) {
                 break;
             }
             if (!keepalive.answered() && awaitAnswer()) {
@@ -146,9 +148,6 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
             if (System.nanoTime() >= nextInventory) {
                 readInventory();
                 nextInventory = System.nanoTime() + INVENTORY_MILLIS * 1_000_000;
-            }
-            if ((int) LibVirt.IS_ALIVE.invokeExact(served) != 1) {
-                break;
             }
         }
         disconnect(served);
