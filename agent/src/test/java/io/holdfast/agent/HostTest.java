@@ -1,5 +1,13 @@
 package io.holdfast.agent;
 
+import static io.holdfast.agent.HostMessages.EXPIRY_MILLIS;
+import static io.holdfast.agent.HostMessages.LOSS_MILLIS;
+import static io.holdfast.agent.HostMessages.OWNERSHIP;
+import static io.holdfast.agent.HostMessages.PEER_SLOT;
+import static io.holdfast.agent.HostMessages.VM;
+import static io.holdfast.agent.HostMessages.datastore;
+import static io.holdfast.agent.HostMessages.startCommand;
+import static io.holdfast.agent.HostMessages.welcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,23 +25,16 @@ import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.InspectDisk;
-import io.holdfast.protocol.agent.Iscsi;
-import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseProfile;
-import io.holdfast.protocol.agent.Network;
-import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.OpenScreen;
 import io.holdfast.protocol.agent.Outcome;
-import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.ShutDownVm;
-import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
-import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -65,11 +66,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostTest {
     private static final Duration SOON = Duration.ofSeconds(30);
-    private static final String VM = "6f9619ff-8b86-4d01-b42d-00c04fc964ff";
-    private static final int OWNERSHIP = 7;
-    private static final int PEER_SLOT = 4;
-    private static final int LOSS_MILLIS = 2500;
-    private static final int EXPIRY_MILLIS = 7500;
     /** Until the agent has collected the garbage of its start (8 s after it). */
     private static final Duration WARM_UP = Duration.ofSeconds(9);
     /** A whole number of periods of everything that the agent does with the standard times (at most 2 s). */
@@ -109,59 +105,8 @@ class HostTest {
         manager.close();
     }
 
-    private static Datastore datastore() {
-        return Datastore.newBuilder()
-                .setDatastoreId("san-1")
-                .setIscsi(Iscsi.newBuilder()
-                        .setPortal("10.99.2.2:3260")
-                        .setTarget("iqn.2026-01.test:san")
-                        .setLeaseLun(2))
-                .build();
-    }
-
-    private static Welcome welcome() {
-        return Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(3)
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(400)
-                        .setLossMillis(LOSS_MILLIS)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(EXPIRY_MILLIS)
-                        .setClockRateErrorPpm(10_000))
-                .addDatastores(datastore())
-                .addPeers(Peer.newBuilder().setHostId("host-2").setLeaseSlot(PEER_SLOT))
-                .addNetworks(Network.newBuilder()
-                        .setName("guests")
-                        .setBridge("vmbr0")
-                        .addUplinks("s0"))
-                .build();
-    }
-
     private static boolean held(Report report) {
         return report.getLeases(0).getHeld();
-    }
-
-    private Command.Builder startCommand(long ofRun, long ofGeneration) {
-        return Command.newBuilder()
-                .setStartVm(StartVm.newBuilder()
-                        .setVmId(VM)
-                        .setVmName("vm1")
-                        .setRun(ofRun)
-                        .setCpuCores(1)
-                        .setMemoryBytes(32L << 20)
-                        .addDisks(Disk.newBuilder()
-                                .setDiskId("disk-1")
-                                .setDatastoreId("san-1")
-                                .setVolume("1"))
-                        .addNics(Nic.newBuilder().setNetwork("guests").setMac("52:54:00:00:00:01"))
-                        .addGenerations(LeaseGeneration.newBuilder()
-                                .setDatastoreId("san-1")
-                                .setGeneration(ofGeneration))
-                        .setOwnershipIndex(OWNERSHIP));
     }
 
     private void startRun() throws Exception {
