@@ -36,7 +36,7 @@ export function startSession(): () => void {
   }
 
   const stream = new EventStream({
-    url: `${apiBase}/events/stream?mostVms=${mostVms}&mostHosts=${mostHosts}&countVms=false`,
+    url: `${apiBase}/events/stream?mostVms=${mostVms}&mostHosts=${mostHosts}&countProtected=false`,
     kinds: streamKinds,
     monitor: connection,
     onMessage: take,
@@ -47,7 +47,7 @@ export function startSession(): () => void {
 
   async function poll(): Promise<void> {
     try {
-      const { data } = await client.GET("/status", { params: { query: { countVms: false } } });
+      const { data } = await client.GET("/status", { params: { query: { countProtected: false } } });
       if (isEnded || !data) throw new Error("no status");
       if (!data.hosts) return whenStranger();
       observeServerTime(instant(data.now) ?? Number.NaN);

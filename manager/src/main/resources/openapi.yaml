@@ -27,7 +27,7 @@ paths:
       security: []
       summary: The manager itself and the cluster in figures
       description: Who has not signed in is told only who leads, as the supervisor asks.
-      parameters: [{$ref: '#/components/parameters/CountVms'}]
+      parameters: [{$ref: '#/components/parameters/CountProtected'}]
       responses:
         '200': {description: Status, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2136,7 +2136,7 @@ paths:
         - {name: Last-Event-ID, in: header, required: false, schema: {type: string}}
         - {name: mostVms, in: query, required: false, schema: {type: integer}, description: A caller who sees more VMs than this gets none in the snapshot and no `vm` events}
         - {name: mostHosts, in: query, required: false, schema: {type: integer}, description: A caller who sees more hosts than this gets neither hosts nor datastores}
-        - {$ref: '#/components/parameters/CountVms'}
+        - {$ref: '#/components/parameters/CountProtected'}
       responses:
         '200': {description: Stream, content: {text/event-stream: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2940,7 +2940,7 @@ components:
     key: {type: http, scheme: bearer, description: "A token, or what root on a management node reads in `root.key`"}
     session: {type: apiKey, in: cookie, name: holdfast-session}
   parameters:
-    CountVms: {name: countVms, in: query, required: false, schema: {type: boolean, default: true}, description: 'False leaves `vms` out of the status, which saves a look at every VM'}
+    CountProtected: {name: countProtected, in: query, required: false, schema: {type: boolean, default: true}, description: 'False leaves `vms.protected` out of the status, which saves judging every VM'}
     Account: {name: account, in: path, required: true, schema: {type: string}, description: Its name}
     IdempotencyKey: {name: Idempotency-Key, in: header, required: false, schema: {type: string, maxLength: 200}}
     Cluster: {name: cluster, in: path, required: true, schema: {type: string}, description: Name or id}

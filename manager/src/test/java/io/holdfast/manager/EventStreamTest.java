@@ -1,5 +1,6 @@
 package io.holdfast.manager;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -96,15 +97,14 @@ class EventStreamTest {
                     .contains("\"hostsLeftOut\":true", "\"hosts\":[],\"datastores\":[]", "\"name\":\"vm2\"");
             assertThat(readUntil(port, "?mostHosts=2", null, "hosts").getFirst().data())
                     .contains("\"hostsLeftOut\":false", "leaseSlot", "\"vms\":{\"total\":2");
-            assertThat(readUntil(port, "?countVms=false", null, "hosts")
+            assertThat(readUntil(port, "?countProtected=false", null, "hosts")
                             .getFirst()
                             .data())
-                    .contains("\"hosts\":{\"total\":2")
-                    .doesNotContain("\"vms\":{");
-            assertThat(manager.get("/status?countVms=false").body().fieldNames())
+                    .containsPattern("\"vms\":\\{\"total\":2,[^}]*\"waiting\":0}");
+            JsonNode figures = manager.get("/status?countProtected=false").body();
+            assertThat(figures.path("vms").fieldNames())
                     .toIterable()
-                    .contains("hosts")
-                    .doesNotContain("vms");
+                    .containsExactly("total", "running", "recovering", "waiting");
         }
     }
 

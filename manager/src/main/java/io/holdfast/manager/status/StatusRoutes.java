@@ -107,7 +107,7 @@ public final class StatusRoutes {
                         "/status",
                         context -> Answers.json(
                                 context,
-                                Doorkeeper.caller(context).isPresent() ? figures(countsVms(context)) : leader())),
+                                Doorkeeper.caller(context).isPresent() ? figures(countsProtected(context)) : leader())),
                 Route.get("/openapi.yaml", StatusRoutes::document),
                 Route.get("/events/stream", this::stream));
     }
@@ -147,11 +147,11 @@ public final class StatusRoutes {
         return (ObjectNode) figures(true).json();
     }
 
-    private static boolean countsVms(Context context) {
-        return !Boolean.FALSE.equals(Page.flag(context, "countVms"));
+    private static boolean countsProtected(Context context) {
+        return !Boolean.FALSE.equals(Page.flag(context, "countProtected"));
     }
 
-    private Api.Status figures(boolean countsVms) {
+    private Api.Status figures(boolean countsProtected) {
         Api.Status result = leader();
         Rights rights = Rights.present();
         List<State> states = rights.among(clusters.states());
@@ -174,13 +174,11 @@ public final class StatusRoutes {
             alarms += story.alarms(state).size();
         }
         result.hosts(new Api.Status.Hosts().total(hosts).connected(connected));
-        if (countsVms) {
-            result.vms(vmFigures(rights, states));
-        }
+        result.vms(vmFigures(rights, states, countsProtected));
         return result.activeFailovers(failovers).alarms(alarms);
     }
 
-    private Api.Status.Vms vmFigures(Rights rights, List<State> states) {
+    private Api.Status.Vms vmFigures(Rights rights, List<State> states, boolean countsProtected) {
         int vms = 0;
         int running = 0;
         int safe = 0;
@@ -196,19 +194,18 @@ public final class StatusRoutes {
                 recovering += recovery == null ? 0 : 1;
                 waiting += recovery != null && recovery.stage() == Stage.WAITING ? 1 : 0;
                 String word = VmView.word(state, vm, state.placements().get(vm.id()), recovery);
-                running += word.equals("running") ? 1 : 0;
-                safe += word.equals("running")
-                                && readiness.protection(state, vm).holds()
-                        ? 1
-                        : 0;
+                if (word.equals("running")) {
+                    running++;
+                    safe += countsProtected && readiness.protection(state, vm).holds() ? 1 : 0;
+                }
             }
         }
-        return new Api.Status.Vms()
+        Api.Status.Vms figures = new Api.Status.Vms()
                 .total(vms)
                 .running(running)
                 .recovering(recovering - waiting)
-                .waiting(waiting)
-                .protected_(safe);
+                .waiting(waiting);
+        return countsProtected ? figures.protected_(safe) : figures;
     }
 
     /** Whether the caller sees no more VMs than its parameter {@code mostVms} allows. */
@@ -245,8 +242,8 @@ public final class StatusRoutes {
         return kinds;
     }
 
-    private JsonNode snapshot(Set<String> leftOut, boolean countsVms) {
-        Api.Status status = figures(countsVms);
+    private JsonNode snapshot(Set<String> leftOut, boolean countsProtected) {
+        Api.Status status = figures(countsProtected);
         Map<String, List<String>> tags = new LinkedHashMap<>();
         List<Api.Cluster> all = new ArrayList<>();
         List<Api.Host> hosts = new ArrayList<>();
@@ -306,14 +303,14 @@ public final class StatusRoutes {
             throw ProblemException.of(ProblemText.TOO_MANY_STREAMS, Integer.toString(EventHub.MOST_CLIENTS));
         }
         Set<String> leftOut = leftOut(context);
-        boolean countsVms = countsVms(context);
+        boolean countsProtected = countsProtected(context);
         context.contentType("text/event-stream");
         context.header("Cache-Control", "no-cache");
         context.header("X-Accel-Buffering", "no");
         StreamFilter filter = Rights.present().global() ? null : new StreamFilter(Rights.present(), clusters);
         BooleanSupplier stays = doorkeeper.stays(context);
         EventHub.Client client = hub.open(
-                filter == null ? context.header("Last-Event-ID") : null, leftOut, () -> snapshot(leftOut, countsVms));
+                filter == null ? context.header("Last-Event-ID") : null, leftOut, () -> snapshot(leftOut, countsProtected));
         OutputStream out = context.res().getOutputStream();
         try {
             long looked = nanos.getAsLong();
