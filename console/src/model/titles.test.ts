@@ -20,6 +20,11 @@ describe("a sentence of the manager", () => {
     );
   });
 
+  it("names the VM of a snapshot, but keeps a path", () => {
+    const said = "web-01/web-01, /srv/web-01/a";
+    expect(withTitles({ en: said, zh: said }, "en", vms)).toBe("Web shop/web-01, /srv/web-01/a");
+  });
+
   it("keeps a word that is also plain English, or another thing's name", () => {
     const text = { en: "No mail about mail was sent.", zh: "关于 mail 的通知未发出。" };
     expect(withTitles(text, "en", vms)).toBe(text.en);

@@ -7,8 +7,11 @@ interface Titled {
   displayName?: string;
 }
 
-/** A command keeps its identifiers, so that it can be typed. It ends with its sentence. */
-const commandOrName = /\bholdfast [^。；;]*?(?=[。；;]|\.\s|$)|[A-Za-z0-9](?:[\w./-]*\w)?/g;
+/**
+ * A command keeps its identifiers, so that it can be typed. It ends with its sentence. A path keeps them too. A snapshot
+ * is written vm/snapshot.
+ */
+const commandOrName = /\bholdfast [^。；;]*?(?=[。；;]|\.\s|$)|\/[\w./-]*|[A-Za-z0-9](?:[\w.-]*\w)?/g;
 
 const wordsOf = (sentence: string) => sentence.match(commandOrName) ?? [];
 const countIn = (words: readonly string[], name: string) => words.filter((word) => word === name).length;
