@@ -66,6 +66,8 @@ export const clusterTasks = {
     const next = (one) => one.replace(/\d+$/, (last) => Number(last) + 1);
     async function add() {
       await enter("hosts");
+      // The first page has a menu of actions, too.
+      await person.row("host2").waitFor();
       await person.action("addHost");
       await person.button("addHost.byHand").waitFor();
       await look();

@@ -1,6 +1,7 @@
 // The daily tasks with virtual machines.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { labScene } from "../buttons/desk.mjs";
 import { bootsOf } from "./scene.mjs";
 
 export const disc = "Rescue CD (x64) 2026.iso";
@@ -25,10 +26,20 @@ function litPixels() {
 /** The cursor blinks with fewer pixels than this. */
 const wordPixels = 60;
 
+/** Asked from here, for the console's content security policy lets no page evaluate a text. */
+async function lights(page, least, most = Number.POSITIVE_INFINITY) {
+  let lit = 0;
+  for (const end = Date.now() + labScene.limitMillis; Date.now() < end; await page.waitForTimeout(300)) {
+    lit = await page.evaluate(litPixels);
+    if (lit > least && lit < most) return lit;
+  }
+  assert.fail(`${lit} pixels are lit, not between ${least} and ${most}`);
+}
+
 async function showsMore(page, typing) {
   const before = await page.evaluate(litPixels);
   await typing();
-  await page.waitForFunction(`(${litPixels})() > ${before + wordPixels}`, undefined, { polling: 300 });
+  await lights(page, before + wordPixels);
 }
 
 export const vmTasks = {
@@ -91,8 +102,7 @@ export const vmTasks = {
       const { host } = await manager.get(`/vms/${name}`);
       await page.locator(`[data-testid="screen"][data-host="${host.name}"] canvas`).waitFor();
       // The BIOS has written more than this, and the disc's program has then cleared the screen.
-      const isPrompt = `(lit => lit > ${wordPixels} && lit < 800)((${litPixels})())`;
-      await page.waitForFunction(isPrompt, undefined, { polling: 300 });
+      await lights(page, wordPixels, 800);
     }
     await part("screen", async () => {
       await open();
@@ -107,12 +117,10 @@ export const vmTasks = {
     });
     await part("Ctrl-Alt-Del", async () => {
       await onVm(name, "running", "screen");
-      await page.waitForFunction(`(${litPixels})() > ${wordPixels}`, undefined, { polling: 300 });
-      const typed = await page.evaluate(litPixels);
+      const typed = await lights(page, wordPixels);
       await person.button("screen.ctrlAltDel").click();
       // The BIOS boots the disc again, and what was typed is gone.
-      const isFresh = `(lit => lit > ${wordPixels} && lit < ${typed - 2 * wordPixels})((${litPixels})())`;
-      await page.waitForFunction(isFresh, undefined, { polling: 300 });
+      await lights(page, wordPixels, typed - 2 * wordPixels);
     });
   },
 
