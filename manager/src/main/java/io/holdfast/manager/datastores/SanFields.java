@@ -75,12 +75,13 @@ public final class SanFields {
     }
 
     private static LunStatus lun(State state, Host host, Datastore datastore, HostCalls calls) {
-        var answer = calls.answer(state, host, Command.newBuilder().setInspectLun(AgentCommands.datastore(datastore)));
-        String failure = calls.failure(answer);
-        if (answer == null || failure != null) {
-            throw ProblemException.of(LunRules.unseen(host.name(), String.valueOf(failure)));
-        }
-        return answer.getLun();
+        Command.Builder inspect = Command.newBuilder().setInspectLun(AgentCommands.datastore(datastore));
+        return switch (calls.work(state, host, inspect, calls.limitFor(datastore))) {
+            case HostCalls.Work.Done done -> done.result().getLun();
+            case HostCalls.Work.Failed failed ->
+                throw ProblemException.of(LunRules.unseen(host.name(), failed.reason()));
+            case HostCalls.Work.NoHost _ -> throw new IllegalStateException("the host was named");
+        };
     }
 
     private static void refuse(@Nullable Rejected rejected) {
