@@ -310,7 +310,9 @@ public final class StatusRoutes {
         StreamFilter filter = Rights.present().global() ? null : new StreamFilter(Rights.present(), clusters);
         BooleanSupplier stays = doorkeeper.stays(context);
         EventHub.Client client = hub.open(
-                filter == null ? context.header("Last-Event-ID") : null, leftOut, () -> snapshot(leftOut, countsProtected));
+                filter == null ? context.header("Last-Event-ID") : null,
+                leftOut,
+                () -> snapshot(leftOut, countsProtected));
         OutputStream out = context.res().getOutputStream();
         try {
             long looked = nanos.getAsLong();
