@@ -43,6 +43,8 @@ export async function bmc({ person, manager }) {
   await person.submit(change);
   await person.sees(person.text("hostBmc.answers", { name: "host2", power: person.text("fact.on") }));
 
+  // Once the BMC answers, its action leaves the head of the page for the menu.
+  await person.page.locator('main .page-head [data-action="bmc"]').waitFor({ state: "hidden" });
   await person.action("bmc");
   await person.fill({ "hostBmc.timeout": 30 });
   await person.submit(change);
