@@ -109,6 +109,8 @@ public record FirmwareVolume(String image, Datastore datastore) {
     public static String rawImage(Path raw) {
         JsonObject image = new JsonObject();
         image.addProperty("driver", "raw");
+        // The temporary folder may lie in memory, which takes no direct reads before Linux 6.6.
+        image.addProperty("cache.direct", false);
         image.addProperty("file.filename", raw.toString());
         return "json:" + image;
     }
