@@ -9,11 +9,13 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.SanRequests;
 import io.holdfast.manager.link.SanWatch;
+import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.LunStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,22 @@ class SanRoutesTest {
             assertThat(manager.post("/datastores", RESERVED).body().findValuesAsText("canBeLockedOut"))
                     .containsExactly("false", "false");
             aHostWithoutAPromiseAlarms(manager);
+        }
+    }
+
+    @Test
+    void allHostsLookAtALunAtOnce(@TempDir Path directory) {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 2, 0);
+            agents.slow = Command::hasInspectLun;
+
+            var refused = CompletableFuture.supplyAsync(() -> refusal(manager, SAN));
+            await().until(() -> agents.slowAnswers.size() == 2);
+            agents.finishSlowWork();
+
+            assertThat(refused.join()).contains("no two separate paths");
         }
     }
 

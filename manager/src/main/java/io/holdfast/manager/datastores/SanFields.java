@@ -14,6 +14,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.LunStatus;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The field {@code san} of a datastore, and what the hosts are asked about it before anything is written. */
@@ -40,8 +41,8 @@ public final class SanFields {
     /** Refuses a SAN that breaks one of the {@link LunRules} on some host. Other kinds pass. */
     static void check(State state, Datastore datastore, HostCalls calls) {
         if (datastore.location() instanceof Datastore.Location.San san) {
-            for (Host host : state.hosts().values()) {
-                LunStatus lun = lun(state, host, datastore, calls);
+            askHosts(state, datastore, calls).forEach((host, answer) -> {
+                LunStatus lun = lun(answer);
                 refuse(Rejected.first(
                         LunRules.paths(host.name(), AgentReports.paths(lun.getPathsList()), lun.getQueues()),
                         LunRules.pause(
@@ -52,7 +53,7 @@ public final class SanFields {
                                         state.cluster().settings().lease())),
                         datastore.reserved() && !lun.getReservable() ? LunRules.unreservable(host.name()) : null,
                         san.thin() && !lun.getKnowsThin() ? LunRules.thickOnly(host.name()) : null));
-            }
+            });
         }
     }
 
@@ -64,22 +65,25 @@ public final class SanFields {
         }
         for (Datastore datastore : state.datastores().values()) {
             if (datastore.location() instanceof Datastore.Location.San) {
-                for (Host host : state.hosts().values()) {
-                    refuse(LunRules.pause(
-                            host.name(),
-                            lun(state, host, datastore, calls).getPauseMillis(),
-                            Grants.survivedPauseMillis(state.health().values(), next)));
-                }
+                askHosts(state, datastore, calls)
+                        .forEach((host, answer) -> refuse(LunRules.pause(
+                                host.name(),
+                                lun(answer).getPauseMillis(),
+                                Grants.survivedPauseMillis(state.health().values(), next))));
             }
         }
     }
 
-    private static LunStatus lun(State state, Host host, Datastore datastore, HostCalls calls) {
+    private static Map<Host, HostCalls.Work> askHosts(State state, Datastore datastore, HostCalls calls) {
         Command.Builder inspect = Command.newBuilder().setInspectLun(AgentCommands.datastore(datastore));
-        return switch (calls.work(state, host, inspect, calls.limitFor(datastore))) {
+        return calls.workOfEach(state, state.hosts().values(), inspect, calls.limitFor(datastore));
+    }
+
+    private static LunStatus lun(HostCalls.Work answer) {
+        return switch (answer) {
             case HostCalls.Work.Done done -> done.result().getLun();
             case HostCalls.Work.Failed failed ->
-                throw ProblemException.of(LunRules.unseen(host.name(), failed.reason()));
+                throw ProblemException.of(LunRules.unseen(failed.host(), failed.reason()));
             case HostCalls.Work.NoHost _ -> throw new IllegalStateException("the host was named");
         };
     }

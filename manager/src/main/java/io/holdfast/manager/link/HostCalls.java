@@ -15,6 +15,8 @@ import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Outcome;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -121,6 +123,17 @@ public final class HostCalls {
     /** Has this host do something that may take longer than a look at a disk. */
     public Work work(State state, Host host, Command.Builder command, Duration limit) {
         return outcome(host, await(ask(state, host, command), limit), limit);
+    }
+
+    /** Has all these hosts do it at once. Blocks until all have answered, or the one limit is over. */
+    public Map<Host, Work> workOfEach(State state, Collection<Host> hosts, Command.Builder command, Duration limit) {
+        long end = System.nanoTime() + limit.toNanos();
+        Map<Host, CompletableFuture<CommandResult>> answers = new LinkedHashMap<>();
+        hosts.forEach(host -> answers.put(host, ask(state, host, command)));
+        Map<Host, Work> outcomes = new LinkedHashMap<>();
+        answers.forEach((host, answer) ->
+                outcomes.put(host, outcome(host, await(answer, Duration.ofNanos(end - System.nanoTime())), limit)));
+        return outcomes;
     }
 
     static Work outcome(Host host, @Nullable CommandResult result, Duration limit) {
