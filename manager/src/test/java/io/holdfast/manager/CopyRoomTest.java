@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
+import io.holdfast.protocol.agent.Command;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +92,19 @@ class CopyRoomTest {
         assertThat(manager.get("/alarms").body().toString()).contains("alarm-copy-no-room");
         manager.send("DELETE", "/volumes/unlucky", null);
         await().until(() -> !manager.get("/alarms").body().toString().contains("alarm-copy-no-room"));
+    }
+
+    @Test
+    void copyThatFailsRaisesAnAlarm() {
+        manager.post("/vms", VM.formatted("web"));
+        agents.refuses = Command::hasCopyVolume;
+        manager.post("/vms", "{\"name\": \"twin\", \"copyOf\": \"web\"}");
+
+        assertThat(failure("twin-disk0").path("code").asText()).isEqualTo("volume-failed");
+        assertThat(manager.get("/alarms").body().toString()).contains("alarm-copy-failed", "delete twin, twin-disk0");
+        manager.send("DELETE", "/vms/twin", null);
+        manager.send("DELETE", "/volumes/twin-disk0", null);
+        await().until(() -> !manager.get("/alarms").body().toString().contains("alarm-copy-failed"));
     }
 
     @Test

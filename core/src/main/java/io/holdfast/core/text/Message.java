@@ -461,6 +461,10 @@ public enum Message implements Wording {
             WARNING,
             "Volume {0} waits for room on datastore {1}. A virtual machine whose disk it copies does not start meanwhile. Make room there, or delete {2} to give the copy up.",
             "卷 {0} 正在等待数据存储 {1} 腾出空间。在此期间，被复制磁盘所属的虚拟机无法启动。请腾出空间，或删除 {2} 以放弃复制。"),
+    ALARM_COPY_FAILED(
+            WARNING,
+            "Volume {0} on datastore {1} could not be made. A virtual machine that needs it does not start meanwhile. The volume shows the reason. Mend that, or delete {2} to give the copy up.",
+            "无法在数据存储 {1} 上创建卷 {0}。在此期间，需要该卷的虚拟机无法启动。该卷会显示失败原因。请排除故障，或删除 {2} 以放弃复制。"),
     ALARM_STORAGE_SLOW(
             WARNING, "Host {0} is degraded: its writes to datastore {1} are slow.", "主机 {0} 降级：写入数据存储 {1} 缓慢。"),
     ALARM_PATH_LOST(

@@ -50,12 +50,16 @@ final class FailedCopy {
         return problem;
     }
 
+    boolean lacksRoom() {
+        return problem.code().equals(ProblemText.COPY_NO_ROOM.code());
+    }
+
     /** What was asked for wrongly does not become right by itself, and neither does a lack of room. */
     boolean again(Space now, long nowNanos) {
         if (lasts(problem) || nowNanos - dueNanos < 0) {
             return false;
         }
-        if (!problem.code().equals(ProblemText.COPY_NO_ROOM.code())) {
+        if (!lacksRoom()) {
             return true;
         }
         // By now the draft is gone. Guests may have taken room since the try began.

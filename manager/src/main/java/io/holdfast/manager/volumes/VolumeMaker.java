@@ -167,7 +167,9 @@ public final class VolumeMaker {
         if (former != null && (failed == null || !failed.again(space, workers.nanos()))) {
             return;
         }
-        alarms.clear(volume.id().value());
+        if (failed != null && failed.lacksRoom()) {
+            alarms.clear(volume.id().value());
+        }
         Work work = new Work();
         work.tries = former == null ? 0 : former.tries + 1;
         works.put(volume.id(), work);
@@ -175,8 +177,7 @@ public final class VolumeMaker {
             ProblemException problem = make(loop, volume, work);
             if (problem != null) {
                 LOG.warn("Volume {} is not made: {}", volume.name(), problem.getMessage());
-                ProblemException told =
-                        FailedCopy.lackOfRoom(problem).isEmpty() ? problem : noRoom(loop.state(), volume, problem);
+                ProblemException told = alarm(loop.state(), volume, problem);
                 work.failed = new FailedCopy(told, work.tries, workers.nanos(), space, volume.sizeBytes());
             }
             return true;
@@ -185,15 +186,22 @@ public final class VolumeMaker {
         workers.once("volume", making::run);
     }
 
-    /** A volume can't be deleted before its VM, so the advice names what can. */
-    private ProblemException noRoom(State state, Volume volume, ProblemException cause) {
+    /** Gives what the volume is to show. It can't be deleted before its VM, so the advice names what can. */
+    private ProblemException alarm(State state, Volume volume, ProblemException cause) {
         String datastore = datastore(state, volume.datastore()).name();
         String whole = state.vms().values().stream()
                 .filter(vm -> vm.disks().stream().anyMatch(disk -> disk.volume().equals(volume.file())))
                 .map(vm -> vm.name() + ", " + volume.name())
                 .findFirst()
                 .orElse(volume.name());
-        alarms.raise(Message.ALARM_COPY_NO_ROOM, volume.id().value(), List.of(volume.name(), datastore, whole));
+        List<String> names = List.of(volume.name(), datastore, whole);
+        if (FailedCopy.lackOfRoom(cause).isEmpty()) {
+            alarms.raise(Message.ALARM_COPY_FAILED, volume.id().value(), names);
+            return cause;
+        }
+        // Receivers hear of an alarm only when its subject had none.
+        alarms.clear(volume.id().value());
+        alarms.raise(Message.ALARM_COPY_NO_ROOM, volume.id().value(), names);
         return ProblemException.of(
                 ProblemText.COPY_NO_ROOM, volume.name(), datastore, whole, FailedCopy.lackOfRoom(cause));
     }
