@@ -26,8 +26,8 @@ public final class ManagerClient {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofSeconds(40);
-    /** As long as the command line waits: each host looks at a new storage, and emulated ones are slow. */
-    private static final Duration DATASTORE_LIMIT = Duration.ofSeconds(120);
+    /** As long as the command line waits: hosts must answer first, and emulated ones are slow. */
+    private static final Duration HOSTS_LIMIT = Duration.ofSeconds(120);
     /** A question to a pair whose active node has just died is asked again soon. */
     private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
 
@@ -36,6 +36,7 @@ public final class ManagerClient {
 
     private final URI base;
     private final HttpClient http;
+    private final boolean slowHosts;
 
     ManagerClient(String address, boolean https) {
         this(address, ManagerNode.REST_PORT, https);
@@ -48,6 +49,18 @@ public final class ManagerClient {
                 .connectTimeout(Duration.ofSeconds(2))
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
+        slowHosts = false;
+    }
+
+    private ManagerClient(ManagerClient same) {
+        base = same.base;
+        http = same.http;
+        slowHosts = true;
+    }
+
+    /** The same for a cluster of emulated hosts, where any request may take long. */
+    ManagerClient ofSlowHosts() {
+        return new ManagerClient(this);
     }
 
     /**
@@ -183,7 +196,7 @@ public final class ManagerClient {
         String asked = method + " " + path;
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
-                    .timeout(method.equals("GET") ? ASK_LIMIT : path.startsWith("/datastore") ? DATASTORE_LIMIT : LIMIT)
+                    .timeout(limit(method, path))
                     .header("Authorization", RootKey.header())
                     .header("Accept-Language", "en");
             if (body.isPresent()) {
@@ -205,6 +218,13 @@ public final class ManagerClient {
             Thread.currentThread().interrupt();
             throw new LabException("interrupted while " + asked + " was sent", e);
         }
+    }
+
+    private Duration limit(String method, String path) {
+        if (slowHosts) {
+            return HOSTS_LIMIT;
+        }
+        return method.equals("GET") ? ASK_LIMIT : path.startsWith("/datastore") ? HOSTS_LIMIT : LIMIT;
     }
 
     /** A node that doesn't lead says so; whoever does answers soon, and the key makes a repetition harmless. */

@@ -41,6 +41,11 @@ final class SanWalkSite extends WalkSite {
     }
 
     @Override
+    public ManagerClient client() {
+        return super.client().ofSlowHosts();
+    }
+
+    @Override
     void addRepository() {
         addRepository(ResticServer.start());
     }
