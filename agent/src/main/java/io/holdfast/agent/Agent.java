@@ -427,7 +427,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         switch (command.getKindCase()) {
             case BACKUP_WORK -> from.result(backups.answer(command));
             case OPEN_SCREEN -> screens.open(command, from);
-            case RECEIVE_VOLUME, SEND_VOLUME, COPY_VOLUME, CONVERT_GUEST -> uploads.begin(command, from);
+            case RECEIVE_VOLUME, RECEIVE_PACKED_VOLUME, SEND_VOLUME, COPY_VOLUME, CONVERT_GUEST ->
+                uploads.begin(command, from);
             default -> desk.handle(command, from);
         }
     }
@@ -489,8 +490,14 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
-            case OPEN_SCREEN, RECEIVE_VOLUME, SEND_VOLUME, COPY_VOLUME, CONVERT_GUEST, BACKUP_WORK, KIND_NOT_SET ->
-                new CommandDesk.Work(Runnable::run, Results::unknownCommand);
+            case OPEN_SCREEN,
+                    RECEIVE_VOLUME,
+                    RECEIVE_PACKED_VOLUME,
+                    SEND_VOLUME,
+                    COPY_VOLUME,
+                    CONVERT_GUEST,
+                    BACKUP_WORK,
+                    KIND_NOT_SET -> new CommandDesk.Work(Runnable::run, Results::unknownCommand);
         };
     }
 

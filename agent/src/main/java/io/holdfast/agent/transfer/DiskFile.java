@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A file whose tables are read to see whether all is there that they name. Nothing in it is believed. */
@@ -16,12 +17,19 @@ final class DiskFile implements Closeable {
     private static final int PIECE = 1 << 20;
 
     private final FileChannel channel;
+    private final long begin;
     private final long size;
     private long tableBytes;
 
     DiskFile(Path file) throws IOException {
+        this(file, 0, Files.size(file));
+    }
+
+    /** A stretch of a file, as if it were all. */
+    DiskFile(Path file, long begin, long size) throws IOException {
         channel = FileChannel.open(file);
-        size = channel.size();
+        this.begin = begin;
+        this.size = size;
     }
 
     long size() {
@@ -39,7 +47,7 @@ final class DiskFile implements Closeable {
         need(at, length);
         ByteBuffer bytes = ByteBuffer.allocate(length).order(order);
         while (bytes.hasRemaining()) {
-            if (channel.read(bytes, at + bytes.position()) < 0) {
+            if (channel.read(bytes, begin + at + bytes.position()) < 0) {
                 throw IncompleteDisk.cutOff();
             }
         }

@@ -3,11 +3,13 @@ package io.holdfast.agent.transfer;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.UnknownDriver;
+import io.holdfast.protocol.disk.Vmdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,13 +38,44 @@ final class ForeignDisk {
 
     /** Makes this file a QCOW2. The format is QEMU's name, and is never guessed. */
     static void convert(Path file, String format) throws IOException, InterruptedException {
-        Path made = file.resolveSibling(file.getFileName() + "-qcow2");
+        // Without "backing": null a disk could bring along any file of this host as its parent.
+        String backing = format.equals("raw") ? "" : "\"backing\":null,";
+        replace(file, "{\"driver\":\"" + format + "\"," + backing + "\"file\":" + DiskTools.node("file", file) + "}");
+    }
+
+    /**
+     * Makes a QCOW2 of the extents of a split VMDK, which lie in this file one after the other. The descriptor is
+     * written here, and names nothing but this file.
+     */
+    static void join(Path file, List<Long> extentBytes) throws IOException, InterruptedException {
+        StringBuilder descriptor = new StringBuilder(Vmdk.DESCRIPTOR_MARK
+                + "\nversion=1\nCID=fffffffe\nparentCID=ffffffff\ncreateType=\"twoGbMaxExtentSparse\"\n");
+        StringJoiner extents = new StringJoiner(",", "[", "]");
+        long begin = 0;
+        for (long size : extentBytes) {
+            try (DiskFile extent = new DiskFile(file, begin, size)) {
+                descriptor.append("RW " + WholeDisk.vmdkExtent(extent) + " SPARSE \"" + file.getFileName() + "\"\n");
+            }
+            extents.add("{\"driver\":\"raw\",\"offset\":" + begin + ",\"size\":" + size
+                    + ",\"file\":{\"driver\":\"file\"}}");
+            begin += size;
+        }
+        Path described = file.resolveSibling(file.getFileName() + "-vmdk");
         try {
-            // Without "backing": null a disk could bring along any file of this host as its parent.
-            String source = "json:{\"driver\":\"" + format
-                    + (format.equals("raw") ? "\"" : "\",\"backing\":null")
-                    + ",\"file\":{\"driver\":\"file\",\"filename\":"
-                    + DiskTools.quoted(file.toString()) + "}}";
+            Files.writeString(described, descriptor);
+            replace(
+                    file,
+                    "{\"driver\":\"vmdk\",\"backing\":null,\"file\":" + DiskTools.node("file", described)
+                            + ",\"extents\":" + extents + "}");
+        } finally {
+            Files.deleteIfExists(described);
+        }
+    }
+
+    private static void replace(Path file, String node) throws IOException, InterruptedException {
+        Path made = file.resolveSibling(file.getFileName() + "-qcow2");
+        String source = "json:" + node;
+        try {
             DiskTools.work(
                     List.of(
                             "qemu-img",
@@ -69,14 +102,14 @@ final class ForeignDisk {
      */
     private static @Nullable String format(Path path) throws IOException {
         try (DiskFile file = new DiskFile(path)) {
-            if (file.has(0, "# Disk DescriptorFile")) {
+            if (file.has(0, Vmdk.DESCRIPTOR_MARK)) {
                 throw IncompleteDisk.piece();
             }
             // ESXi's two formats for what is written after a snapshot.
             if (file.has(0, "COWD") || file.has(0, "\276\272\376\312\0\0\0\0")) {
                 throw IncompleteDisk.snapshot();
             }
-            if (file.has(0, "KDMV")) {
+            if (file.has(0, Vmdk.SPARSE_MARK)) {
                 WholeDisk.vmdk(file);
                 return "vmdk";
             }

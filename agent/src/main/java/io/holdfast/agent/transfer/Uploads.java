@@ -10,11 +10,11 @@ import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Packing;
 import io.holdfast.protocol.agent.ReceiveVolume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -27,12 +27,6 @@ import org.jspecify.annotations.Nullable;
  * leaves nothing.
  */
 public final class Uploads {
-    /** An upload looks at the free space each time it has stored so much. */
-    private static final long LOOK_BYTES = 256L << 20;
-
-    /** Eight uploads at once cannot use this up between two looks. */
-    private static final long SPARE_BYTES = 16 * LOOK_BYTES;
-
     private final VolumeFiles volumes;
     private final EpochMemory epochs;
     private final ExecutorService workers;
@@ -67,7 +61,8 @@ public final class Uploads {
     }
 
     private void make(Command command, ManagerLink from) {
-        ReceiveVolume asked = command.getReceiveVolume();
+        ReceiveVolume asked =
+                command.hasReceivePackedVolume() ? command.getReceivePackedVolume() : command.getReceiveVolume();
         String id = command.getOperationId();
         if (command.getEpoch() < epochs.highest()) {
             from.result(Results.refused(id, "epoch-old", "a manager of a higher epoch leads now"));
@@ -111,27 +106,24 @@ public final class Uploads {
     private static final class Upload implements ClientResponseObserver<Carried, Carried> {
         private final String id;
         private final long size;
-        private final boolean rawDisk;
+        private final ReceiveVolume asked;
         private final ByteString expected;
         private final VolumeFiles.Draft draft;
         private final ManagerLink from;
-        private final FileChannel file;
-        private final WriteBehind writer;
+        private final ThinFile file;
         private final MessageDigest digest;
         private long received;
-        private long stored;
         private boolean answered;
         private @Nullable ClientCallStreamObserver<Carried> manager;
 
         Upload(String id, ReceiveVolume asked, VolumeFiles.Draft draft, ManagerLink from) throws IOException {
             this.id = id;
             size = asked.getSizeBytes();
-            rawDisk = asked.getRawDisk();
+            this.asked = asked;
             expected = asked.getSha256();
             this.draft = draft;
             this.from = from;
-            file = FileChannel.open(draft.path(size), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            writer = new WriteBehind(file);
+            file = new ThinFile(draft.path(size));
             try {
                 digest = MessageDigest.getInstance("SHA-256");
             } catch (NoSuchAlgorithmException impossible) {
@@ -176,34 +168,8 @@ public final class Uploads {
             }
             for (ByteBuffer part : data.asReadOnlyByteBufferList()) {
                 digest.update(part.duplicate());
-                // A thin disk is mostly zeros, which become holes. The last piece gives the file its length.
-                if (received < size && zeros(part)) {
-                    file.position(file.position() + part.remaining());
-                    continue;
-                }
-                requireRoom(part.remaining());
-                writer.write(part);
+                file.append(part);
             }
-        }
-
-        /** A full datastore pauses every guest there. The conversion needs as much room again as the upload. */
-        private void requireRoom(int more) throws IOException {
-            long before = stored;
-            stored += more;
-            if (stored / LOOK_BYTES != before / LOOK_BYTES
-                    && draft.path().toFile().getUsableSpace() < stored + SPARE_BYTES) {
-                throw new IOException(
-                        "the storage is nearly full, and an upload needs twice its data; make room there");
-            }
-        }
-
-        private static boolean zeros(ByteBuffer part) {
-            for (int at = part.position(); at < part.limit(); at++) {
-                if (part.get(at) != 0) {
-                    return false;
-                }
-            }
-            return true;
         }
 
         @Override
@@ -218,11 +184,10 @@ public final class Uploads {
                 return;
             }
             try {
-                if (rawDisk) {
-                    ForeignDisk.convert(draft.path(), "raw");
-                } else {
-                    ForeignDisk.adopt(draft.path());
-                }
+                file.finish();
+                // NFS keeps a file that is replaced while it is open.
+                file.close();
+                makeUsable(draft.path());
                 answer(draft.finish(id).setToken(sha256).build());
             } catch (IncompleteDisk e) {
                 answer(Results.refused(id, e.code(), String.valueOf(e.getMessage())));
@@ -231,6 +196,19 @@ public final class Uploads {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 answer(Results.failed(id, "the agent is being stopped"));
+            }
+        }
+
+        private void makeUsable(Path arrived) throws IOException, InterruptedException {
+            if (asked.getPacking() != Packing.PACKING_NONE) {
+                PackedFile.unpack(arrived, asked.getPacking());
+            }
+            if (asked.getExtentBytesCount() > 0) {
+                ForeignDisk.join(arrived, asked.getExtentBytesList());
+            } else if (asked.getRawDisk()) {
+                ForeignDisk.convert(arrived, "raw");
+            } else {
+                ForeignDisk.adopt(arrived);
             }
         }
 

@@ -3,9 +3,9 @@ package io.holdfast.agent.transfer;
 import static java.nio.ByteOrder.BIG_ENDIAN;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.holdfast.protocol.disk.Vmdk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.regex.Pattern;
 
 /**
  * Whether a file of another platform holds its whole disk. QEMU would read zeros for what a parent holds, and for what
@@ -13,11 +13,6 @@ import java.util.regex.Pattern;
  */
 final class WholeDisk {
     private static final int SECTOR = 512;
-
-    /** A link to a parent, as VMware and QEMU write it, and as VirtualBox does. */
-    private static final Pattern VMDK_PARENT = Pattern.compile(
-            "^\\h*(parentCID\\h*=\\h*+(?!f{8}|0+\\b)\\w|parentFileNameHint\\h*=\\h*\"[^\"]|ddb\\.uuid\\.parent\\h*=\\h*\"[0-]*[1-9a-f])",
-            Pattern.MULTILINE | Pattern.CASE_INSENSITIVE);
 
     private static final int VMDK_COMPRESSED = 1 << 16;
     private static final int LARGEST_DESCRIPTOR = 1 << 20;
@@ -52,10 +47,25 @@ final class WholeDisk {
         if (capacity == 0 || !descriptor.contains("CID")) {
             throw IncompleteDisk.piece();
         }
-        // What follows its end may be left of a former text.
-        if (VMDK_PARENT.matcher(descriptor.split("\0", 2)[0]).find()) {
+        if (Vmdk.hasParent(descriptor)) {
             throw IncompleteDisk.snapshot();
         }
+        vmdkExtent(file);
+    }
+
+    /** One sparse extent, with or without a descriptor. Returns how many sectors of the disk it holds. */
+    static long vmdkExtent(DiskFile file) throws IOException {
+        ByteBuffer header = file.read(0, SECTOR, LITTLE_ENDIAN);
+        long capacity = header.getLong(12);
+        // Without a capacity, QEMU would open the files that a descriptor inside names.
+        if (!file.has(0, Vmdk.SPARSE_MARK) || capacity <= 0) {
+            throw new IOException("the file is damaged: a part of this VMDK is no sparse extent");
+        }
+        requireGrains(file, header, capacity);
+        return capacity;
+    }
+
+    private static void requireGrains(DiskFile file, ByteBuffer header, long capacity) throws IOException {
         if (header.getLong(56) == -1) {
             // A stream: its tables come last, then a copy of the header and an empty sector.
             if (!file.has((Math.ceilDiv(file.size(), SECTOR) - 2) * SECTOR, "KDMV")) {

@@ -10,6 +10,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +76,25 @@ class ForeignDiskTest {
                 "qemu-img", "create", "-q", "-f", "vmdk", "-b", parent.toString(), "-F", "vmdk", child.toString()));
         ForeignDisk.convert(child, "vmdk");
         assertThat(content(child)).doesNotContain("a system");
+    }
+
+    @Test
+    void extentsOfASplitDiskBecomeOneDisk() throws Exception {
+        String split = folder.resolve("split.vmdk").toString();
+        DiskTools.run(List.of("qemu-img", "create", "-f", "vmdk", "-o", "subformat=twoGbMaxExtentSparse", split, "3G"));
+        DiskTools.run(List.of("qemu-io", "-c", "write -P 1 0 64k", "-c", "write -P 2 2560M 64k", split));
+        byte[] first = Files.readAllBytes(folder.resolve("split-s001.vmdk"));
+        byte[] second = Files.readAllBytes(folder.resolve("split-s002.vmdk"));
+        Path joined = Files.write(Files.write(folder.resolve("joined"), first), second, StandardOpenOption.APPEND);
+        Path cutOff = Files.write(folder.resolve("cut-off"), Arrays.copyOf(first, first.length - 4096));
+
+        ForeignDisk.join(joined, List.of((long) first.length, (long) second.length));
+
+        assertThat(DiskTools.run(List.of("qemu-img", "compare", "-f", "qcow2", joined.toString(), split)))
+                .contains("identical")
+                .doesNotContain("mismatch");
+        assertThatThrownBy(() -> ForeignDisk.join(cutOff, List.of(Files.size(cutOff))))
+                .hasMessageContaining("cut off");
     }
 
     @Test

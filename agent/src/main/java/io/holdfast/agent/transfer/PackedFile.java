@@ -1,0 +1,80 @@
+package io.holdfast.agent.transfer;
+
+import io.holdfast.agent.system.Program;
+import io.holdfast.protocol.agent.Packing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Unpacks a file that has arrived, with the host's own tools. */
+final class PackedFile {
+    private static final int PIECE = 64 << 10;
+
+    /** How gzip, xz, bzip2 and zstd say it. */
+    private static final Pattern CUT_OFF = Pattern.compile("(?i)unexpected end|ends unexpectedly|premature end");
+
+    private static final int NOT_FOUND = 127;
+
+    private record Tool(String debianPackage, List<String> command) {}
+
+    private PackedFile() {}
+
+    private static Tool tool(Packing packing) throws IOException {
+        return switch (packing) {
+            case PACKING_GZIP -> new Tool("gzip", List.of("gzip", "-dc"));
+            // A file may ask for gigabytes, which belong to the guests. xz -9 needs 65 MiB.
+            case PACKING_XZ -> new Tool("xz-utils", List.of("xz", "-dc", "--memlimit-decompress=256MiB"));
+            case PACKING_BZIP2 -> new Tool("bzip2", List.of("bzip2", "-dc"));
+            case PACKING_ZSTD -> new Tool("zstd", List.of("zstd", "-dc"));
+            case PACKING_NONE, UNRECOGNIZED -> throw new IOException("this agent can't unpack the file; upgrade it");
+        };
+    }
+
+    /**
+     * Replaces the file by what it holds.
+     *
+     * @throws IncompleteDisk it is cut off
+     */
+    static void unpack(Path file, Packing packing) throws IOException {
+        Tool tool = tool(packing);
+        Path made = file.resolveSibling(file.getFileName() + "-unpacked");
+        Process unpacker = Program.endingWithAgent("KILL", tool.command())
+                .untranslated()
+                .inputFrom(file)
+                .start();
+        try {
+            store(unpacker.getInputStream(), made);
+            String said = new String(unpacker.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            int code = unpacker.onExit().join().exitValue();
+            if (code == NOT_FOUND) {
+                throw new IOException("the file is packed; on this host type: apt-get install " + tool.debianPackage());
+            }
+            if (code != 0) {
+                throw CUT_OFF.matcher(said).find()
+                        ? IncompleteDisk.cutOff()
+                        : new IOException("the file can't be unpacked: " + said);
+            }
+            Files.move(made, file, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Program.reap(unpacker);
+            Files.deleteIfExists(made);
+        }
+    }
+
+    private static void store(InputStream content, Path file) throws IOException {
+        try (ThinFile thin = new ThinFile(file)) {
+            byte[] piece = new byte[PIECE];
+            int read;
+            while ((read = content.readNBytes(piece, 0, PIECE)) > 0) {
+                thin.append(ByteBuffer.wrap(piece, 0, read));
+            }
+            thin.finish();
+        }
+    }
+}
