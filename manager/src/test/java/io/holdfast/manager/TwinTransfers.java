@@ -10,8 +10,10 @@ import io.holdfast.protocol.agent.ConvertGuest;
 import io.holdfast.protocol.agent.Outcome;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,7 +33,7 @@ final class TwinTransfers {
     /** Guests that a host converts. It answers when the test says so. */
     final BlockingQueue<Conversion> conversions = new LinkedBlockingQueue<>();
 
-    /** The one host that has virt-v2v. */
+    /** The one host that has virt-v2v, but not what Windows needs. */
     volatile String converter = "";
 
     /** @param ended the manager has ended the call */
@@ -39,6 +41,9 @@ final class TwinTransfers {
 
     /** Hosts take every upload and send every volume at once, without the test's help. */
     volatile boolean unattended;
+
+    /** Those that were taken so. */
+    final List<Command> uploads = new CopyOnWriteArrayList<>();
 
     private final Set<String> files;
 
@@ -50,8 +55,10 @@ final class TwinTransfers {
         Carried greeting =
                 Carried.newBuilder().setSessionId(command.getOperationId()).build();
         CommandResult.Builder result = CommandResult.newBuilder().setOperationId(command.getOperationId());
-        if (unattended && command.hasReceiveVolume()) {
-            receive(host, command, manager, result).onNext(greeting);
+        if (unattended && (command.hasReceiveVolume() || command.hasReceivePackedVolume())) {
+            uploads.add(command);
+            var asked = command.hasReceiveVolume() ? command.getReceiveVolume() : command.getReceivePackedVolume();
+            receive(host, asked.getFile(), manager, result).onNext(greeting);
         } else if (command.getSendVolume().getFile().startsWith("web-download")
                 || (unattended && command.hasSendVolume())) {
             new Sending(host, manager).call.onNext(greeting);
@@ -82,16 +89,16 @@ final class TwinTransfers {
     }
 
     private StreamObserver<Carried> receive(
-            String host, Command command, AgentListener manager, CommandResult.Builder result) {
-        files.add(command.getReceiveVolume().getFile());
+            String host, String file, AgentListener manager, CommandResult.Builder result) {
+        files.add(file);
         result.setOutcome(Outcome.DONE)
                 .getDiskContentBuilder()
-                .setFormat(command.getReceiveVolume().getFile().contains("debian") ? "raw" : "qcow2")
+                .setFormat(file.contains("debian") ? "raw" : "qcow2")
                 .setSizeBytes(1 << 20)
                 .setBootRecord(true);
         // A volume that is named after a reason is refused for it.
         Stream.of("cut-off", "needs-parent")
-                .filter(command.getReceiveVolume().getFile()::startsWith)
+                .filter(file::startsWith)
                 .forEach(reason -> result.setOutcome(Outcome.REFUSED).setReasonCode(reason));
         return manager.dialled(host, new TwinHost.TwinCall() {
             private final MessageDigest sum = sha256();
@@ -120,7 +127,7 @@ final class TwinTransfers {
     private void convert(
             String host, Command command, AgentListener manager, Carried greeting, CommandResult.Builder result) {
         ConvertGuest asked = command.getConvertGuest();
-        if (!host.equals(converter)) {
+        if (!host.equals(converter) || asked.hasVirtioWin()) {
             manager.resulted(host, result.setOutcome(Outcome.FAILED).build());
         } else if (asked.getDisksCount() == 0) {
             manager.resulted(host, result.setOutcome(Outcome.DONE).build());

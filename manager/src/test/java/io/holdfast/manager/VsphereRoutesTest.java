@@ -250,6 +250,24 @@ class VsphereRoutesTest {
     }
 
     @Test
+    void aDiscForWindowsAsksTheHostsForMore() {
+        agents.transfers.converter =
+                manager.get("/hosts/host2").body().path("id").asText();
+        agents.transfers.unattended = true;
+        manager.post("/volumes", """
+                {"datastore": "shared", "name": "debian.iso", "sizeBytes": 3, "upload": true, "image": true}""");
+        manager.send("PUT", "/volumes/debian.iso/content", "abc", "Content-Type", "application/octet-stream");
+        agents.transfers.unattended = false;
+
+        var refused = manager.post("/imports/drivers/preview", """
+                {"datastore": "shared", "virtioWin": "debian.iso"}""");
+
+        assertThat(refused.body().path("detail").asText()).endsWith("libnbd-bin rhsrvany");
+        manager.send("DELETE", "/volumes/debian.iso", null);
+        nothingIsLeft();
+    }
+
+    @Test
     void aVmFromVsphereGetsTheConvertedDisksAndVirtio() throws Exception {
         agents.transfers.converter =
                 manager.get("/hosts/host2").body().path("id").asText();

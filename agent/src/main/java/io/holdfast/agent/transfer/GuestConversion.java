@@ -40,7 +40,7 @@ final class GuestConversion extends FollowedWork {
 
     @Override
     CommandResult work(String id) throws IOException, InterruptedException {
-        tool.check();
+        tool.check(asked.hasVirtioWin());
         if (asked.getDisksCount() == 0) {
             return Results.done(id);
         }

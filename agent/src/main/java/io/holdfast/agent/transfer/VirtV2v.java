@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,12 +54,18 @@ public record VirtV2v(Path programs, Path folder, long spareBytes, boolean kvm, 
     }
 
     /** Throws unless this host can convert. */
-    void check() throws IOException {
+    void check(boolean windows) throws IOException {
         // Debian 12's package of virt-v2v brings neither of the other two.
         for (String name : List.of("virt-v2v", "nbdkit", "nbdcopy")) {
             if (!Files.isExecutable(programs.resolve(name))) {
                 throw new IOException(name + " is missing");
             }
+        }
+        // virt-v2v itself would say so only after all disks are copied.
+        Path tools = programs.resolveSibling("share/virt-tools");
+        if (windows
+                && Stream.of("rhsrvany.exe", "pvvxsvc.exe").map(tools::resolve).noneMatch(Files::exists)) {
+            throw new IOException("Windows needs rhsrvany.exe in " + tools);
         }
         if (!Confinement.hidesFiles()) {
             throw new IOException("its kernel has no Landlock, which confines virt-v2v");

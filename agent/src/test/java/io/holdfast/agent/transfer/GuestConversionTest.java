@@ -1,6 +1,7 @@
 package io.holdfast.agent.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.holdfast.agent.storage.DiskTools;
@@ -115,6 +116,18 @@ class GuestConversionTest {
                 .contains("old: Permission denied", "escaped: Permission denied", "socket: Operation not permitted")
                 .doesNotContain("\033");
         assertThat(store().resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void whatWindowsNeedsIsMissedBeforeAnyDiskIsCopied() throws IOException {
+        conversion(CONVERTS, 0);
+        VirtV2v tool = new VirtV2v(folder.resolve("bin"), scratch(), 0, false, Runnable::run);
+        tool.check(false);
+        assertThatThrownBy(() -> tool.check(true)).hasMessageContaining("rhsrvany.exe");
+
+        Files.createFile(
+                Files.createDirectories(folder.resolve("share/virt-tools")).resolve("rhsrvany.exe"));
+        tool.check(true);
     }
 
     @Test

@@ -46,21 +46,26 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
     /**
      * A host that has these datastores and can convert.
      *
+     * @param windows a disc with drivers for Windows is named
      * @throws ProblemException there is none
      */
-    public Host host(State state, Datastore... datastores) {
+    public Host host(State state, boolean windows, Datastore... datastores) {
+        ConvertGuest.Builder asked = ConvertGuest.newBuilder();
+        if (windows) {
+            asked.setVirtioWin(CopyVolume.getDefaultInstance());
+        }
         List<Host> candidates = new ArrayList<>(HostCalls.allReaching(state, datastores));
         // A host converts one guest at a time, so several imports should meet different hosts.
         Collections.shuffle(candidates);
         String last = "";
         for (Host host : candidates) {
-            Command.Builder question = Command.newBuilder().setConvertGuest(ConvertGuest.getDefaultInstance());
+            Command.Builder question = Command.newBuilder().setConvertGuest(asked);
             if (!(hosts.work(state, host, question) instanceof HostCalls.Work.Failed failed)) {
                 return host;
             }
             last = " (" + failed.host() + ": " + failed.reason() + ")";
         }
-        String install = "apt-get install virt-v2v nbdkit libnbd-bin";
+        String install = "apt-get install virt-v2v nbdkit libnbd-bin" + (windows ? " rhsrvany" : "");
         throw ProblemException.refused(
                 "import-no-converter",
                 "No connected host of datastore " + datastores[0].name() + " can install drivers" + last
@@ -75,7 +80,7 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
      * @throws ProblemException no host can convert, or the conversion has failed
      */
     public Vm convert(State state, Vm vm, Order order, IntConsumer percent) throws InterruptedException {
-        Host host = host(state, order.datastores(state));
+        Host host = host(state, order.virtioWin() != null, order.datastores(state));
         ConvertGuest.Builder asked = ConvertGuest.newBuilder();
         List<Disk> disks = new ArrayList<>();
         for (Volume target : order.targets()) {

@@ -220,7 +220,7 @@ public final class ImportRoutes {
             targets.add(target);
         }
         GuestConverter.Order order = new GuestConverter.Order(sources, targets, virtioWin);
-        Host _ = converter.host(state, order.datastores(state));
+        Host _ = converter.host(state, virtioWin != null, order.datastores(state));
         return order;
     }
 
@@ -229,9 +229,9 @@ public final class ImportRoutes {
         Fields fields = Fields.of(context.body());
         State state = cluster(fields).state();
         Datastore datastore = Directory.datastoreIn(state, "datastore", fields.text("datastore"));
-        Volume _ = virtioWin(fields, state);
+        boolean windows = virtioWin(fields, state) != null;
         fields.end();
-        String host = converter.host(state, datastore).name();
+        String host = converter.host(state, windows, datastore).name();
         Answers.json(context, new Api.PreviewDriversAnswer().host(host));
     }
 
