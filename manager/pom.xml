@@ -20,6 +20,7 @@
     <openid.version>11.39</openid.version>
     <syslog.version>1.0.1</syslog.version>
     <webauthn.version>0.32.0.RELEASE</webauthn.version>
+    <compress.version>1.28.0</compress.version>
     <unboundid.version>7.0.6</unboundid.version>
     <snakeyaml.version>2.7</snakeyaml.version>
   </properties>
@@ -44,6 +45,7 @@
     <dependency><groupId>com.teragrep</groupId><artifactId>rlo_14</artifactId><version>${syslog.version}</version></dependency>
     <dependency><groupId>com.webauthn4j</groupId><artifactId>webauthn4j-core</artifactId><version>${webauthn.version}</version></dependency>
     <dependency><groupId>com.unboundid</groupId><artifactId>unboundid-ldapsdk</artifactId><version>${unboundid.version}</version></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${compress.version}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>

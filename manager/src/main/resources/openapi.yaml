@@ -1334,8 +1334,12 @@ paths:
       x-role: operator
       x-scope: cluster
       summary: Send what a volume is to hold, once
-      description: The body is the file itself; Content-Length is needed. When it breaks off nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused.
-      parameters: [{name: checksum, in: query, required: false, schema: {type: string}, description: 'The SHA-1, SHA-256 or SHA-512 that the file must have, in hexadecimal digits'}]
+      description: The body is the file itself; Content-Length is needed. When it breaks off nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused. A file that is packed with gzip, xz, bzip2 or zstd is unpacked.
+      parameters:
+        - {name: checksum, in: query, required: false, schema: {type: string}, description: 'The SHA-1, SHA-256 or SHA-512 that the file must have, in hexadecimal digits'}
+        - {name: format, in: query, required: false, schema: {type: string, enum: [raw, split-vmdk]}, description: '`raw`: the guest sees just these bytes. `split-vmdk`: they are sparse extents, one after the other. Default: the first bytes tell'}
+        - {name: pieces, in: query, required: false, schema: {type: string}, description: 'Lengths of the files that the body joins, such as `3x2048,512`'}
+        - {name: piecesChecksum, in: query, required: false, schema: {type: string}, description: 'The checksum of the binary checksums of the pieces, one after the other, all by one algorithm'}
       requestBody:
         required: true
         content: {application/octet-stream: {schema: {type: string, format: binary}}}
@@ -1438,6 +1442,30 @@ paths:
             schema: {$ref: '#/components/schemas/UploadedVm'}
       responses:
         '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /imports/files/preview:
+    post:
+      operationId: previewAppliance
+      x-role: operator
+      x-scope: cluster
+      summary: What an OVA, an OVF, a VMX or a disk would become
+      description: >-
+        The files stay with the caller. While the answer has `wanted`, read these stretches, add them to `parts`, and ask
+        again. The body may have 8 MiB. Then check each VM with `/vms/preview`, upload its disks, and add it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [files]
+              properties:
+                cluster: {type: string}
+                files: {type: array, items: {type: string}, description: 'Names of the files that were chosen. The manager picks the one that describes the others'}
+                size: {type: string, description: 'Id of one of `sizes`; default: what the appliance proposes'}
+                parts: {type: array, items: {$ref: '#/components/schemas/FilePart'}}
+      responses:
+        '200': {description: 'The VMs, or what must be read first', content: {application/json: {schema: {$ref: '#/components/schemas/Appliance'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /imports/drivers/preview:
     post:
@@ -1615,6 +1643,29 @@ paths:
                   boot: {kernel: /srv/guest/vmlinuz, initrd: /srv/guest/initrd, commandLine: 'console=ttyS0'}
       responses:
         '201': {description: Added, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/preview:
+    post:
+      operationId: previewVm
+      x-role: operator
+      x-scope: folder
+      summary: Whether this VM could be added. Refused as adding it would be, but for what its disks hold
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewVm'}
+      responses:
+        '200':
+          description: It could
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, volumes]
+                properties:
+                  name: {type: string, description: 'As given, or derived from the display name'}
+                  volumes: {type: array, items: {type: string}, description: 'For each disk, the name that its volume would get'}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -3367,6 +3418,49 @@ components:
         stop: {type: string, description: 'The same. One that is earlier than the start belongs to the next morning'}
         days: {type: array, items: {type: string, enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday]}, description: 'Default: all'}
         timeZone: {type: string, description: 'Of the IANA database. Default: UTC', examples: [Asia/Shanghai]}
+    FileStretch:
+      type: object
+      required: [file, offset, length]
+      properties:
+        file: {type: string, description: 'Its name, seen from the folder of the chosen files'}
+        offset: {type: integer}
+        length: {type: integer}
+    FilePart:
+      type: object
+      required: [file]
+      properties:
+        file: {type: string}
+        sizeBytes: {type: integer, description: 'Of the whole file. Left out: there is no such file'}
+        offset: {type: integer}
+        data: {type: string, description: 'In Base64. Less than was wanted only where the file ends'}
+    Appliance:
+      type: object
+      required: [wanted, sizes, vms]
+      properties:
+        wanted: {type: array, items: {$ref: '#/components/schemas/FileStretch'}}
+        size: {type: string, description: The one of `sizes` that the VMs have}
+        sizes: {type: array, items: {type: object, required: [id, label], properties: {id: {type: string}, label: {type: string}}}}
+        vms: {type: array, items: {$ref: '#/components/schemas/ApplianceVm'}}
+    ApplianceVm:
+      type: object
+      required: [name, described, cpuCores, memoryBytes, hardware, cards, disks, notes]
+      properties:
+        name: {type: string, description: 'As its people wrote it, in any script'}
+        described: {type: boolean, description: 'False: it is only a disk, and the hardware is a proposal'}
+        cpuCores: {type: integer}
+        memoryBytes: {type: integer}
+        hardware: {$ref: '#/components/schemas/NewHardware'}
+        cards: {type: array, items: {$ref: '#/components/schemas/Nic'}, description: With the names that the networks had there}
+        disks: {type: array, items: {$ref: '#/components/schemas/ApplianceDisk'}, description: The first one boots}
+        notes: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What stays behind, or changes'}
+    ApplianceDisk:
+      type: object
+      required: [file, sizeBytes, pieces, query]
+      properties:
+        file: {type: string, description: 'Empty: a new, empty disk'}
+        sizeBytes: {type: integer, description: 'What the guest sees, where the files tell; else their length. In whole MiB'}
+        pieces: {type: array, items: {$ref: '#/components/schemas/FileStretch'}, description: 'The body of its upload, one after the other'}
+        query: {type: string, description: For the address of its upload}
     VsphereVm:
       type: object
       required: [id, name, 'off']

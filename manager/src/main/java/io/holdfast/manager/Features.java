@@ -4,6 +4,7 @@ import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.People;
 import io.holdfast.manager.access.WebCertificate;
 import io.holdfast.manager.accounts.AccountsFeature;
+import io.holdfast.manager.appliances.ApplianceRoutes;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupsFeature;
@@ -102,6 +103,7 @@ record Features(
         SearchFeature.add(frame);
         MoveTask.add(frame);
         ImportsFeature.add(frame, volumes.works(), readiness);
+        ApplianceRoutes.add(frame);
         PerformanceFeature.add(frame, performance);
         RulesFeature.add(frame);
         NetworkFeature.add(frame, readiness.hosts().switches());

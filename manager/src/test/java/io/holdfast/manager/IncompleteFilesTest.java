@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.manager.BuiltCommandLine.Said;
+import io.holdfast.protocol.agent.Packing;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A file that is damaged or incomplete becomes neither a volume nor a VM. Typed at a whole manager. */
+/** A file becomes a volume or a VM whole, or not at all. Typed at a whole manager. */
 class IncompleteFilesTest {
     private static final String OVF = """
             <Envelope><File id="f" href="a.vmdk"/><Disk diskId="d" fileRef="f"/><VirtualSystem id="vm">
@@ -136,6 +137,77 @@ class IncompleteFilesTest {
         Files.move(ova(OVF, "", "--transform=s,^,./,", "--group=Domain Users:513"), folder.resolve("A.OVA"));
         taken("import @A.OVA");
         assertThat(manager.get("/vms/vm").status()).isEqualTo(200);
+    }
+
+    @Test
+    void previewAndRefusalsSendNoByte() throws Exception {
+        String card = "<Item><ResourceType>10</ResourceType><Connection>DMZ</Connection></Item>";
+        ova(OVF.replace("<Item>", card + "<Item>"), "");
+        taken("import @a.ova --name first --nic business");
+        AGENTS.transfers.uploads.clear();
+
+        refused("import @a.ova --name early", "--map");
+        refused("import @a.ova --name early --nic business --nic business", "one card");
+        refused("import @a.ova --name first --nic business", "first");
+        Said preview = type("import @a.ova --name early --map DMZ=business --preview");
+
+        assertThat(preview.out()).as("%s", preview).contains("early", "a.vmdk", "business");
+        assertThat(manager.get("/vms/early").status()).isEqualTo(404);
+        assertThat(AGENTS.transfers.uploads).isEmpty();
+    }
+
+    @Test
+    void folderWithSeveralVmsIsTakenWhole() throws Exception {
+        Path export = Files.createDirectory(folder.resolve("export"));
+        Files.writeString(export.resolve("a.vmdk"), DISK);
+        Files.writeString(
+                export.resolve("shop.ovf"),
+                OVF.replace("id=\"vm\"", "id='front'").replace("</Envelope>", """
+                <Disk diskId='e' capacity='4194304'/><VirtualSystem id='账务'>
+                <Item><ResourceType>17</ResourceType><HostResource>ovf:/disk/e</HostResource></Item>
+                <Item><ResourceType>10</ResourceType><Connection>business</Connection>
+                <Address>00:50:56:01:02:03</Address></Item></VirtualSystem></Envelope>"""));
+
+        taken("import @export");
+
+        assertThat(manager.get("/volumes/front-disk0").body().path("sha256").asText())
+                .isEqualTo(sum("SHA-256", DISK));
+        assertThat(manager.get("/vms").body().toString()).contains("账务", "00:50:56:01:02:03", "4194304");
+    }
+
+    @Test
+    void eachChunkIsComparedWithItsChecksum() throws Exception {
+        Path export = Files.createDirectory(folder.resolve("chunks"));
+        Files.writeString(export.resolve("a.ovf"), OVF.replace("href", "chunkSize='4' href"));
+        Files.writeString(
+                export.resolve("a.mf"),
+                "SHA1(a.vmdk.000000000)= %s\nSHA1(a.vmdk.000000001)= %s\n"
+                        .formatted(sum("SHA-1", "one-"), sum("SHA-1", "two")));
+        Files.writeString(export.resolve("a.vmdk.000000000"), "one-");
+        Files.writeString(export.resolve("a.vmdk.000000001"), "tw0");
+        refused("import @chunks --name chunks", "checksum");
+
+        Files.writeString(export.resolve("a.vmdk.000000001"), "two");
+        taken("import @chunks --name chunks");
+        assertThat(manager.get("/volumes/chunks-disk0").body().path("sha256").asText())
+                .isEqualTo(sum("SHA-256", "one-two"));
+    }
+
+    @Test
+    void packedFileIsUnpackedOrRefused() throws Exception {
+        ova(OVF, "", "--gzip");
+        taken("import @a.ova --name unpacked");
+        assertThat(manager.get("/volumes/unpacked-disk0").body().path("sha256").asText())
+                .isEqualTo(sum("SHA-256", DISK));
+
+        taken("image upload @a.ova --name setup.iso.gz");
+        assertThat(manager.get("/volumes/setup.iso.gz").body().path("file").asText())
+                .endsWith(".iso");
+        assertThat(AGENTS.transfers.uploads.getLast().getReceivePackedVolume().getPacking())
+                .isEqualTo(Packing.PACKING_GZIP);
+
+        Files.writeString(folder.resolve("a.zip"), "PK\3\4 and more");
+        refused("image upload @a.zip", "Unpack it");
     }
 
     @Test

@@ -98,7 +98,7 @@ class ScopedRolesTest {
                     .matcher(operation.split(" ", 2)[1])
                     .replaceAll(name -> foreign.getOrDefault(name.group(), "nothing"));
             String body = operation.contains("{") ? "{}" : "{\"cluster\": \"default\"}";
-            if (operation.matches("POST /(vms|folders)")) {
+            if (operation.matches("POST /(vms|vms/preview|folders)")) {
                 body = "{\"cluster\": \"default\", \"name\": \"new\", \"folder\": \"secret\", \"parent\": \"secret\"}";
             }
             if (operation.contains("/policy")) {

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiClient implements AutoCloseable {
 
+    /** Its body is large, so the manager reads it only once it knows who asks. */
+    public static final String APPLIANCE = "/imports/files/preview";
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** The check before an upgrade reads the whole archive; nothing else takes longer. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(120);
@@ -302,7 +305,8 @@ public final class ApiClient implements AutoCloseable {
             RootSocket socket = rootSocket;
             Transport.Answer answer = socket == null ? null : socket.send(method, address(path), headers, content);
             if (answer == null) {
-                headers.putAll(headers(method, path, RootSignature.hash(content)));
+                String hash = path.equals(APPLIANCE) ? RootSignature.STREAM : RootSignature.hash(content);
+                headers.putAll(headers(method, path, hash));
                 answer = transport.send(method, address(path), headers, body == null ? null : content);
             }
             if (standsBy(answer.status(), answer.body())) {

@@ -3,6 +3,7 @@ package io.holdfast.cli.imports;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
+import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Names;
@@ -21,9 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +36,12 @@ import picocli.CommandLine.Parameters;
         name = "import",
         subcommands = {VsphereVmImport.class, VsphereImport.class},
         description =
-                "Takes over a virtual machine of another platform: an OVA file, or a disk (VMDK, VHDX, VHD, VDI, QCOW2, raw)",
+                "Takes over virtual machines of another platform: an OVA, an OVF, a VMX, or a disk (VMDK, VHDX, VHD, VDI, QCOW2, raw)",
         footer = {"", "Example: import web1.ova --nic vmbr0 --start"})
 public final class ImportCommand implements Callable<Integer> {
     private final Holdfast root;
 
-    @Parameters(paramLabel = "FILE", arity = "0..1")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "Or the folder of an export")
     Path file = Path.of("");
 
     @Option(names = "--name", paramLabel = "NAME", description = "Default: as in the file")
@@ -58,10 +57,37 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--nic",
-            paramLabel = "NETWORK",
+            paramLabel = "NETWORK[=MAC]",
             description = "Of its network cards, in their order; default: networks of the same names")
     @Nullable
     List<String> nics;
+
+    @Option(
+            names = "--map",
+            paramLabel = "THERE=HERE",
+            description = "The network here for one of the file; may be repeated")
+    Map<String, String> networks = new LinkedHashMap<>();
+
+    @Option(names = "--new-macs", description = "Do not keep its MAC addresses, because the original goes on running")
+    boolean newMacs;
+
+    @Option(
+            names = "--size",
+            paramLabel = "ID",
+            description = "Of an appliance that offers several; default: as it proposes")
+    String size = "";
+
+    @Option(
+            names = "--only",
+            paramLabel = "NAME",
+            description = "One of several virtual machines in the file; default: all")
+    @Nullable
+    String only;
+
+    @Option(
+            names = "--preview",
+            description = "Check all, show what it becomes and what stays behind, and change nothing")
+    boolean preview;
 
     @Option(names = "--cpu", paramLabel = "CORES", description = "Default: as in the file, or 2")
     @Nullable
@@ -115,105 +141,111 @@ public final class ImportCommand implements Callable<Integer> {
                 vm);
     }
 
-    /** A file that holds a disk. */
-    private interface Source {
-        long size(String disk) throws IOException;
-
-        InputStream open(String disk) throws IOException;
-    }
+    /** A virtual machine that the manager would take, and the names for the volumes of its disks. */
+    private record Checked(Api.ApplianceVm source, Api.NewVm body, List<String> volumes) {}
 
     @Override
     public Integer call() throws IOException {
         if (file.toString().isEmpty()) {
             throw root.wrong("say what to import: a file, vm, or vsphere");
         }
-        if (!Files.isRegularFile(file)) {
+        if (!Files.isRegularFile(file) && !Files.isDirectory(file)) {
             throw root.wrong("there is no file " + file);
         }
-        String called = String.valueOf(file.getFileName());
-        if (!called.toLowerCase(Locale.ROOT).endsWith(".ova")) {
-            int dot = called.lastIndexOf('.');
-            Ovf plain = new Ovf(
-                    dot > 0 ? called.substring(0, dot) : called,
-                    2,
-                    2L << 30,
-                    "bios",
-                    false,
-                    List.of(called),
-                    List.of());
-            return take(plain, Map.of(), new Source() {
-                @Override
-                public long size(String disk) throws IOException {
-                    return Files.size(file);
-                }
-
-                @Override
-                public InputStream open(String disk) throws IOException {
-                    return Files.newInputStream(file);
-                }
-            });
+        Session session = root.session();
+        try (ApplianceFiles files = new ApplianceFiles(file)) {
+            Api.Appliance appliance = read(session, files);
+            String store = datastore.isEmpty() ? new VolumeWork(root).onlyDirectory(session) : datastore;
+            // All is checked before the upload, which can take hours.
+            List<Checked> vms = chosen(appliance).stream()
+                    .map(source -> check(session, source, store))
+                    .toList();
+            show(session, appliance, vms);
+            int worst = ExitCode.OK;
+            for (Checked vm : preview ? List.<Checked>of() : vms) {
+                worst = Math.max(worst, take(session, files, vm, store));
+            }
+            return worst;
         }
-        OvaFile ova;
-        Ovf described;
+    }
+
+    private Api.Appliance read(Session session, ApplianceFiles files) {
         try {
-            ova = new OvaFile(file);
-            described = ova.descriptor();
-            ova.requireWhole(described);
+            return files.read(session, size);
         } catch (IOException unreadable) {
             throw root.wrong(file + ": " + unreadable.getMessage());
+        } catch (ApiException refused) {
+            // The file is wrong, not the cluster.
+            throw refused.problem().code().startsWith("appliance-")
+                    ? root.wrong(refused.problem().detail())
+                    : refused;
         }
-        return take(described, ova.checksums(), new Source() {
-            @Override
-            public long size(String disk) throws IOException {
-                return ova.size(disk);
-            }
+    }
 
-            @Override
-            public InputStream open(String disk) throws IOException {
-                return ova.open(disk);
+    private List<Api.ApplianceVm> chosen(Api.Appliance appliance) {
+        List<Api.ApplianceVm> vms = appliance.vms().stream()
+                .filter(vm -> only == null || vm.name().equals(only))
+                .toList();
+        List<String> names = appliance.vms().stream().map(Api.ApplianceVm::name).toList();
+        if (vms.isEmpty() || (vms.size() > 1 && (name != null || nics != null))) {
+            throw root.wrong("the file holds " + String.join(", ", names)
+                    + "; choose one with --only, or take all without --name and --nic");
+        }
+        return vms;
+    }
+
+    private Checked check(Session session, Api.ApplianceVm source, String store) {
+        if (drivers.wanted()) {
+            if (source.disks().stream().anyMatch(disk -> disk.file().isEmpty())) {
+                throw root.wrong("drivers can't be installed where a disk is empty; import it without them");
             }
-        });
+            var question = new Api.PreviewDriversRequest().datastore(store).virtioWin(drivers.disc());
+            session.api().post("/imports/drivers/preview", question.json());
+        }
+        Api.NewVm body = body(session, source)
+                .disks(source.disks().stream()
+                        .map(disk -> new Api.NewDisk().datastore(store).sizeBytes(disk.sizeBytes()))
+                        .toList());
+        var answer = Json.parse(session.api().post("/vms/preview", body.json()), Api.PreviewVmAnswer::new);
+        return new Checked(source, body.name(answer.name()), answer.volumes());
+    }
+
+    private void show(Session session, Api.Appliance appliance, List<Checked> vms) {
+        if (!session.json()) {
+            AppliancePreview.sizes(session, appliance);
+            vms.forEach(vm -> AppliancePreview.show(session, vm.source(), vm.body()));
+        } else if (preview) {
+            session.terminal().line(appliance.toString());
+        }
     }
 
     /** Sends the disks, and makes the VM of them. What fails leaves nothing. */
-    private int take(Ovf described, Map<String, String> checksums, Source source) throws IOException {
-        Session session = root.session();
+    private int take(Session session, ApplianceFiles files, Checked vm, String store) throws IOException {
         VolumeWork work = new VolumeWork(root);
-        Api.NewVm body = body(session, described);
-        List<Api.NewDisk> disks = new ArrayList<>();
-        if (drivers.wanted()) {
-            // Refuses before the upload, which can take hours.
-            String store = datastore.isEmpty() ? work.onlyDirectory(session) : datastore;
-            session.api()
-                    .post(
-                            "/imports/drivers/preview",
-                            new Api.PreviewDriversRequest()
-                                    .datastore(store)
-                                    .virtioWin(drivers.disc())
-                                    .json());
-        }
+        List<Api.NewDisk> disks = new ArrayList<>(vm.body().disks());
         Map<String, String> made = new LinkedHashMap<>();
         String created = "";
         try {
-            for (String disk : described.disks()) {
-                String volume = (body.name().isEmpty() ? "import" : body.name()) + "-disk" + made.size();
-                try (InputStream content = source.open(disk)) {
+            for (int index = 0; index < disks.size(); index++) {
+                Api.ApplianceDisk disk = vm.source().disks().get(index);
+                if (disk.file().isEmpty()) {
+                    continue;
+                }
+                long length = disk.pieces().stream()
+                        .mapToLong(Api.FileStretch::length)
+                        .sum();
+                try (InputStream bytes = files.open(disk.pieces())) {
+                    VolumeWork.Content content = new VolumeWork.Content(bytes, length, disk.query());
                     Api.Volume sent = Json.parse(
-                            send(
-                                    work,
-                                    session,
-                                    new VolumeWork.Content(
-                                            content, source.size(disk), checksums.getOrDefault(disk, "")),
-                                    volume),
-                            Api.Volume::new);
+                            work.send(session, content, store, vm.volumes().get(index), false), Api.Volume::new);
                     made.put(sent.id(), sent.name());
-                    disks.add(new Api.NewDisk().datastore(sent.datastore().id()).volume(sent.id()));
+                    disks.set(index, new Api.NewDisk().datastore(store).volume(sent.id()));
                 }
             }
             created = session.api()
                     .post(
                             drivers.wanted() ? "/imports/uploaded" : "/vms",
-                            new Api.UploadedVm(body.disks(disks).json())
+                            new Api.UploadedVm(vm.body().disks(disks).json())
                                     .virtioWin(drivers.disc())
                                     .json());
         } finally {
@@ -224,50 +256,49 @@ public final class ImportCommand implements Callable<Integer> {
         return drivers.wanted() ? ImportJob.follow(session, created, then) : then.follow(session, created);
     }
 
-    /** A VM that was renamed or deleted may have left a volume of that name. Then the name gets a number. */
-    private String send(VolumeWork work, Session session, VolumeWork.Content content, String volume)
-            throws IOException {
-        for (int number = 1; ; number++) {
-            try {
-                return work.send(session, content, datastore, number == 1 ? volume : volume + "-" + number, false);
-            } catch (ApiException refused) {
-                if (!refused.problem().code().equals("reject-name-taken")) {
-                    throw refused;
-                }
-            }
+    private Api.NewVm body(Session session, Api.ApplianceVm source) {
+        String called = name != null ? name : source.name();
+        String displayName = Names.isDisplayName(called) ? called : source.name();
+        Api.NewHardware hardware = source.hardware();
+        if (firmware != null) {
+            hardware.firmware(firmware).tpm(hardware.tpm() && !firmware.equals("bios"));
         }
-    }
-
-    private Api.NewVm body(Session session, Ovf described) {
-        String called = name != null ? name : described.name();
-        String displayName = Names.isDisplayName(called) ? called : described.name();
-        Api.NewVm body = (folder == null ? new Api.NewVm() : new Api.NewVm().folder(folder))
+        hardware.setAll(devices.given());
+        List<Api.Nic> cards = cards(session, source);
+        return (folder == null ? new Api.NewVm() : new Api.NewVm().folder(folder))
                 .name(Names.isDisplayName(called) ? null : called)
                 .displayName(Names.isDisplayName(displayName) ? displayName : null)
-                .cpuCores(cpuCores != null ? cpuCores : described.cpuCores())
-                .memoryBytes(memory != null ? root.size("--memory", memory, Bytes::ofDevice) : described.memoryBytes());
-        List<Api.Nic> cards = new ArrayList<>();
+                .cpuCores(cpuCores != null ? cpuCores : source.cpuCores())
+                .memoryBytes(memory != null ? root.size("--memory", memory, Bytes::ofDevice) : source.memoryBytes())
+                .nics(cards.isEmpty() ? null : cards)
+                .hardware(hardware);
+    }
+
+    private List<Api.Nic> cards(Session session, Api.ApplianceVm source) {
+        List<Api.Nic> there = source.cards();
+        if (nics != null && !there.isEmpty() && nics.size() != there.size()) {
+            throw root.wrong("the file has " + (there.size() == 1 ? "one card" : there.size() + " cards")
+                    + "; give --nic once for each");
+        }
         TreeSet<String> known = new TreeSet<>();
         session.api()
                 .read("/hosts", Api.ListHostsAnswer::new)
                 .items()
-                .forEach(host -> known.addAll(
-                        host.networks().stream().map(Api.HostNetwork::name).toList()));
-        for (String network : nics != null ? nics : described.networks()) {
-            if (!known.contains(network)) {
-                throw root.wrong("there is no network '" + network + "' here; name one for each card with --nic: "
+                .forEach(host -> host.networks().forEach(network -> known.add(network.name())));
+        List<Api.Nic> cards = new ArrayList<>();
+        while (cards.size() < (nics != null ? nics.size() : there.size())) {
+            Api.Nic former = there.isEmpty() ? new Api.Nic() : there.get(cards.size());
+            String[] typed = nics != null
+                    ? nics.get(cards.size()).split("=", 2)
+                    : new String[] {networks.getOrDefault(former.network(), former.network())};
+            if (!known.contains(typed[0])) {
+                throw root.wrong("there is no network '" + typed[0]
+                        + "' here; name one for each card with --nic, or with --map THERE=HERE: "
                         + String.join(", ", known));
             }
-            cards.add(new Api.Nic().network(network));
+            String kept = former.hasMac() && !newMacs ? former.mac() : null;
+            cards.add(new Api.Nic().network(typed[0]).mac(typed.length == 2 ? typed[1] : kept));
         }
-        Api.NewHardware hardware = new Api.NewHardware()
-                .firmware(Objects.requireNonNullElse(firmware, described.firmware()))
-                .windows(described.windows());
-        // Only a guest that comes from KVM surely has virtio drivers.
-        if (!file.toString().matches("(?i).*\\.(qcow2|raw|img)")) {
-            hardware.diskBus("sata").nicModel("e1000e");
-        }
-        hardware.setAll(devices.given());
-        return body.nics(cards.isEmpty() ? null : cards).hardware(hardware);
+        return cards;
     }
 }

@@ -174,7 +174,7 @@ public final class VolumeCommands implements Runnable {
             return session.done(
                     work.send(
                             session,
-                            new VolumeWork.Content(content, Files.size(file), checksum),
+                            VolumeWork.Content.of(content, Files.size(file), checksum),
                             datastore,
                             name,
                             false),

@@ -18,6 +18,8 @@ import java.io.FileOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -142,8 +144,17 @@ public record VolumeWork(Holdfast root) {
         return session.removed("volume.deleted", name);
     }
 
-    /** @param checksum that the manager compares; empty: none is known */
-    public record Content(InputStream bytes, long size, String checksum) {}
+    /** @param query what the manager is told of the bytes, such as their checksum; may be empty */
+    public record Content(InputStream bytes, long size, String query) {
+        String path(String volume) {
+            return ApiClient.path("volumes", volume, "content") + (query.isEmpty() ? "" : "?" + query);
+        }
+
+        /** @param checksum that the manager compares; empty: none is known */
+        static Content of(InputStream bytes, long size, String checksum) {
+            return new Content(bytes, size, "checksum=" + URLEncoder.encode(checksum, StandardCharsets.UTF_8));
+        }
+    }
 
     /** Sends an image. */
     public int send(Path file, String datastore, String name, String checksum) throws IOException {
@@ -153,7 +164,7 @@ public record VolumeWork(Holdfast root) {
         Session session = root.session();
         String called = name.isEmpty() ? String.valueOf(file.getFileName()) : name;
         try (InputStream content = Files.newInputStream(file)) {
-            String answer = send(session, new Content(content, Files.size(file), checksum), datastore, called, true);
+            String answer = send(session, Content.of(content, Files.size(file), checksum), datastore, called, true);
             return session.done(answer, "volume.sent", called);
         }
     }
@@ -176,13 +187,7 @@ public record VolumeWork(Holdfast root) {
                     sent -> step.detail(Bytes.text(sent) + " / " + Bytes.text(size)));
             String answer;
             try {
-                answer = session.api()
-                        .upload(
-                                ApiClient.query(
-                                        ApiClient.path("volumes", id, "content"),
-                                        Map.of("checksum", content.checksum())),
-                                counted,
-                                size);
+                answer = session.api().upload(content.path(id), counted, size);
             } catch (ApiException refused) {
                 discard(session, id, called);
                 throw refused;

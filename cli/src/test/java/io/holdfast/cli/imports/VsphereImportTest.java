@@ -105,6 +105,10 @@ class VsphereImportTest {
         String volume =
                 "{\"id\": \"new\", \"sha256\": \"ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad\"}";
         manager.text("GET /hosts", 200, "{}")
+                .text("POST /imports/files/preview", 200, """
+                        {"vms": [{"name": "db", "disks": [{"file": "db.vmdk", "sizeBytes": 1048576,
+                          "pieces": [{"file": "db.vmdk", "offset": 0, "length": 3}]}]}]}""")
+                .text("POST /vms/preview", 200, "{\"name\": \"db\", \"volumes\": [\"db-disk0\"]}")
                 .text("POST /volumes", 201, volume)
                 .text("PUT /volumes/new/content", 200, volume)
                 .text("POST /imports/uploaded", 202, JOB)

@@ -178,6 +178,7 @@ public final class Permissions {
             administrator     GET    /imports
             administrator     POST   /imports                                                 one
             administrator     POST   /imports/uploaded                                        one
+            operator          POST   /imports/files/preview                          cluster  one
             administrator     POST   /imports/drivers/preview                                 one
             administrator     GET    /imports/{import}
             administrator     POST   /imports/{import}/actions/cancel                         one
@@ -190,6 +191,7 @@ public final class Permissions {
             viewer            GET    /operating-systems                              group
             viewer            GET    /vms                                            group
             operator          POST   /vms                                            folder   one
+            operator          POST   /vms/preview                                    folder   one
             viewer            GET    /vms/{vm}                                       group
             viewer            GET    /vms/{vm}/performance                           group
             operator          PATCH  /vms/{vm}                                       folder   one

@@ -181,7 +181,7 @@ public final class Doorkeeper {
                 context.path() + query(context, operation),
                 // Some type their password where the name belongs. What a volume is to hold has been read piece by
                 // piece.
-                operation.equals(AuditTrail.SIGN_IN) || FrontDoor.isContent(context)
+                operation.equals(AuditTrail.SIGN_IN) || FrontDoor.isContent(context) || FrontDoor.isLarge(context)
                         ? new byte[0]
                         : context.bodyAsBytes(),
                 status,

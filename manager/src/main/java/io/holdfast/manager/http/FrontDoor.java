@@ -29,6 +29,9 @@ public final class FrontDoor implements Handler {
     /** No request needs more. */
     static final int MOST_BODY_BYTES = 64 * 1024;
 
+    /** But for this one, which holds the description of an appliance. Its route reads it, once the caller is known. */
+    public static final String LARGE_BODY = "/imports/files/preview";
+
     private static final int TOO_LARGE = 413;
 
     /** Of the console: antd writes its styles into the page. */
@@ -61,7 +64,9 @@ public final class FrontDoor implements Handler {
         }
         if (context.req().getContentLengthLong() > 0 || context.header("Transfer-Encoding") != null) {
             requireJson(context.header("Content-Type"));
-            requireText(body(context));
+            if (!isLarge(context)) {
+                requireText(body(context));
+            }
         }
     }
 
@@ -103,6 +108,10 @@ public final class FrontDoor implements Handler {
         return context.req().getMethod().equals("PUT")
                 && context.path().startsWith(RestServer.PREFIX + "/volumes/")
                 && "application/octet-stream".equals(context.header("Content-Type"));
+    }
+
+    static boolean isLarge(Context context) {
+        return context.path().equals(RestServer.PREFIX + LARGE_BODY);
     }
 
     private void requireOwnName(String asked) {

@@ -187,9 +187,11 @@ public final class Writes {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** SHA-256; {@code -} for what a volume is to hold, which is read piece by piece. */
+    /** SHA-256; {@code -} for a body that is too large to read before its sender is known. */
     static String bodyHash(Context context) {
-        return FrontDoor.isContent(context) ? "-" : HexFormat.of().formatHex(sha256().digest(context.bodyAsBytes()));
+        return FrontDoor.isContent(context) || FrontDoor.isLarge(context)
+                ? "-"
+                : HexFormat.of().formatHex(sha256().digest(context.bodyAsBytes()));
     }
 
     private static MessageDigest sha256() {

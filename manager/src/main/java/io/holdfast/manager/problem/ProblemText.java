@@ -263,6 +263,18 @@ public enum ProblemText implements ProblemKind {
             422,
             "The file for volume {0} does not match its checksum: its {1} is {2}, not {3}. Fetch or export it again.",
             "用于卷 {0} 的文件与校验和不符：其 {1} 为 {2}，而不是 {3}。请重新下载或导出。"),
+    PIECE_DIFFERS(
+            422,
+            "One of the files for volume {0} does not match its checksum. Fetch or export them again.",
+            "用于卷 {0} 的某个文件与校验和不符。请重新下载或导出。"),
+    UPLOAD_PIECES(
+            422,
+            "`pieces` must list lengths that add up to the body's, such as 3x2048,512. A split VMDK has at most 500.",
+            "`pieces` 应列出各部分的长度，总和等于请求体的长度，例如 3x2048,512。分卷 VMDK 最多 500 个部分。"),
+    FILE_ARCHIVE(
+            422,
+            "The file for volume {0} is an archive, such as a ZIP. Unpack it, and send the disk or disc that it holds.",
+            "用于卷 {0} 的文件是 ZIP 之类的压缩包。请先解压，再上传其中的磁盘或光盘。"),
     FILE_CUT_OFF(
             422,
             "The file for volume {0} is cut off: it ends before its data does. Fetch or export it again.",
@@ -273,8 +285,8 @@ public enum ProblemText implements ProblemKind {
             "用于卷 {0} 的文件是快照，磁盘的其余内容在其父磁盘中。请先在原平台删除快照后重新导出，或用 \"qemu-img convert -O qcow2\" 合并。"),
     FILE_NEEDS_OTHERS(
             422,
-            "The file for volume {0} is one part of a VMDK, and other files hold the rest. Export the disk as one file, such as an OVA.",
-            "用于卷 {0} 的文件只是 VMDK 的一部分，其余内容在其他文件中。请将磁盘导出为单个文件，例如 OVA。"),
+            "The file for volume {0} is one part of a VMDK, and other files hold the rest. Import its descriptor, with all parts beside it.",
+            "用于卷 {0} 的文件只是 VMDK 的一部分，其余内容在其他文件中。请导入其描述文件，并将所有部分放在同一文件夹中。"),
     IMAGE_LARGER(
             422,
             "A disk made of {0} needs at least {1} bytes, not {2}. Ask for a larger one.",

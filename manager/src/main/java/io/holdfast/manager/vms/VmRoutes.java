@@ -46,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,7 @@ public final class VmRoutes {
         return List.of(
                 Route.get("/vms", this::list),
                 Route.post("/vms", this::create),
+                Route.post("/vms/preview", this::preview),
                 Route.get("/vms/{vm}", this::show),
                 Route.patch("/vms/{vm}", this::change),
                 Route.delete("/vms/{vm}", this::remove),
@@ -151,6 +153,25 @@ public final class VmRoutes {
             SnapshotWorks.Store store = (cause, request) -> writes.carryOut(context, loop, cause, request);
             clones.with(loop, store, snapshot, () -> add(context, loop, vm, asked));
         }
+    }
+
+    /** Lets a client ask before it uploads disks for hours. */
+    private void preview(Context context) {
+        Fields fields = Fields.of(context.body());
+        ClusterLoop loop = directory.clusterOf(fields, "folder");
+        State state = loop.state();
+        NewVm asked = new NewVm(new VmId(UUID.randomUUID().toString()), fields, state, cpus.apply(state));
+        fields.end();
+        Request.AddSnapshot snapshot = asked.snapshot();
+        refuse(loop, snapshot == null ? state : CloneSnapshots.after(state, snapshot), asked);
+        List<String> volumes = asked.vm().guestDisks().stream()
+                .map(disk -> Stream.concat(asked.made().keySet().stream(), asked.copies().stream())
+                        .filter(volume -> volume.is(disk))
+                        .map(Volume::name)
+                        .findFirst()
+                        .orElse(disk.volume()))
+                .toList();
+        Answers.json(context, new Api.PreviewVmAnswer().name(asked.vm().name()).volumes(volumes));
     }
 
     private void add(Context context, ClusterLoop loop, Vm vm, NewVm asked) {

@@ -13,9 +13,11 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Packing;
 import io.holdfast.protocol.agent.ReceiveVolume;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -30,20 +32,31 @@ public record Reception(HostSessions sessions) {
      * Sends all of this into a volume. What remains is to store that it is whole.
      *
      * @param size of the content, in bytes
-     * @param checksum what the content must have
      * @param sent is told how many bytes have gone
      * @throws IOException the content broke off
      * @throws ProblemException no host took it, or it is nothing that a VM could use
      */
     public Request.FinishVolume send(
-            State state, Volume volume, long size, Checksum checksum, InputStream content, LongConsumer sent)
+            State state, Volume volume, long size, UploadForm form, InputStream content, LongConsumer sent)
             throws IOException {
-        return send(
-                state,
-                volume,
-                ReceiveVolume.newBuilder().setSizeBytes(size),
-                checksum.guarding(content, size, volume.name()),
-                sent);
+        Checksum ofAll = new Checksum("checksum", form.checksum());
+        Checksum ofPieces = new Checksum("piecesChecksum", form.piecesChecksum());
+        ReceiveVolume.Builder asked = ReceiveVolume.newBuilder().setSizeBytes(size);
+        PushbackInputStream peeked = new PushbackInputStream(content, Packed.BYTES);
+        switch (form.format()) {
+            case UploadForm.RAW -> asked.setRawDisk(true);
+            case UploadForm.SPLIT_VMDK -> asked.addAllExtentBytes(form.pieces());
+            default -> {
+                byte[] beginning = peeked.readNBytes(Packed.BYTES);
+                peeked.unread(beginning);
+                if (Packed.isArchive(beginning)) {
+                    throw ProblemException.of(ProblemText.FILE_ARCHIVE, volume.name());
+                }
+                asked.setPacking(Packed.of(beginning));
+            }
+        }
+        InputStream checked = ofPieces.guardingPieces(peeked, form.pieces(), volume.name());
+        return send(state, volume, asked, ofAll.guarding(checked, size, volume.name()), sent);
     }
 
     private Request.FinishVolume send(
@@ -54,9 +67,10 @@ public record Reception(HostSessions sessions) {
         if (host == null) {
             throw ProblemException.of(ProblemText.VOLUME_NO_HOST, volume.name(), datastore.name());
         }
-        Command.Builder command = Command.newBuilder()
-                .setReceiveVolume(
-                        asked.setDatastore(AgentCommands.datastore(datastore)).setFile(volume.file()));
+        asked.setDatastore(AgentCommands.datastore(datastore)).setFile(volume.file());
+        Command.Builder command = asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0
+                ? Command.newBuilder().setReceiveVolume(asked)
+                : Command.newBuilder().setReceivePackedVolume(asked);
         try {
             HostSessions.Session session = sessions.open(host.id().value(), state.epoch(), command);
             try {

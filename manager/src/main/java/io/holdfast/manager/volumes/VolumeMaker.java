@@ -256,7 +256,7 @@ public final class VolumeMaker {
                             state,
                             volume,
                             file.size(),
-                            new Checksum("checksum", download.sha256()),
+                            UploadForm.whole(download.sha256()),
                             file.content(),
                             sent -> work.percent = (int) (100 * sent / file.size()));
         }

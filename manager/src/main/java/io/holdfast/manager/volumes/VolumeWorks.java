@@ -71,9 +71,11 @@ public final class VolumeWorks {
             String id, DatastoreId datastore, String name, boolean image, DiskFormat format, long sizeBytes) {
         String unique = id.replace("-", "");
         unique = unique.substring(0, Math.min(unique.length(), 12));
-        int dot = name.lastIndexOf('.');
-        String stem = dot <= 0 ? name : name.substring(0, dot);
-        String kind = dot > 0 ? name.substring(dot) : image ? ".img" : format == DiskFormat.QCOW2 ? ".qcow2" : ".raw";
+        // What is packed is unpacked, and the ending tells a disc from a disk.
+        String plain = name.replaceFirst("(?i)(?<=.)\\.(gz|xz|bz2|zst)$", "");
+        int dot = plain.lastIndexOf('.');
+        String stem = dot <= 0 ? plain : plain.substring(0, dot);
+        String kind = dot > 0 ? plain.substring(dot) : image ? ".img" : format == DiskFormat.QCOW2 ? ".qcow2" : ".raw";
         return new Volume(
                 new VolumeId(id),
                 datastore,
@@ -191,9 +193,8 @@ public final class VolumeWorks {
         if (volume.stage() != Volume.Stage.CREATING) {
             throw ProblemException.of(ProblemText.VOLUME_DONE, volume.name());
         }
-        Checksum checksum = new Checksum("checksum", Objects.requireNonNullElse(context.queryParam("checksum"), ""));
         try {
-            return reception.send(state, volume, size, checksum, context.bodyInputStream(), sent);
+            return reception.send(state, volume, size, UploadForm.of(context, size), context.bodyInputStream(), sent);
         } catch (IOException brokenOff) {
             throw ProblemException.of(ProblemText.BODY_UNREADABLE);
         }

@@ -1,0 +1,219 @@
+package io.holdfast.manager.appliances;
+
+import io.holdfast.api.Api;
+import io.holdfast.manager.volumes.Checksum;
+import io.holdfast.manager.volumes.Packed;
+import io.holdfast.manager.volumes.UploadForm;
+import io.holdfast.protocol.disk.Vmdk;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Finds the files of a disk, and says how they are uploaded. It refuses what their first bytes show to be no whole. */
+record Disks(Parts parts, Folder folder, Manifest manifest) {
+    private static final long MIB = 1 << 20;
+
+    /** More than any datastore takes, and far from an overflow. */
+    private static final long LARGEST = 1L << 60;
+
+    private static final int LARGEST_DESCRIPTOR = 256 << 10;
+    private static final int LARGEST_EMBEDDED = 16 << 10;
+    private static final int CHUNKS_AT_ONCE = 64;
+    private static final String QCOW2_MARK = "QFI\373";
+
+    /** Sectors, kind, file, and the sector in that file where it begins. */
+    private static final Pattern EXTENT = Pattern.compile(
+            "(?m)^\\h*+(?:RW|RDONLY|NOACCESS)\\h++(\\d{1,13})\\h++(\\w++)(?:\\h++\"([^\"\\n]*+)\"(?:\\h++(\\d{1,13}))?)?");
+
+    static Api.ApplianceDisk empty(long sizeBytes) {
+        return view("", sizeBytes, List.of(), new UploadForm("", List.of(), "", ""));
+    }
+
+    private static Api.ApplianceDisk view(String file, long sizeBytes, List<Stretch> pieces, UploadForm form) {
+        long size = sizeBytes > 0 ? sizeBytes : length(pieces);
+        return new Api.ApplianceDisk()
+                .file(ApplianceText.printable(file))
+                .sizeBytes(Math.ceilDiv(Math.clamp(size, 1, LARGEST), MIB) * MIB)
+                .pieces(pieces.stream().map(Stretch::view).toList())
+                .query(form.query());
+    }
+
+    private static long length(List<Stretch> pieces) {
+        return pieces.stream().mapToLong(Stretch::length).sum();
+    }
+
+    /**
+     * A disk in one file, or with a descriptor.
+     *
+     * @param capacity what the guest sees; 0: unknown
+     */
+    Api.ApplianceDisk inFile(String name, long capacity) {
+        Stretch file = folder.require(name);
+        String head = text(file.part(0, Parts.HEAD));
+        if (file.length() <= LARGEST_DESCRIPTOR && !head.startsWith(Vmdk.SPARSE_MARK) && isDescriptor(head)) {
+            return described(name, file);
+        }
+        if (file.length() == 0) {
+            throw ApplianceText.CUT_OFF.refusal(name);
+        }
+        long told = requireWhole(name, file);
+        requireEnd(name, file);
+        UploadForm form = new UploadForm("", List.of(), manifest.of(name), "");
+        return view(name, told > 0 ? told : capacity, List.of(file), form);
+    }
+
+    private static boolean isDescriptor(String head) {
+        return head.contains(Vmdk.DESCRIPTOR_MARK) && head.indexOf(Vmdk.DESCRIPTOR_MARK) < 4;
+    }
+
+    /** A file that was cut into chunks, which are numbered from 000000000. */
+    Api.ApplianceDisk inChunks(String name, long capacity, long length, long chunkLength) {
+        if (folder.find(chunk(name, 0)) == null) {
+            return inFile(name, capacity); // Somebody has joined them.
+        }
+        List<String> names = new ArrayList<>();
+        List<Stretch> chunks = new ArrayList<>();
+        while (chunks.isEmpty() || chunks.getLast().length() == chunkLength) {
+            int next = chunks.size();
+            if (next % CHUNKS_AT_ONCE == 0) {
+                folder.ask(IntStream.range(next, next + CHUNKS_AT_ONCE)
+                        .mapToObj(number -> chunk(name, number))
+                        .toList());
+            }
+            Stretch found = folder.find(chunk(name, next));
+            if (found == null || found.length() == 0) {
+                break;
+            }
+            names.add(chunk(name, next));
+            chunks.add(found);
+        }
+        String next = chunk(name, chunks.size());
+        if (chunks.isEmpty() || length(chunks) < length || !manifest.of(next).isEmpty() || hasData(next)) {
+            boolean lastIsWhole = !chunks.isEmpty() && chunks.getLast().length() == chunkLength;
+            throw lastIsWhole ? ApplianceText.LACKS_FILE.refusal(next) : ApplianceText.CUT_OFF.refusal(name);
+        }
+        if (hasData(chunk(name, chunks.size() + 1))) {
+            throw ApplianceText.LACKS_FILE.refusal(next);
+        }
+        long told = requireWhole(name, chunks.getFirst());
+        return view(name, told > 0 ? told : capacity, chunks, form("", name, manifest.of(name), names, chunks));
+    }
+
+    private boolean hasData(String name) {
+        return folder.find(name) instanceof Stretch file && file.length() > 0;
+    }
+
+    private static String chunk(String name, int number) {
+        return String.format(Locale.ROOT, "%s.%09d", name, number);
+    }
+
+    /** Returns the capacity of a VMDK or a QCOW2, else 0. The host looks deeper, when the file has come. */
+    private long requireWhole(String name, Stretch file) {
+        byte[] head = parts.bytes(file.part(0, Vmdk.SECTOR));
+        if (Packed.isArchive(head)) {
+            throw ApplianceText.ARCHIVE.refusal(name);
+        }
+        if (head.length == Vmdk.SECTOR && text(file.part(0, 4)).equals(QCOW2_MARK)) {
+            return ByteBuffer.wrap(head).getLong(24);
+        }
+        if (head.length < Vmdk.SECTOR || !text(file.part(0, 4)).equals(Vmdk.SPARSE_MARK)) {
+            return 0;
+        }
+        ByteBuffer header = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
+        String descriptor =
+                text(file.part(bytes(header.getLong(28)), Math.min(LARGEST_EMBEDDED, bytes(header.getLong(36)))));
+        if (!descriptor.contains("CID")) {
+            throw (file.length() <= bytes(header.getLong(28)) ? ApplianceText.CUT_OFF : ApplianceText.PIECE)
+                    .refusal(name);
+        }
+        if (Vmdk.hasParent(descriptor)) {
+            throw ApplianceText.SNAPSHOT.refusal(name);
+        }
+        return bytes(header.getLong(12));
+    }
+
+    /** A VMDK that was written as a stream, as every export is, ends with a copy of its header and an empty sector. */
+    private void requireEnd(String name, Stretch file) {
+        String head = text(file.part(0, Vmdk.SECTOR));
+        if (head.startsWith(Vmdk.SPARSE_MARK) && head.startsWith("\377".repeat(Long.BYTES), 56)) {
+            long copy = Math.max(1, Math.ceilDiv(file.length(), Vmdk.SECTOR) - 2) * Vmdk.SECTOR;
+            if (!text(file.part(copy, 4)).equals(Vmdk.SPARSE_MARK)) {
+                throw ApplianceText.CUT_OFF.refusal(name);
+            }
+        }
+    }
+
+    private static long bytes(long sectors) {
+        return Math.clamp(sectors, 0, LARGEST / Vmdk.SECTOR) * Vmdk.SECTOR;
+    }
+
+    private Api.ApplianceDisk described(String name, Stretch file) {
+        byte[] content = parts.bytes(file);
+        manifest.require(name, content);
+        String descriptor = VmwareText.of(content);
+        if (Vmdk.hasParent(descriptor)) {
+            throw ApplianceText.SNAPSHOT.refusal(name);
+        }
+        List<MatchResult> extents = EXTENT.matcher(descriptor).results().toList();
+        Set<String> kinds = extents.stream()
+                .map(extent -> extent.group(3) == null ? "" : extent.group(2).replace("VMFS", "FLAT"))
+                .collect(Collectors.toSet());
+        boolean flat = kinds.equals(Set.of("FLAT"));
+        if (descriptor.contains("encryption.") || !(flat || kinds.equals(Set.of("SPARSE")))) {
+            throw ApplianceText.DISK_KIND.refusal(name);
+        }
+        if (extents.size() > UploadForm.MOST_EXTENTS) {
+            throw ApplianceText.TOO_MANY.refusal(name, UploadForm.MOST_EXTENTS);
+        }
+        String beside = Folder.inside(name).substring(0, Folder.inside(name).lastIndexOf('/') + 1);
+        List<String> names = extents.stream()
+                .map(extent -> beside + Folder.inside(extent.group(3)))
+                .toList();
+        folder.ask(names);
+        List<Stretch> pieces = new ArrayList<>();
+        long capacity = 0;
+        for (MatchResult extent : extents) {
+            String called = names.get(pieces.size());
+            Stretch whole = folder.require(called);
+            long length = bytes(Long.parseLong(extent.group(1)));
+            long from = extent.group(4) == null ? 0 : bytes(Long.parseLong(extent.group(4)));
+            Stretch piece = flat ? whole.part(from, length) : whole;
+            if (piece.length() < (flat ? Math.max(1, length) : Vmdk.SECTOR)) {
+                throw ApplianceText.CUT_OFF.refusal(called);
+            }
+            if (!piece.equals(whole) && !manifest.of(called).isEmpty()) {
+                throw ApplianceText.DISK_KIND.refusal(name);
+            }
+            pieces.add(piece);
+            capacity += length;
+        }
+        return view(
+                name, capacity, pieces, form(flat ? UploadForm.RAW : UploadForm.SPLIT_VMDK, name, "", names, pieces));
+    }
+
+    private UploadForm form(String format, String disk, String ofAll, List<String> names, List<Stretch> pieces) {
+        if (pieces.size() > UploadForm.MOST_PIECES) {
+            throw ApplianceText.TOO_MANY.refusal(disk, UploadForm.MOST_PIECES);
+        }
+        List<String> sums = names.stream().map(manifest::of).toList();
+        int digits = sums.getFirst().length();
+        if (sums.stream().anyMatch(sum -> sum.length() != digits)) {
+            throw ApplianceText.MANIFEST_DAMAGED.refusal(disk);
+        }
+        String ofPieces = digits == 0 ? "" : Checksum.of(HexFormat.of().parseHex(String.join("", sums)), digits);
+        return new UploadForm(format, pieces.stream().map(Stretch::length).toList(), ofAll, ofPieces);
+    }
+
+    private String text(Stretch stretch) {
+        return new String(parts.bytes(stretch), StandardCharsets.ISO_8859_1);
+    }
+}

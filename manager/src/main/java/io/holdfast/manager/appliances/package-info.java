@@ -1,0 +1,8 @@
+/**
+ * The one reader of OVA, OVF, VMX and VMDK descriptors, for command line and console. The files stay with the caller,
+ * who sends just the stretches that the reader asks for.
+ */
+@NullMarked
+package io.holdfast.manager.appliances;
+
+import org.jspecify.annotations.NullMarked;

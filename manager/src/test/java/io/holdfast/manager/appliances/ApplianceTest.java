@@ -1,0 +1,288 @@
+package io.holdfast.manager.appliances;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.api.Api;
+import io.holdfast.manager.view.Fields;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files of other platforms are read as they are written, and believed in nothing. */
+class ApplianceTest {
+    private static final String FILES = "<File id='f' href='a.raw'/><Disk diskId='d' fileRef='f'/>";
+    private static final String DISK = item(17, "HostResource", "ovf:/disk/d");
+    private static final String MAC = "00:50:56:01:02:03";
+
+    @TempDir
+    Path folder;
+
+    private final Set<String> macsInUse = new HashSet<>();
+
+    @BeforeEach
+    void makeDisk() throws IOException {
+        write("a.raw", "the disk");
+    }
+
+    /** @param fields a name, and then its value */
+    private static String item(int type, String... fields) {
+        StringBuilder item = new StringBuilder("<Item><ResourceType>" + type + "</ResourceType>");
+        for (int at = 0; at < fields.length; at += 2) {
+            item.append("<%s>%s</%1$s>".formatted(fields[at], fields[at + 1]));
+        }
+        return item + "</Item>";
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(folder.resolve(name), text);
+    }
+
+    private void describe(String sections, String system) throws IOException {
+        write("a.ovf", "<Envelope>" + sections + "<VirtualSystem id='vm'>" + system + "</VirtualSystem></Envelope>");
+    }
+
+    private void shell(String script) throws Exception {
+        Process shell = new ProcessBuilder("sh", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(said).isZero();
+    }
+
+    /** As a client does it. */
+    private Api.Appliance read(String size, String... chosen) throws IOException {
+        List<Api.FilePart> sent = new ArrayList<>();
+        while (true) {
+            String body = new Api.PreviewApplianceRequest().parts(sent).toString();
+            Parts parts = new Parts(Fields.of(body).objects("parts"));
+            Api.Appliance answer = new Appliance(parts, size, new HashSet<>(macsInUse)).read(List.of(chosen));
+            if (answer.wanted().isEmpty()) {
+                return answer;
+            }
+            for (Api.FileStretch wanted : answer.wanted()) {
+                Path file = folder.resolve(wanted.file());
+                assertThat(file.normalize()).startsWithRaw(folder);
+                Api.FilePart part = new Api.FilePart().file(wanted.file());
+                sent.add(
+                        Files.isRegularFile(file)
+                                ? part.sizeBytes(Files.size(file))
+                                        .offset(wanted.offset())
+                                        .data(Base64.getEncoder().encodeToString(bytes(wanted)))
+                                : part);
+            }
+        }
+    }
+
+    private byte[] bytes(Api.FileStretch stretch) throws IOException {
+        byte[] all = Files.readAllBytes(folder.resolve(stretch.file()));
+        return Arrays.copyOfRange(
+                all, (int) stretch.offset(), (int) Math.min(all.length, stretch.offset() + stretch.length()));
+    }
+
+    private Api.ApplianceVm vm(String... chosen) throws IOException {
+        return read("", chosen).vms().getFirst();
+    }
+
+    private String content(Api.ApplianceDisk disk) throws IOException {
+        StringBuilder content = new StringBuilder();
+        for (Api.FileStretch piece : disk.pieces()) {
+            content.append(new String(bytes(piece), StandardCharsets.ISO_8859_1));
+        }
+        return content.toString();
+    }
+
+    private static String notes(Api.ApplianceVm vm) {
+        return String.join(
+                " ", vm.notes().stream().map(note -> note.text().en()).toList());
+    }
+
+    private void refused(String file, String why) {
+        assertThatThrownBy(() -> vm(file)).hasMessageContaining(why);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ustar", "gnu", "posix"})
+    void archiveGivesTheSameAsItsFolder(String format) throws Exception {
+        write("disk 1.raw", "the disk");
+        describe(FILES.replace("a.raw", "disk%201.raw"), "<Name>账务 1</Name>" + item(3, "VirtualQuantity", "4") + DISK);
+        shell("mkdir export; cp a.ovf *1.raw export; tar --format=" + format + " -cf A.OVA ./export");
+
+        for (Api.ApplianceVm vm : List.of(vm("A.OVA"), vm("a.raw", "a.ovf"))) {
+            assertThat(vm.name()).isEqualTo("账务 1");
+            assertThat(vm.cpuCores()).isEqualTo(4);
+            assertThat(content(vm.disks().getFirst())).isEqualTo("the disk");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1024, byte * 2^20", "1073741824, byte", "1, GigaBytes", "1024, MB", "1024, ''"})
+    void memoryIsReadInItsUnit(String quantity, String unit) throws IOException {
+        describe(FILES, item(4, "VirtualQuantity", quantity, "AllocationUnits", unit) + DISK);
+        assertThat(vm("a.ovf").memoryBytes()).isEqualTo(1L << 30);
+    }
+
+    @Test
+    void oneSizeCountsAndTheApplianceProposesIt() throws IOException {
+        String large = "<Item configuration='large'>";
+        describe(
+                FILES + """
+                        <DeploymentOptionSection><Configuration id='large'/><Configuration id='small' default='true'/>
+                        </DeploymentOptionSection>""",
+                item(3, "InstanceID", "1", "VirtualQuantity", "1")
+                        + item(3, "InstanceID", "1", "VirtualQuantity", "8").replace("<Item>", large)
+                        + item(10, "Connection", "second").replace("<Item>", large));
+
+        assertThat(vm("a.ovf").cpuCores()).isEqualTo(1);
+        assertThat(vm("a.ovf").cards()).isEmpty();
+        assertThat(read("large", "a.ovf").vms().getFirst().cpuCores()).isEqualTo(8);
+        assertThat(read("large", "a.ovf").vms().getFirst().cards()).hasSize(1);
+        assertThatThrownBy(() -> read("huge", "a.ovf")).hasMessageContaining("large, small");
+    }
+
+    @Test
+    void disksComeByTheirSlotsAndMayBeEmpty() throws IOException {
+        describe(
+                FILES + "<Disk diskId='e' capacity='4' capacityAllocationUnits='byte * 2^20'/>",
+                item(17, "HostResource", "ovf:/disk/e", "AddressOnParent", "1")
+                        + item(17, "HostResource", "ovf:/disk/d", "AddressOnParent", "0"));
+
+        List<Api.ApplianceDisk> disks = vm("a.ovf").disks();
+        assertThat(disks).extracting(Api.ApplianceDisk::file).containsExactly("a.raw", "");
+        assertThat(disks.getLast().sizeBytes()).isEqualTo(4 << 20);
+    }
+
+    @Test
+    void addressIsKeptUnlessItIsInUse() throws IOException {
+        describe(
+                FILES,
+                item(10, "Connection", "NAT").replace("Item", "EthernetPortItem")
+                        + "<Adapter enabled='true' MACAddress='005056010203'/>");
+        assertThat(vm("a.ovf").cards().getFirst().mac()).isEqualTo(MAC);
+
+        macsInUse.add(MAC);
+        assertThat(vm("a.ovf").cards().getFirst().hasMac()).isFalse();
+        assertThat(notes(vm("a.ovf"))).contains("005056010203 is in use");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "<Config key='firmware' value='efi'/> | uefi",
+                "<Config key='firmware' value='efi'/><Config key='bootOptions.efiSecureBootEnabled' value='true'/> | secure-boot",
+                "<Firmware type='EFI64'/> | uefi",
+                "<BiosType>2</BiosType> | uefi",
+                "<BiosType>1</BiosType> | bios"
+            })
+    void firmwareIsKnownInEachPlatformsWords(String written, String firmware) throws IOException {
+        describe(FILES, DISK + written);
+        assertThat(vm("a.ovf").hardware().firmware()).isEqualTo(firmware);
+    }
+
+    @Test
+    void nothingStaysBehindWithoutAWord() throws IOException {
+        describe(
+                FILES + "<File id='i' href='setup.iso'/>",
+                item(15, "HostResource", "ovf:/file/i")
+                        + item(35, "ElementName", "Sound card")
+                        + item(1, "ResourceSubType", "vmware.vtpm")
+                        + "<Property key='password'/>");
+        assertThat(notes(vm("a.ovf")))
+                .contains("setup.iso", "Sound card", "TPM", "vApp properties (1)", "a.raw belongs to no");
+    }
+
+    @Test
+    void chunksAreJoinedAndAMissingOneIsNamed() throws Exception {
+        describe(FILES.replace("href", "chunkSize='3' size='8' href"), DISK);
+        shell("split -b 3 -d -a 9 a.raw a.raw.; rm a.raw");
+        assertThat(content(vm("a.ovf").disks().getFirst())).isEqualTo("the disk");
+
+        shell("rm a.raw.000000001");
+        refused("a.ovf", "a.raw.000000001 is missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "GBK"})
+    void vmxIsReadHoweverItWasSaved(String encoding) throws Exception {
+        shell("qemu-img create -f vmdk -o subformat=monolithicFlat os.vmdk 1M");
+        String vmx = """
+                .encoding = "%s"
+                displayName = "账务"
+                memSize = "2048"
+                numvcpus = "2"
+                firmware = "efi"
+                sata0:1.fileName = "a.raw"
+                scsi0:0.fileName = "/vmfs/volumes/one/vm/os.vmdk"
+                ide1:0.fileName = "tools.iso"
+                ide1:0.deviceType = "cdrom-image"
+                ethernet0.present = "TRUE"
+                ethernet0.networkName = "VM Network"
+                ethernet0.generatedAddress = "%s"
+                """.formatted(encoding, MAC);
+        Files.writeString(folder.resolve("a.vmx"), vmx.replace("\n", "\r\n"), Charset.forName(encoding));
+
+        Api.ApplianceVm vm = vm("os-flat.vmdk", "os.vmdk", "a.vmx");
+
+        assertThat(List.of(vm.name(), vm.cpuCores(), vm.memoryBytes())).containsExactly("账务", 2L, 2L << 30);
+        assertThat(vm.disks())
+                .extracting(disk -> disk.pieces().getFirst().file())
+                .containsExactly("os-flat.vmdk", "a.raw");
+        assertThat(vm.disks().getFirst().query()).startsWith("format=raw");
+        assertThat(vm.cards().getFirst().mac()).isEqualTo(MAC);
+        assertThat(notes(vm)).contains("tools.iso");
+    }
+
+    @Test
+    void splitDiskNeedsItsDescriptorAndAllPieces() throws Exception {
+        shell("qemu-img create -f vmdk -o subformat=twoGbMaxExtentSparse split.vmdk 3G");
+        Api.ApplianceDisk disk =
+                vm("split-s001.vmdk", "split-s002.vmdk", "split.vmdk").disks().getFirst();
+        assertThat(disk.sizeBytes()).isEqualTo(3L << 30);
+        assertThat(disk.pieces()).hasSize(2);
+        assertThat(disk.query()).startsWith("format=split-vmdk");
+
+        refused("split-s001.vmdk", "one piece of a split disk");
+        shell("rm split-s002.vmdk");
+        refused("split.vmdk", "split-s002.vmdk is missing");
+    }
+
+    @Test
+    void thinDiskCountsWithItsWholeSize() throws Exception {
+        shell("qemu-img create -f qcow2 thin.qcow2 3T");
+        assertThat(vm("thin.qcow2").disks().getFirst().sizeBytes()).isEqualTo(3L << 40);
+    }
+
+    @Test
+    void snapshotIsRefusedBeforeItIsSent() throws Exception {
+        shell("qemu-img create -f vmdk base.vmdk 1M; qemu-img create -f vmdk -b base.vmdk -F vmdk delta.vmdk");
+        refused("delta.vmdk", "needs its parent");
+    }
+
+    @Test
+    void descriptionReachesNothingOutsideItsFolder() throws IOException {
+        write("a.ovf", "<!DOCTYPE a [<!ENTITY s SYSTEM 'a.raw'>]><Envelope>&s;</Envelope>");
+        refused("a.ovf", "DOCTYPE");
+        for (String outside :
+                List.of("../secret", folder.resolveSibling("secret").toString(), "%2e%2e/secret")) {
+            describe(FILES.replace("a.raw", outside), DISK);
+            refused("a.ovf", "is missing");
+        }
+    }
+}
