@@ -16,6 +16,9 @@ export interface Target extends Drivers {
 
 interface Props<More> {
   source: { name: string; networks?: string[] };
+  /** The name may be a display name. */
+  takesAnyName?: boolean;
+  offersDrivers?: boolean;
   isBusy: boolean;
   onImport: (target: Target & More) => void;
   /** The fields of `More`. */
@@ -23,7 +26,8 @@ interface Props<More> {
 }
 
 /** Asks for the name, the datastore and the networks of an imported VM. */
-export function TargetForm<More = unknown>({ source, isBusy, onImport, children }: Props<More>) {
+export function TargetForm<More = unknown>(props: Props<More>) {
+  const { source, takesAnyName, offersDrivers = true, isBusy, onImport, children } = props;
   const words = useWords();
   const stores = useDirectories().data;
   const known = useNetworks();
@@ -36,7 +40,7 @@ export function TargetForm<More = unknown>({ source, isBusy, onImport, children 
       disabled={isBusy}
       style={{ maxWidth: 480 }}
       initialValues={{
-        name: proposeName(source.name),
+        name: takesAnyName ? source.name : proposeName(source.name),
         datastore: stores[0]?.id,
         networks: cards.map((card) => known.find((name) => name === card.name)),
       }}
@@ -48,7 +52,11 @@ export function TargetForm<More = unknown>({ source, isBusy, onImport, children 
         })
       }
     >
-      <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
+      <Form.Item
+        name="name"
+        label={words.t("table.name")}
+        rules={takesAnyName ? [{ required: true, whitespace: true, message: words.t("name.missing") }] : nameRules}
+      >
         <Input />
       </Form.Item>
       <Form.Item
@@ -69,7 +77,7 @@ export function TargetForm<More = unknown>({ source, isBusy, onImport, children 
         </Form.Item>
       ))}
       {children}
-      <DriverFields />
+      {offersDrivers ? <DriverFields /> : null}
       <Button type="primary" htmlType="submit" loading={isBusy}>
         {words.t("imports.title")}
       </Button>

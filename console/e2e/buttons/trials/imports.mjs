@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { bootable } from "../manager.mjs";
 import { vCenter } from "../servers.mjs";
 
@@ -19,6 +20,28 @@ function damagedOva(folder) {
   return join(folder, "vm.ova");
 }
 
+/** Two VMs in two sizes. The first has a disk in a file, an empty one, a card, and a sound card. */
+function exportedFiles() {
+  const item = (type, fields, size = "") =>
+    `<Item configuration="${size}"><ResourceType>${type}</ResourceType>${fields}</Item>`;
+  const descriptor = `<Envelope><File id="f" href="front.raw.gz"/><Disk diskId="d" fileRef="f"/>
+    <Disk diskId="e" capacity="4194304"/>
+    <DeploymentOptionSection><Configuration id="small"/><Configuration id="large"/></DeploymentOptionSection>
+    <VirtualSystem id="front">
+      ${item(3, "<VirtualQuantity>1</VirtualQuantity>", "small")}
+      ${item(3, "<VirtualQuantity>2</VirtualQuantity>", "large")}
+      ${item(4, "<VirtualQuantity>64</VirtualQuantity>")}
+      ${item(17, "<HostResource>/disk/d</HostResource>")}
+      ${item(17, "<HostResource>/disk/e</HostResource>")}
+      ${item(10, "<Connection>business</Connection><Address>00:50:56:01:02:03</Address>")}
+      ${item(35, "<ElementName>Loudspeaker</ElementName>")}
+    </VirtualSystem><VirtualSystem id="back"/></Envelope>`;
+  return [
+    { name: "front.raw.gz", mimeType: "", buffer: gzipSync(disk) },
+    { name: "shop.ovf", mimeType: "", buffer: Buffer.from(descriptor) },
+  ];
+}
+
 function cutOffDisk(folder) {
   const half = join(folder, "half.qcow2");
   writeFileSync(join(folder, "whole.raw"), Buffer.alloc(1 << 20, 7));
@@ -30,28 +53,49 @@ function cutOffDisk(folder) {
 export async function importFiles({ person, manager }) {
   await person.open("/vms/import");
   const take = (file) => person.page.setInputFiles('input[type="file"]', file);
+  const shows = (key, value) =>
+    person
+      .field(key, person.page)
+      .and(person.page.locator(`[value="${value}"]`))
+      .waitFor();
+  const offer = (file, name) => take(file).then(() => shows("table.name", name));
   const begin = person.button("imports.title");
-  await take({ name: "old mail.raw", mimeType: "", buffer: disk });
+  await person.press("appliance POST /imports/files/preview", () =>
+    take({ name: "old mail.raw", mimeType: "", buffer: disk }),
+  );
   await person.fill({ "table.cpu": 3, "newVm.memory": 0.5 }, person.page);
-  await person.press(["FileImport POST /volumes", "FileImport POST /vms"], begin);
-  await person.sees(`${person.text("imports.done")} old-mail`);
+  await person.press(["takeVm POST /vms/preview", "takeVm POST /volumes", "takeVm POST /vms"], begin);
+  await person.sees(`${person.text("imports.done")} old mail`);
   const { disks, cpuCores, memoryBytes, nics } = await manager.get("/vms/old-mail");
   assert.deepEqual([disks.length, cpuCores, memoryBytes, nics[0].network], [1, 3, 512 << 20, "business"]);
 
+  await take(exportedFiles());
+  await person.choose(person.field("imports.size", person.page), "large");
+  await shows("table.cpu", 2);
+  await person.sees("Loudspeaker");
+  await person.picture("import-preview");
+  await person.press("takeVm POST /vms", begin);
+  const front = await manager.get("/vms/front");
+  assert.deepEqual(
+    [front.cpuCores, front.disks.map(({ sizeBytes }) => sizeBytes), front.nics[0].mac],
+    [2, [1 << 20, 4 << 20], "00:50:56:01:02:03"],
+  );
+  await shows("table.name", "back");
+
   // The hosts' virt-v2v is a stand-in that never ends.
-  await take({ name: "slow.raw", mimeType: "", buffer: disk });
+  await offer({ name: "slow.raw", mimeType: "", buffer: disk }, "slow");
   await person.tick("imports.drivers");
-  await person.press(["FileImport POST /imports/drivers/preview", "FileImport POST /imports/uploaded"], begin);
+  await person.press(["takeVm POST /imports/drivers/preview", "takeVm POST /imports/uploaded"], begin);
   const cancel = person.button("imports.cancel", person.row("slow"));
   await person.press("VsphereVms POST /imports/{import}/actions/cancel", cancel);
   await manager.until("/imports/slow", ({ state }) => state === "cancelled");
 
-  await take(damagedOva(manager.directory("ova")));
+  await offer(damagedOva(manager.directory("ova")), "damaged");
   await person.press("volumes DELETE /volumes/{volume}", begin);
   await person.sees("0".repeat(64));
   await manager.gone("/volumes/damaged-disk0");
 
-  await take(cutOffDisk(manager.directory("cut")));
+  await offer(cutOffDisk(manager.directory("cut")), "half");
   await person.press("volumes DELETE /volumes/{volume}", begin);
   await person.sees(/is cut off|文件不完整/);
   await manager.gone("/volumes/half-disk0");

@@ -1,0 +1,89 @@
+import { Alert, Checkbox, Form, InputNumber, Select } from "antd";
+import { useNetworks } from "../api/hosts";
+import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
+import { firmwares } from "../vms/firmwares";
+import { bytesOf, gib, sizeRules } from "../vms/sizes";
+import type { ApplianceVm } from "./appliance";
+import { TargetForm } from "./TargetForm";
+import type { Wanted } from "./takeVm";
+
+type Machine = Pick<Wanted, "firmware" | "cpuCores" | "keepMacs"> & { memoryGib: number; network?: string };
+
+interface Props {
+  source: ApplianceVm;
+  isBusy: boolean;
+  onImport: (wanted: Wanted) => void;
+}
+
+/** Shows what a VM of a file becomes and what stays behind, and lets the person change it. */
+export function ApplianceForm({ source, isBusy, onImport }: Props) {
+  const words = useWords();
+  const formats = useFormats();
+  const networks = useNetworks();
+  const macs = source.cards.flatMap((card) => card.mac ?? []);
+  const disks = source.disks.map(
+    (disk, index) => `${index + 1}. ${disk.file || words.t("imports.emptyDisk")}, ${formats.bytes(disk.sizeBytes)}`,
+  );
+  const notes = new Set(source.notes.map((note) => formats.text(note.text)));
+  return (
+    <TargetForm<Machine>
+      source={{ name: source.name, networks: source.cards.map((card) => card.network) }}
+      takesAnyName
+      offersDrivers={source.disks.every((disk) => disk.file)}
+      isBusy={isBusy}
+      onImport={({ memoryGib, network, ...target }) =>
+        onImport({ ...target, memoryBytes: bytesOf(memoryGib), ...(network ? { networks: [network] } : {}) })
+      }
+    >
+      {source.cards.length === 0 ? (
+        <Form.Item
+          name="network"
+          label={words.t("newVm.network")}
+          initialValue={source.described ? undefined : networks[0]}
+        >
+          <Select allowClear options={networks.map((value) => ({ value }))} />
+        </Form.Item>
+      ) : null}
+      {macs.length > 0 ? (
+        <Form.Item
+          name="keepMacs"
+          valuePropName="checked"
+          initialValue
+          extra={words.t("imports.keepMacsHint", { macs: macs.join(", ") })}
+        >
+          <Checkbox>{words.t("imports.keepMacs")}</Checkbox>
+        </Form.Item>
+      ) : null}
+      <div className="form-row">
+        <Form.Item
+          name="cpuCores"
+          label={words.t("table.cpu")}
+          initialValue={source.cpuCores}
+          rules={[{ required: true, type: "integer", min: 1 }]}
+        >
+          <InputNumber />
+        </Form.Item>
+        <Form.Item
+          name="memoryGib"
+          label={words.t("newVm.memory")}
+          initialValue={source.memoryBytes / gib}
+          rules={sizeRules}
+        >
+          <InputNumber />
+        </Form.Item>
+      </div>
+      <Form.Item name="firmware" label={words.t("newVm.firmware")} initialValue={source.hardware.firmware}>
+        <Select options={firmwares} />
+      </Form.Item>
+      {disks.length > 0 ? <Form.Item label={words.t("imports.disks")}>{lines(disks)}</Form.Item> : null}
+      {notes.size > 0 ? (
+        <Form.Item>
+          <Alert type="warning" showIcon message={words.t("imports.notes")} description={lines([...notes])} />
+        </Form.Item>
+      ) : null}
+    </TargetForm>
+  );
+}
+
+const lines = (texts: string[]) => texts.map((text) => <div key={text}>{text}</div>);

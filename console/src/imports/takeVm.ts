@@ -1,0 +1,70 @@
+import { client, type Schemas, unwrap } from "../api/client";
+import { nameProblem } from "../common/names";
+import { contentPath, discard, send } from "../storage/volumes";
+import { type ApplianceVm, contentOf } from "./appliance";
+import type { Target } from "./TargetForm";
+
+/** What a person has made of a VM of a file. */
+export interface Wanted extends Target {
+  cpuCores: number;
+  memoryBytes: number;
+  firmware: NonNullable<Schemas["NewHardware"]["firmware"]>;
+  keepMacs?: boolean;
+}
+
+function newVm(source: ApplianceVm, wanted: Wanted) {
+  const { cluster, datastore, cpuCores, memoryBytes, firmware } = wanted;
+  const name = wanted.name.trim();
+  const { tpm, ...hardware } = source.hardware;
+  return {
+    ...(nameProblem(name) ? { displayName: name } : { name }),
+    cluster,
+    cpuCores,
+    memoryBytes,
+    disks: source.disks.map(({ sizeBytes }): Schemas["NewDisk"] => ({ datastore, sizeBytes })),
+    nics: wanted.networks.map((network, slot) => {
+      const mac = source.cards[slot]?.mac;
+      return wanted.keepMacs && mac ? { network, mac } : { network };
+    }),
+    hardware: { ...hardware, firmware, ...(tpm && firmware !== "bios" ? { tpm } : {}) },
+  };
+}
+
+/** Sends the disks, and makes the VM of them. With drivers, the manager makes it later. A failure leaves nothing. */
+export async function takeVm(
+  files: File[],
+  source: ApplianceVm,
+  wanted: Wanted,
+  { onProgress, signal }: { onProgress: (share: number) => void; signal: AbortSignal },
+): Promise<void> {
+  const { cluster, datastore, installDrivers, virtioWin } = wanted;
+  const vm = newVm(source, wanted);
+  // Both refuse before the upload, which can take hours.
+  if (installDrivers)
+    unwrap("drivers", await client.POST("/imports/drivers/preview", { body: { cluster, datastore, virtioWin } }));
+  const { name, volumes } = unwrap("vm", await client.POST("/vms/preview", { body: vm }));
+
+  const total = source.disks.flatMap((disk) => disk.pieces).reduce((sum, piece) => sum + piece.length, 0);
+  const disks = [...vm.disks];
+  const made: string[] = [];
+  let sent = 0;
+  try {
+    for (const [index, disk] of source.disks.entries()) {
+      if (!disk.file) continue;
+      const content = contentOf(files, disk);
+      const volume = { cluster, datastore, name: volumes[index], sizeBytes: content.size, upload: true };
+      const { id } = unwrap("volume", await client.POST("/volumes", { body: volume }));
+      made.push(id);
+      const tell = (share: number) => onProgress((sent + share * content.size) / total);
+      await send(`${contentPath(id)}?${disk.query}`, content, tell, signal);
+      sent += content.size;
+      disks[index] = { datastore, volume: id };
+    }
+    const body = { ...vm, name, disks };
+    if (installDrivers) unwrap("import", await client.POST("/imports/uploaded", { body: { ...body, virtioWin } }));
+    else unwrap("vm", await client.POST("/vms", { body }));
+  } catch (problem) {
+    for (const volume of made) await discard(volume);
+    throw problem;
+  }
+}
