@@ -31,6 +31,16 @@ class SparedGuestsTest {
     }
 
     @Test
+    void hostIsNotAloneWithoutStorageWhileTheSwitchBringsItsPortsUp() {
+        harmless(
+                1002414,
+                "798730/storage-unplugged@84186+17695:1.0,"
+                        + "vm-killed@101199+0:0.1,"
+                        + "management-cut@488788+47399:2.0,"
+                        + "storage-switch-down@489415+3890:0.0");
+    }
+
+    @Test
     void fewLateReportsOfAHostWithoutUplinkStopNoGuest() {
         harmless(
                 1013368,

@@ -53,7 +53,9 @@ public final class StorageLoss {
                 judge(turn, host, lease);
             } else if (last == null
                     || at >= last.leases().size()
-                    || !fresh(turn, last.leases().get(at))) {
+                    || !fresh(turn, last.leases().get(at))
+                    // The first port of a restarted switch may be back before its host's lease counts as paused.
+                    || (last.leases().get(at).noCarrier() && !lease.noCarrier())) {
                 turn.leases = turn.leases.withReturn(lease.datastore(), turn.nanos());
             }
         }
