@@ -93,6 +93,33 @@ class LatenessTest {
     }
 
     @Test
+    void aHostOfAVanishedCrowdIsStillFoundDead() {
+        unread(1, 36, true);
+        world.run(40_000);
+        assertThat(requireNonNull(world.state.health().get(world.at(1).id)).hasVerdict(Verdict.MANAGER_SIDE))
+                .isTrue();
+
+        world.at(1).powerOff();
+
+        world.until(
+                12_000,
+                () -> requireNonNull(world.state.health().get(world.at(1).id)).hasVerdict(Verdict.DEAD));
+    }
+
+    @Test
+    void aHostThatIsHeardAgainStaysAPartOfItsCrowd() {
+        unread(1, 36, true);
+        world.run(6000);
+        unread(1, 1, false);
+        world.run(600);
+        assertThat(suspects()).isEqualTo(35);
+
+        unread(1, 1, true);
+
+        assertThat(world.until(6000, () -> suspects() == 36)).isBetween(4900L, 5200L);
+    }
+
+    @Test
     void agentsThatKeepArrivingAfterAStartAreWaitedFor() {
         unread(1, HOSTS, true);
         world.restartManager();

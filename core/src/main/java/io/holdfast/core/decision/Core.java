@@ -190,9 +190,7 @@ public final class Core {
         if (!turn.leading) {
             return;
         }
-        for (HostId host : turn.suspects) {
-            SuspectProbing.pursue(turn, host);
-        }
+        SuspectProbing.tick(turn);
         IsolationProofs.seekOnReportingHosts(turn);
         Recoveries.resendStarts(turn);
         Recoveries.tellReasons(turn);

@@ -1,5 +1,6 @@
 package io.holdfast.core.decision.detection;
 
+import io.holdfast.core.health.Verdict;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Suspicion;
@@ -15,9 +16,10 @@ import io.holdfast.core.inventory.HostId;
  *
  * @param late hosts that are not suspect, and whose report is overdue
  * @param unheard hosts that are not suspect, and have connected to an earlier manager but not to this process
+ * @param doubted hosts that are suspect, but not found dead: for 25 s, or on the manager's side
  * @param many more than so many are a crowd. A rack is smaller, so its loss is noticed at once
  */
-public record Lateness(int late, int unheard, int many) {
+public record Lateness(int late, int unheard, int doubted, int many) {
     private static final int MANY = Cluster.CROWD;
     private static final int SHARE = 5;
     private static final long SILENCE_LIMIT_NANOS = 5_000_000_000L;
@@ -49,13 +51,15 @@ public record Lateness(int late, int unheard, int many) {
     static Lateness of(StepDraft turn) {
         int late = 0;
         int unheard = 0;
+        int doubted = 0;
         if (turn.hosts().size() > MANY) {
             for (HostHealth host : turn.health.values()) {
                 late += overdue(turn, host) ? 1 : 0;
                 unheard += awaited(turn, host) ? 1 : 0;
+                doubted += doubted(turn, host) ? 1 : 0;
             }
         }
-        return new Lateness(late, unheard, Math.max(MANY, turn.hosts().size() / SHARE));
+        return new Lateness(late, unheard, doubted, Math.max(MANY, turn.hosts().size() / SHARE));
     }
 
     /** Whether so many hosts are late that the manager itself is the likely cause. */
@@ -77,9 +81,19 @@ public record Lateness(int late, int unheard, int many) {
                 && turn.facts().containsKey(host.host());
     }
 
-    /** Gives the late hosts of a crowd a moment more. Once for each tick. */
+    private static boolean doubted(StepDraft turn, HostHealth host) {
+        return host.suspicion() instanceof Suspicion suspicion
+                && suspicion.verdict() != Verdict.DEAD
+                && (suspicion.verdict() == Verdict.MANAGER_SIDE
+                        || turn.nanos() - suspicion.sinceNanos() < DIALLING_LIMIT_NANOS);
+    }
+
+    /**
+     * Gives the late hosts of a crowd a moment more. Once for each tick. The crowd's suspects count too: else each host
+     * that is heard again would be suspect at its next late report, and the questions would never end.
+     */
     void forgive(StepDraft turn) {
-        if (!crowd()) {
+        if (late + unheard + doubted <= many) {
             return;
         }
         long limitNanos = unheard > many ? DIALLING_LIMIT_NANOS : SILENCE_LIMIT_NANOS;

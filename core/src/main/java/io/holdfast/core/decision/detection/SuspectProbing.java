@@ -17,7 +17,9 @@ import io.holdfast.core.health.PeerSurvey;
 import io.holdfast.core.health.PowerLadder;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Bmc;
+import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
@@ -48,6 +50,22 @@ public final class SuspectProbing {
     private static final long EARLY_NANOS = 30_000_000_000L;
 
     private SuspectProbing() {}
+
+    /**
+     * Pursues the suspect hosts. Those of a crowd that has vanished at once take their turn only when their peers are
+     * asked. The manager is probably short of processor time, and looking at all their runs would keep it so.
+     */
+    public static void tick(StepDraft turn) {
+        boolean crowd = turn.suspects.size() > Cluster.CROWD;
+        for (HostId host : turn.suspects) {
+            boolean rests = crowd
+                    && turn.health(host).hasVerdict(Verdict.MANAGER_SIDE)
+                    && !peersDue(turn, suspicion(turn, host));
+            if (!rests) {
+                pursue(turn, host);
+            }
+        }
+    }
 
     /** Asks what is to be asked now, judges, seeks proofs, and forces where that is allowed. */
     public static void pursue(StepDraft turn, HostId host) {
@@ -94,16 +112,21 @@ public final class SuspectProbing {
         }
     }
 
-    private static void askPeers(StepDraft turn, HostId host) {
-        Suspicion suspicion = suspicion(turn, host);
-        PeerSurvey peers = suspicion.peers();
+    private static boolean peersDue(StepDraft turn, Suspicion suspicion) {
         boolean early = turn.nanos() - suspicion.sinceNanos() < EARLY_NANOS;
         // An answer of a while ago speaks for the host until it is asked again.
         early |= suspicion.power().offReads() > 0;
         long again = early ? PROBE_AGAIN_NANOS : PROBE_AGAIN_LATER_NANOS;
+        long asked = suspicion.peers().askedNanos();
+        return asked == 0 || turn.nanos() - asked >= again;
+    }
+
+    private static void askPeers(StepDraft turn, HostId host) {
+        Suspicion suspicion = suspicion(turn, host);
+        PeerSurvey peers = suspicion.peers();
         boolean last = SuddenSilence.lastProbeDue(turn, host, peers);
         int timeoutMillis = last ? SuddenSilence.LAST_PROBE_MILLIS : PROBE_TIMEOUT_MILLIS;
-        if (!last && peers.askedNanos() != 0 && turn.nanos() - peers.askedNanos() < again) {
+        if (!last && !peersDue(turn, suspicion)) {
             return;
         }
         PSortedMap<HostId, OperationId> round = TreePMap.empty();
