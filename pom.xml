@@ -14,6 +14,7 @@
 
   <modules>
     <module>core</module>
+    <module>replay</module>
     <module>protocol</module>
     <module>api</module>
     <module>agent</module>
@@ -54,6 +55,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-replay</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-agent</artifactId><version>${project.version}</version></dependency>

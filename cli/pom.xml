@@ -10,6 +10,8 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId></dependency>
+    <!-- Only for "holdfast verify", which repeats the decisions of a failover without a manager. -->
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-replay</artifactId></dependency>
     <!-- Only for its reader of the text files that people save. -->
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-protocol</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -27,6 +27,7 @@
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-replay</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-protocol</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-util</artifactId></dependency>

@@ -3,7 +3,7 @@
 #   VERSION, SCHEMA, SHA256SUMS (of every other file), install.sh, bin/ (start scripts), lib/MODULE/ (jars and start-up cache),
 #   man/ and completion/ (manual pages, completion for bash),
 #   java/ (the Java runtime of JAVA_HOME, as much of it as is needed), console/, systemd/ (units), monitoring/ (for Prometheus and Grafana), doc/, debian-packages.txt,
-#   components.cdx.json (the list of parts, as CycloneDX, with licences)
+#   guest/ (programs for guests), components.cdx.json (the list of parts, as CycloneDX, with licences)
 # The version is that of the build (version.sh) unless another one is given (tests of upgrades do).
 # Runtime and caches are made once for each build, in target/distribution; a minute of a processor.
 set -euo pipefail
@@ -101,6 +101,8 @@ done
 install -m 755 "$home/packaging/templates/supervisor-alive" "$tree/bin/"
 install -m 755 "$home/packaging/distribution/install.sh" "$tree/"
 cp -r "$home/packaging/monitoring" "$tree/"
+install -D -m 755 "$home/packaging/guest/fence_holdfast.py" "$tree/guest/fence_holdfast"
+install -m 755 "$home/packaging/guest/promote-standby.sh" "$tree/guest/"
 cp "$home/packaging/distribution"/*.{service,path,timer} "$home/packaging/templates/holdfast-supervisor.service" "$tree/systemd/"
 cp "$home/packaging/debian-packages.txt" "$home/LICENSE" "$home/NOTICE" "$tree/"
 printf '%s\n' "$version" >"$tree/VERSION"

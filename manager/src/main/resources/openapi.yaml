@@ -2055,6 +2055,124 @@ paths:
       responses:
         '200': {description: Reset, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/fence:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: getVmFence
+      x-role: viewer
+      x-scope: group
+      summary: Whether a guest has ended for good, so that it can neither write nor answer on its network
+      description: '`ended` is stored before it is told, and never taken back. A live move ends no guest. See `docs/guides/guest-proofs.md`.'
+      parameters:
+        - {name: run, in: query, required: false, schema: {type: integer, format: int64, minimum: 0}, description: 'Any run of the guest that is meant. Left out: the present guest, or the last one'}
+        - {name: waitMillis, in: query, required: false, schema: {type: integer, minimum: 0, maximum: 25000}, description: 'Answers as soon as it has ended, or after this time'}
+      responses:
+        '200': {description: How it stands, content: {application/json: {schema: {$ref: '#/components/schemas/Fence'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/fence:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: fenceVm
+      x-role: fencer
+      x-scope: group
+      summary: Cut a guest's power, or have the VM held down after the guest's end, or both
+      description: The order is stored, and stands until it is carried out or released. With `waitMillis`, a repeated request tells how the same guest stands by then.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                run: {type: integer, format: int64, minimum: 0, description: 'Any run of the guest that is meant. Left out: the present guest'}
+                kill: {type: boolean, default: true, description: 'False: the order waits until the guest ends in any other way'}
+                hold: {type: boolean, default: true, description: 'False: the VM starts again by itself'}
+                waitMillis: {type: integer, minimum: 0, maximum: 25000, default: 0}
+            examples:
+              holdAfterItsEnd: {value: {kill: false}}
+      responses:
+        '200': {description: The guest has ended, content: {application/json: {schema: {$ref: '#/components/schemas/Fence'}}}}
+        '202': {description: 'The order is stored, and the guest has not ended yet', content: {application/json: {schema: {$ref: '#/components/schemas/Fence'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/release:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: releaseVm
+      x-role: fencer
+      x-scope: group
+      summary: End the order about a guest; a VM that the hold has kept down starts
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '200': {description: Released, content: {application/json: {schema: {$ref: '#/components/schemas/Fence'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/services:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listServices
+      x-role: viewer
+      x-scope: cluster
+      summary: Services with their state and their predicted recovery times
+      responses:
+        '200': {description: Services, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Service'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/services/{service}:
+    parameters:
+      - {$ref: '#/components/parameters/Cluster'}
+      - {name: service, in: path, required: true, schema: {type: string}, description: Its name in the cluster}
+    get:
+      operationId: getService
+      x-role: viewer
+      x-scope: cluster
+      summary: One service
+      responses:
+        '200': {description: Service, content: {application/json: {schema: {$ref: '#/components/schemas/Service'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: putService
+      x-role: administrator
+      summary: Add a service, or replace the one of this name
+      description: The role is global, because a probe runs commands in guests, and has hosts connect to addresses.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ServiceChange'}
+            examples:
+              database: {value: {vms: [{vm: db1}, {vm: db2}], needs: any, probe: {kind: command, command: [/usr/local/bin/is-primary]}, recoveryMillis: 60000}}
+      responses:
+        '200': {description: Stored, content: {application/json: {schema: {$ref: '#/components/schemas/Service'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteService
+      x-role: administrator
+      summary: Remove a service; its VMs stay
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '204': {description: Removed}
+        default: {$ref: '#/components/responses/Problem'}
+  /failover-records:
+    get:
+      operationId: listFailoverRecords
+      x-role: viewer
+      summary: The signed records of the failovers that this management node has led, newest first
+      parameters:
+        - {name: failover, in: query, required: false, schema: {type: string}, description: Only those with a part of this failover}
+        - {name: limit, in: query, required: false, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        '200': {description: Records, content: {application/json: {schema: {$ref: '#/components/schemas/FailoverRecords'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /failover-records/{record}/content:
+    parameters: [{name: record, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: downloadFailoverRecord
+      x-role: viewer
+      summary: The file that `holdfast verify` checks
+      description: It holds the cluster's inventory, without secrets. The audit records each download.
+      responses:
+        '200': {description: The record, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/policy:
     parameters: [{$ref: '#/components/parameters/Vm'}]
     get:
@@ -3616,7 +3734,7 @@ components:
       oneOf:
         - {$ref: '#/components/schemas/Role'}
         - {type: string, pattern: '^(viewer|operator|administrator)@[^/]+(/[^/=]+|:/.+)?$'}
-    Role: {type: string, enum: [viewer, operator, administrator, security-officer, auditor], description: 'viewer: looks; operator: virtual machines and maintenance; administrator: everything but accounts; security-officer: accounts and tokens; auditor: who did what'}
+    Role: {type: string, enum: [viewer, operator, administrator, security-officer, auditor, fencer], description: 'viewer: looks; fencer: ends guests, holds them down and releases them; operator: virtual machines and maintenance; administrator: everything but accounts; security-officer: accounts and tokens; auditor: who did what'}
     Session:
       type: object
       required: [name, kind, ends, hasPassword, secondFactor, source, roles]
@@ -4117,6 +4235,112 @@ components:
       description: |
         `together`: its VMs run on one host. `apart`: on different hosts. `vm-host`: its VMs run on these hosts, the one of the highest priority first. `depends-on`: a VM starts only after others are ready.
       enum: [together, apart, vm-host, depends-on]
+    FenceOrder:
+      type: object
+      required: [actor, kill, hold, held]
+      properties:
+        actor: {type: string}
+        kill: {type: boolean}
+        hold: {type: boolean}
+        held: {type: boolean, description: 'The guest can write no more, and the VM is not started until it is released'}
+    Fence:
+      type: object
+      required: [vm, run, ended, held, mayAnswerOn]
+      properties:
+        vm: {$ref: '#/components/schemas/Reference'}
+        run: {type: integer, format: int64, description: 'The run that this answer is about; 0: the VM has never run'}
+        ended: {type: boolean, description: 'The guest of that run, and every earlier one, can neither write nor answer, and never will again'}
+        held: {type: boolean, description: The VM is not started until it is released}
+        presentRun: {type: integer, format: int64, description: Only while a guest of the VM may run}
+        mayAnswerOn: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Hosts with a run that can write no more, but is not proven to be silent'}
+        order: {$ref: '#/components/schemas/FenceOrder'}
+        proof:
+          type: object
+          description: Of the latest guest that has ended
+          required: [kind, run, host, at]
+          properties:
+            kind: {type: string, enum: [powered-off, process-ended, lease-expired, operator-confirmed]}
+            run: {type: integer, format: int64}
+            host: {$ref: '#/components/schemas/Reference'}
+            at: {type: string, format: date-time}
+    Probe:
+      type: object
+      required: [kind]
+      properties:
+        kind: {type: string, enum: [tcp, http, https, command]}
+        port: {type: integer, minimum: 0, maximum: 65535, description: 'Needed for tcp; 80 for http, 443 for https; 0 for a command'}
+        path: {type: string, description: 'Of http and https; a status of 200 to 399 is an answer'}
+        command: {type: array, items: {type: string}, description: 'A program and its arguments, which the guest agent runs; exit code 0 is an answer'}
+        from: {type: string, enum: [host, manager], default: host, description: 'Who connects: the host of the VM, or the leading manager'}
+        timeoutMillis: {type: integer, minimum: 100, maximum: 20000, default: 2000}
+    ServiceNeeds: {type: string, enum: [all, any], description: Which of its VMs must answer}
+    ServiceChange:
+      type: object
+      required: [vms, probe]
+      properties:
+        vms:
+          type: array
+          items:
+            type: object
+            required: [vm]
+            properties:
+              vm: {type: string}
+              address: {type: string, description: 'Left out: the first one that its guest agent tells'}
+        probe: {$ref: '#/components/schemas/Probe'}
+        needs: {$ref: '#/components/schemas/ServiceNeeds'}
+        recoveryMillis: {type: integer, minimum: 0, maximum: 86400000, description: 'It is to answer this soon after the loss of any host or rack; 0: no such time'}
+        resetAfterMillis: {type: integer, minimum: 0, maximum: 86400000, description: 'A guest that has answered and then fails for so long is reset; at least 30000. 0: never'}
+    Service:
+      type: object
+      required: [name, cluster, vms, probe, needs, recoveryMillis, resetAfterMillis, state, since]
+      properties:
+        name: {type: string}
+        cluster: {$ref: '#/components/schemas/Reference'}
+        vms:
+          type: array
+          items:
+            type: object
+            required: [vm, address, state]
+            properties:
+              vm: {$ref: '#/components/schemas/Reference'}
+              address: {type: string}
+              state: {type: string, enum: [answers, silent, unknown, 'off']}
+              why: {$ref: '#/components/schemas/Text'}
+              bootMillis: {type: integer, description: 'From its start to its first answer: the slowest of its last five'}
+        probe: {$ref: '#/components/schemas/Probe'}
+        needs: {$ref: '#/components/schemas/ServiceNeeds'}
+        recoveryMillis: {type: integer}
+        resetAfterMillis: {type: integer}
+        state: {type: string, enum: [starting, up, down, 'off', unknown]}
+        since: {type: string, format: date-time}
+        prediction: {$ref: '#/components/schemas/ReadinessCheck', description: 'Only with a recovery time, and not in the answer to a write'}
+        predictedMillis: {type: integer, format: int64, description: After the worst loss of a host or a rack}
+    ServiceOutage:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        downMillis: {type: integer, format: int64, description: Missing while it does not answer yet}
+        late: {type: boolean, description: That was longer than its recovery time}
+    FailoverRecord:
+      type: object
+      required: [id, cluster, failovers, from, to, steps, starts, complete, sizeBytes]
+      properties:
+        id: {type: string}
+        cluster: {type: string, description: Its name at that time}
+        failovers: {type: array, items: {type: string}}
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+        steps: {type: integer}
+        starts: {type: integer}
+        complete: {type: boolean, description: 'False: its last steps were cut off, because it would have been too large'}
+        sizeBytes: {type: integer, format: int64}
+    FailoverRecords:
+      type: object
+      required: [key, items]
+      properties:
+        key: {type: string, description: 'SHA-256 of the key that signs them, for `holdfast verify --key`'}
+        items: {type: array, items: {$ref: '#/components/schemas/FailoverRecord'}}
     Rule:
       type: object
       required: [name, cluster, kind]
@@ -4732,6 +4956,7 @@ components:
         boot: {$ref: '#/components/schemas/Boot'}
         restart: {type: boolean, description: Whether HA is to bring it back after a failure}
         protection: {$ref: '#/components/schemas/Protection'}
+        fence: {$ref: '#/components/schemas/FenceOrder', description: Only while a program's order about its guest stands}
         hardware: {$ref: '#/components/schemas/Hardware'}
         limits: {$ref: '#/components/schemas/IoLimits'}
         next:
@@ -4762,7 +4987,7 @@ components:
         priority: {$ref: '#/components/schemas/RestartPriority'}
         nextWhen: {$ref: '#/components/schemas/NextWhen'}
         delayMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `delay`'}
-        heartbeatWaitMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `guest-heartbeat`: those after it wait for its guest at most this long'}
+        heartbeatWaitMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `guest-heartbeat` and `probe`: those after it wait for its guest at most this long'}
         maxRestarts: {type: integer, minimum: 0, maximum: 100, description: Start attempts again on the same host after a failed start}
         maxRelocations: {type: integer, minimum: 0, maximum: 1000, description: 'Other hosts tried after that, before it waits'}
         failback: {type: boolean, description: Goes back to a preferred host when that returns}
@@ -4940,6 +5165,7 @@ components:
               arguments: {type: array, items: {type: string}}
               text: {$ref: '#/components/schemas/Translations'}
         reserve: {$ref: '#/components/schemas/ReadinessCheck', description: After the changes and before the failure; only with changes}
+        services: {type: array, items: {$ref: '#/components/schemas/ReadinessCheck'}, description: 'The recovery times after the changes; empty without changes, and in a large cluster'}
     DowntimeCause:
       type: string
       description: Only `cold-move` and `drill` count as planned
@@ -4997,6 +5223,7 @@ components:
         expectedMillis: {type: integer, description: 'The longest downtime, or the time of the switch-over'}
         actualMillis: {type: integer}
         differences: {type: array, items: {$ref: '#/components/schemas/Text'}}
+        services: {type: array, items: {$ref: '#/components/schemas/ServiceOutage'}, description: 'Those of its VMs, measured from the act'}
         vms:
           type: array
           items:
@@ -5079,6 +5306,19 @@ components:
             properties:
               cause: {$ref: '#/components/schemas/DowntimeCause'}
               downMillis: {type: integer, format: int64}
+        services:
+          type: array
+          description: By their probes. Planned outages count too
+          items:
+            type: object
+            required: [name, downMillis, outages, longestMillis, late]
+            properties:
+              name: {type: string}
+              percent: {type: number, description: Of the time since it was defined}
+              downMillis: {type: integer, format: int64}
+              outages: {type: integer}
+              longestMillis: {type: integer, format: int64}
+              late: {type: integer, description: Outages that were longer than its present recovery time}
         omitted: {type: integer, description: So many shorter downtimes are counted but not listed}
         downtimes:
           type: array
@@ -5097,7 +5337,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:
@@ -5199,7 +5439,7 @@ components:
         priority: {$ref: '#/components/schemas/RestartPriority'}
         nextWhen: {$ref: '#/components/schemas/NextWhen'}
         delayMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `delay`'}
-        heartbeatWaitMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `guest-heartbeat`: those after it wait for its guest at most this long'}
+        heartbeatWaitMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `guest-heartbeat` and `probe`: those after it wait for its guest at most this long'}
         maxRestarts: {type: integer, minimum: 0, maximum: 100, description: Start attempts again on the same host after a failed start}
         maxRelocations: {type: integer, minimum: 0, maximum: 1000, description: 'Other hosts tried after that, before it waits'}
         failback: {type: boolean, description: Goes back to a preferred host when that returns}
@@ -5228,7 +5468,7 @@ components:
         priority: {$ref: '#/components/schemas/RestartPriority'}
         nextWhen: {$ref: '#/components/schemas/NextWhen'}
         delayMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `delay`'}
-        heartbeatWaitMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `guest-heartbeat`: those after it wait for its guest at most this long'}
+        heartbeatWaitMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'For nextWhen `guest-heartbeat` and `probe`: those after it wait for its guest at most this long'}
         maxRestarts: {type: integer, minimum: 0, maximum: 100, description: Start attempts again on the same host after a failed start}
         maxRelocations: {type: integer, minimum: 0, maximum: 1000, description: 'Other hosts tried after that, before it waits'}
         failback: {type: boolean, description: Goes back to a preferred host when that returns}
@@ -5247,7 +5487,7 @@ components:
     NextWhen:
       type: string
       description: When lower priorities, and those that depend on it, may start
-      enum: [started, guest-heartbeat, delay]
+      enum: [started, guest-heartbeat, delay, probe]
     Recovery:
       type: object
       required: [stage]
@@ -5321,6 +5561,7 @@ components:
             required: [vm, host]
             properties: {vm: {$ref: '#/components/schemas/Reference'}, host: {$ref: '#/components/schemas/Reference'}}
         vms: {type: array, items: {$ref: '#/components/schemas/FailoverVm'}}
+        services: {type: array, items: {$ref: '#/components/schemas/ServiceOutage'}, description: 'Those that it took down. They may answer again only after `endedAt`'}
         timeline: {type: array, items: {$ref: '#/components/schemas/Event'}}
     Event:
       type: object

@@ -72,6 +72,7 @@ import io.holdfast.agent.vm.Waking;
 import io.holdfast.agent.vm.live.Devices;
 import io.holdfast.agent.vm.live.DiskMirrors;
 import io.holdfast.agent.vm.live.GuestFactsWatch;
+import io.holdfast.agent.vm.live.GuestProbes;
 import io.holdfast.agent.vm.live.LiveSnapshots;
 import io.holdfast.agent.vm.live.LiveTuning;
 import io.holdfast.agent.vm.live.ThinDisks;
@@ -126,6 +127,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final ExecutorService storageWorkers = Workers.bounded("storage", 4);
     private final ExecutorService mailWorkers = Workers.bounded("mail", 4);
     private final ExecutorService probeWorkers = Workers.bounded("probe", 16);
+    private final ExecutorService guestWorkers = Workers.bounded("guest-probe", 32);
     private final ExecutorService migrationWorkers = Workers.bounded("migration", 4);
     private final ExecutorService linkWorkers = Workers.bounded("link-in", 2);
     private final Leases leases;
@@ -147,6 +149,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final LiveTuning tuning;
 
     private final GuestFactsWatch guests;
+    private final GuestProbes probes;
     private final UsageMeter liveUsage;
     private final DiskMirrors mirrors;
     private final ExecutorService mirrorWorkers = Workers.bounded("mirror", 8);
@@ -258,6 +261,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         devices = new Devices(parts);
         tuning = new LiveTuning(parts, new LibVirtTuning(hypervisor));
         guests = new GuestFactsWatch(localRuns, hypervisor, heartbeats::answers);
+        probes = new GuestProbes(localRuns, hypervisor);
         liveUsage = new UsageMeter(localRuns, configuration.libvirtUri());
         thinDisks = new ThinDisks(parts, Workers.bounded("thin", ThinDisks.WORKERS));
         switches = new Switches(
@@ -487,6 +491,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case WORK_ON_DISKS -> new CommandDesk.Work(diskWorkers, vms::workOnDisks);
             case SNAPSHOT_RUN, GROW_DISK -> new CommandDesk.Work(diskWorkers, snapshots::carryOut);
             case TUNE_VM -> new CommandDesk.Work(diskWorkers, tuning::carryOut);
+            case PROBE_GUEST -> new CommandDesk.Work(guestWorkers, probes::carryOut);
             case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);

@@ -179,6 +179,7 @@ class HardwareTest {
 
     /** The program that makes a disk grow is a process of the run, before the firmware has its working copy. */
     @Test
+    @Tag("long")
     void theTpmIsSavedAlsoWhenADiskGrowsAtTheStart() throws Exception {
         Side one = side(
                 1,

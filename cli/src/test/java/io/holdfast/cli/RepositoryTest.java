@@ -47,10 +47,11 @@ class RepositoryTest {
             "protocol", Set.of(),
             "api", Set.of(),
             "agent", Set.of("protocol"),
-            "manager", Set.of("core", "protocol", "api", "cli"),
+            "manager", Set.of("core", "replay", "protocol", "api", "cli"),
             "supervisor", Set.of("protocol"),
-            "cli", Set.of("protocol", "api"),
-            "simulator", Set.of("core", "protocol", "agent"),
+            "replay", Set.of("core"),
+            "cli", Set.of("protocol", "api", "replay"),
+            "simulator", Set.of("core", "replay", "protocol", "agent"),
             "bench", Set.of("core", "agent", "manager"),
             "lab", Set.of("api", "cli", "supervisor", "agent", "manager"));
 

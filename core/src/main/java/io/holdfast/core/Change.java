@@ -1,5 +1,7 @@
 package io.holdfast.core;
 
+import io.holdfast.core.guests.GuestFence;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.Datastore;
@@ -78,6 +80,16 @@ public sealed interface Change {
     record PutVm(Vm vm) implements Change {}
 
     record RemoveVm(VmId vm) implements Change {}
+
+    /** Key: the VM. */
+    record PutGuestFence(GuestFence fence) implements Change {}
+
+    record RemoveGuestFence(VmId vm) implements Change {}
+
+    /** Key: its name. */
+    record PutService(Service service) implements Change {}
+
+    record RemoveService(String name) implements Change {}
 
     record PutRule(Rule rule) implements Change {}
 

@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.guests.Probe;
 import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.PeerAnswer;
@@ -8,6 +9,7 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import java.util.List;
 
@@ -50,6 +52,14 @@ public sealed interface Event {
      * @param forged the datastores with a forged record
      */
     record SealsChecked(Now now, HostId host, long slotKey, List<DatastoreId> forged) implements Event {}
+
+    /**
+     * A service's probe has asked the guest of this run.
+     *
+     * @param detail why it gave no answer
+     */
+    record GuestProbed(Now now, String service, VmId vm, long run, Probe.Result result, String detail)
+            implements Event {}
 
     /** An agent's connection has broken. */
     record HostDisconnected(Now now, HostId host) implements Event {}

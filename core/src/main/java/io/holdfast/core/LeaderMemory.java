@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.guests.ProbeSight;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
@@ -40,6 +41,7 @@ import org.pcollections.TreePSet;
  * @param claims hosts under whose name another machine says Hello
  * @param unknownVms processes of VMs that the database does not know, and since when
  * @param examined leases, as host/datastore, whose holder has shown the slots of all other hosts there
+ * @param probes what the probes of services have shown, by service/VM
  * @param leases what this leader has granted, and seen of the hosts' storage legs
  */
 public record LeaderMemory(
@@ -67,6 +69,7 @@ public record LeaderMemory(
         PSortedMap<HostId, Claim> claims,
         PSortedMap<RunKey, Long> unknownVms,
         PSortedSet<String> examined,
+        PSortedMap<String, ProbeSight> probes,
         LeaseMemory leases) {
     /** A new memory with the suspicions that a warm standby already has. */
     static LeaderMemory suspecting(Collection<HostId> hosts) {
@@ -95,6 +98,7 @@ public record LeaderMemory(
                 TreePMap.empty(),
                 TreePMap.empty(),
                 TreePSet.empty(),
+                TreePMap.empty(),
                 LeaseMemory.since(0));
     }
 

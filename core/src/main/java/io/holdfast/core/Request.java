@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.DiskFinding;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Bmc;
@@ -280,6 +281,23 @@ public sealed interface Request {
      * @param guid what the host's BMC has just told as its machine; empty: nothing
      */
     record DrillHost(HostId host, String guid) implements Request {}
+
+    /**
+     * A program's order about one guest. A hold that an earlier order has asked for stays.
+     *
+     * @param run any run of that guest; 0: the present guest
+     * @param kills its power is cut; else the order waits for its end
+     * @param holds after its end the VM stays down until it is released
+     */
+    record FenceVm(VmId vm, long run, boolean kills, boolean holds) implements Request {}
+
+    /** Ends the order. A VM that the hold has kept down starts. */
+    record ReleaseVm(VmId vm) implements Request {}
+
+    /** Adds or replaces a service. What was measured stays while its probe does. */
+    record PutService(Service service) implements Request {}
+
+    record RemoveService(String name) implements Request {}
 
     record PutRule(Rule rule) implements Request {}
 

@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Cluster;
@@ -100,6 +101,22 @@ public final class State {
         return restore(fromDatabase, health);
     }
 
+    /** All that a step reads besides the stored state. */
+    public record Memory(boolean leading, long counter, List<HostHealth> health, LeaderMemory working) {}
+
+    public Memory memory() {
+        return new Memory(leading, counter, List.copyOf(health.values()), working);
+    }
+
+    /** The very state that had this memory, for a replay. */
+    public static State recall(StoredState stored, Memory memory) {
+        PSortedMap<HostId, HostHealth> health = TreePMap.empty();
+        for (HostHealth host : memory.health()) {
+            health = health.plus(host.host(), host);
+        }
+        return new State(stored, memory.leading(), memory.counter(), health, restore(stored).liveOn, memory.working());
+    }
+
     /** What the database must hold. */
     public StoredState stored() {
         return stored;
@@ -158,6 +175,11 @@ public final class State {
     /** Rules by id. */
     public PSortedMap<RuleId, Rule> rules() {
         return stored.rules();
+    }
+
+    /** Services by name. */
+    public PSortedMap<String, Service> services() {
+        return stored.services();
     }
 
     /** The latest placement of each VM that ever had one. */

@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.guests.ProbeSight;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
@@ -83,6 +84,7 @@ public final class StepDraft {
     public PSortedMap<HostId, LeaderMemory.Claim> claims;
     public PSortedMap<RunKey, Long> unknownVms;
     public PSortedSet<String> examined;
+    public PSortedMap<String, ProbeSight> probes;
     public LeaseMemory leases;
     final List<Change> changes = new ArrayList<>();
     public final List<Command> commands = new ArrayList<>();
@@ -126,6 +128,7 @@ public final class StepDraft {
         claims = state.working.claims();
         unknownVms = state.working.unknownVms();
         examined = state.working.examined();
+        probes = state.working.probes();
         leases = state.working.leases();
         leading = leads && !databaseIsOld();
     }
@@ -156,6 +159,7 @@ public final class StepDraft {
                 claims,
                 unknownVms,
                 examined,
+                probes,
                 leases);
     }
 

@@ -1,5 +1,7 @@
 package io.holdfast.core;
 
+import io.holdfast.core.guests.GuestFence;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.Datastore;
@@ -22,6 +24,7 @@ import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,9 @@ public final class StoredState {
     private PSortedMap<VmId, SnapshotPlan> snapshotPlans = TreePMap.empty();
     private PSortedMap<VmId, Vm> vms = TreePMap.empty();
     private PSortedMap<RuleId, Rule> rules = TreePMap.empty();
+    private PSortedMap<String, Service> services = TreePMap.empty();
+    private PSortedMap<VmId, GuestFence> fences = TreePMap.empty();
+    private PSortedMap<VmId, GuestFence> straying = TreePMap.empty();
     private PSortedMap<VmId, Placement> placements = TreePMap.empty();
     private PSortedMap<FailoverId, Failover> failovers = TreePMap.empty();
     private PSortedMap<VmId, Recovery> recoveries = TreePMap.empty();
@@ -77,6 +83,9 @@ public final class StoredState {
         snapshotPlans = other.snapshotPlans;
         vms = other.vms;
         rules = other.rules;
+        services = other.services;
+        fences = other.fences;
+        straying = other.straying;
         placements = other.placements;
         failovers = other.failovers;
         recoveries = other.recoveries;
@@ -147,6 +156,17 @@ public final class StoredState {
             case Change.RemoveVm remove -> vms = vms.minus(remove.vm());
             case Change.PutRule put -> rules = rules.plus(put.rule().id(), put.rule());
             case Change.RemoveRule remove -> rules = rules.minus(remove.rule());
+            case Change.PutService put -> services = services.plus(put.service().name(), put.service());
+            case Change.RemoveService remove -> services = services.minus(remove.name());
+            case Change.PutGuestFence put -> {
+                GuestFence fence = put.fence();
+                fences = fences.plus(fence.vm(), fence);
+                straying = fence.strays().isEmpty() ? straying.minus(fence.vm()) : straying.plus(fence.vm(), fence);
+            }
+            case Change.RemoveGuestFence remove -> {
+                fences = fences.minus(remove.vm());
+                straying = straying.minus(remove.vm());
+            }
             case Change.PutPlacement put ->
                 placements = placements.plus(put.placement().vm(), put.placement());
             case Change.RemovePlacement remove -> placements = placements.minus(remove.vm());
@@ -174,6 +194,29 @@ public final class StoredState {
      */
     public StoredState beforeEpoch(long begins) {
         return epoch < begins ? this : apply(new Change.BeginEpoch(begins - 1));
+    }
+
+    /** The changes that make this of an empty cluster, but for the gaps. */
+    public List<Change> asChanges() {
+        List<Change> all =
+                new ArrayList<>(List.of(new Change.BeginEpoch(epoch), new Change.NumberCommit(commit, false)));
+        hosts.values().forEach(each -> all.add(new Change.PutHost(each)));
+        facts.values().forEach(each -> all.add(new Change.PutHostFacts(each)));
+        datastores.values().forEach(each -> all.add(new Change.PutDatastore(each)));
+        volumes.values().forEach(each -> all.add(new Change.PutVolume(each)));
+        snapshots.values().forEach(each -> all.add(new Change.PutSnapshot(each)));
+        snapshotPlans.values().forEach(each -> all.add(new Change.PutSnapshotPlan(each)));
+        vms.values().forEach(each -> all.add(new Change.PutVm(each)));
+        rules.values().forEach(each -> all.add(new Change.PutRule(each)));
+        services.values().forEach(each -> all.add(new Change.PutService(each)));
+        fences.values().forEach(each -> all.add(new Change.PutGuestFence(each)));
+        placements.values().forEach(each -> all.add(new Change.PutPlacement(each)));
+        failovers.values().forEach(each -> all.add(new Change.PutFailover(each)));
+        recoveries.values().forEach(each -> all.add(new Change.PutRecovery(each)));
+        moves.values().forEach(each -> all.add(new Change.PutMove(each)));
+        hostWork.values().forEach(each -> all.add(new Change.PutHostWork(each)));
+        alarms.values().forEach(each -> all.add(new Change.RaiseAlarm(each)));
+        return all;
     }
 
     /** The highest leadership epoch ever begun; 0: none. */
@@ -253,6 +296,26 @@ public final class StoredState {
         return rules;
     }
 
+    /** Services by name. */
+    public PSortedMap<String, Service> services() {
+        return services;
+    }
+
+    /** As they are stored; see {@link #fence}. */
+    public PSortedMap<VmId, GuestFence> fences() {
+        return fences;
+    }
+
+    /** Those with strays: mostly none, and each report asks. */
+    public PSortedMap<VmId, GuestFence> straying() {
+        return straying;
+    }
+
+    /** What may be told about the end of this VM's guest. */
+    public GuestFence fence(VmId vm) {
+        return GuestFence.of(vm, fences.get(vm), placements.get(vm));
+    }
+
     /** The latest placement of each VM that ever had one. */
     public PSortedMap<VmId, Placement> placements() {
         return placements;
@@ -312,6 +375,8 @@ public final class StoredState {
                 snapshotPlans,
                 vms,
                 rules,
+                services,
+                fences,
                 placements,
                 failovers,
                 recoveries,

@@ -180,6 +180,8 @@ class ArchitectureTest {
                 "ALARM_NO_LOCK_OUT",
                 "ALARM_CLOCK",
                 "ALARM_RESERVE",
+                "ALARM_RECOVERY_TIME",
+                "PROBE_NO_HOST",
                 "ALARM_DRILL",
                 "REJECT_DRILL_SCHEDULE",
                 "DRILL_ALARM",

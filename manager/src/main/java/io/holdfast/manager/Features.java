@@ -40,8 +40,11 @@ import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.readiness.ReadinessFeature;
 import io.holdfast.manager.renewal.CertificateRenewal;
 import io.holdfast.manager.renewal.RenewalFeature;
+import io.holdfast.manager.replay.FailoverRecords;
+import io.holdfast.manager.replay.RecordRoutes;
 import io.holdfast.manager.rules.RulesFeature;
 import io.holdfast.manager.search.SearchFeature;
+import io.holdfast.manager.services.ServicesFeature;
 import io.holdfast.manager.snapshots.SnapshotsFeature;
 import io.holdfast.manager.status.ManagerIdentity;
 import io.holdfast.manager.status.Metrics;
@@ -77,6 +80,7 @@ record Features(
         CertificateRenewal renewal,
         People people,
         AuditTrail audit,
+        FailoverRecords records,
         @Nullable WebCertificate certificate) {
 
     /** @param advertised the addresses that agents dial */
@@ -106,11 +110,13 @@ record Features(
         ApplianceRoutes.add(frame);
         PerformanceFeature.add(frame, performance);
         RulesFeature.add(frame);
+        ServicesFeature.add(frame, readiness);
+        RecordRoutes.add(frame, records);
         NetworkFeature.add(frame, readiness.hosts().switches());
         ReadinessFeature.add(frame, readiness, performance, backups.queue()::beingBackedUp, settings.state());
         DrillsFeature.add(frame, readiness, ceph, management, leading::handOver);
         QualifyFeature.add(frame, readiness, arbiter, ceph);
-        SupportFeature.add(frame, readiness, status, management, story);
+        SupportFeature.add(frame, readiness, status, management, story, records);
         // After all sources of alarms: one that is not listed yet would count as ended.
         NotifyFeature.add(frame, story, management::status);
         if (settings.fourEyes()) {

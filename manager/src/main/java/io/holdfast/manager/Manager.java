@@ -46,6 +46,7 @@ import io.holdfast.manager.readiness.HostSights;
 import io.holdfast.manager.readiness.OwnFiles;
 import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.renewal.CertificateRenewal;
+import io.holdfast.manager.replay.FailoverRecords;
 import io.holdfast.manager.status.ManagerIdentity;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
@@ -201,6 +202,11 @@ public final class Manager implements AutoCloseable {
                 this::webCertificateEnds));
         Folders folders = new Folders(ledger, this::epoch);
         clusters.limitBy(folders::requireQuotas);
+        FailoverRecords records =
+                new FailoverRecords(settings.state(), version(), settings.managerId(), secret.recordSeed());
+        if (settings.failoverRecords()) {
+            clusters.recordTo(records::take);
+        }
         LastSamples samples = new LastSamples();
         RestViews views = new RestViews(
                 new InventoryView(sightings),
@@ -324,6 +330,7 @@ public final class Manager implements AutoCloseable {
                 renewal,
                 people,
                 audit,
+                records,
                 certificate);
         rest = features.serve(
                 frame,

@@ -60,7 +60,8 @@ public record ManagerSettings(
         boolean https,
         boolean fourEyes,
         boolean separateDuties,
-        boolean sealKeys) {
+        boolean sealKeys,
+        boolean failoverRecords) {
     private static final Set<String> KEYS = new TreeSet<>(Set.of(
             "manager.id",
             "state",
@@ -83,6 +84,7 @@ public record ManagerSettings(
             "sign-in",
             "https",
             "four-eyes",
+            "failover-records",
             "separate-duties",
             "seal-keys"));
 
@@ -199,7 +201,8 @@ public record ManagerSettings(
                 switched(properties, "https", "on", true),
                 switched(properties, "four-eyes", "on", false),
                 switched(properties, "separate-duties", "on", false),
-                switched(properties, "seal-keys", "on", false));
+                switched(properties, "seal-keys", "on", false),
+                switched(properties, "failover-records", "on", true));
     }
 
     /** Whether it has the word for on; {@code usual} when the setting is missing. */

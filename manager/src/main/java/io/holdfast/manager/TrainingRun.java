@@ -70,7 +70,8 @@ final class TrainingRun {
                 false,
                 false,
                 false,
-                false);
+                false,
+                true);
         SupervisorWatch supervisor = new SupervisorWatch(settings.supervisor(), System::currentTimeMillis);
         supervisor.start();
         Leading.Pair pair = new Leading.Pair(

@@ -16,6 +16,7 @@ final class ClusterTrials {
     static void add(Trials trials) {
         rules(trials);
         drills(trials);
+        services(trials);
         hosts(trials);
         wholeCluster(trials);
         oldDatabase(trials);
@@ -54,6 +55,19 @@ final class ClusterTrials {
         trials.type("drill show $drill", "vm1");
         trials.type("drill unschedule $schedule");
         trials.type("drill forbid vm1", "vm1");
+    }
+
+    private static void services(Trials trials) {
+        trials.type("service set pay vm1 vm2=10.0.5.12 --http 8080/health --recovery 60", "pay");
+        trials.await("/clusters/default/services/pay", "/state", "up");
+        trials.type("vm ended vm2", "vm2").exits(6);
+        trials.type("vm fence vm2", "vm2", "holdfast vm release vm2");
+        trials.type("vm ended vm2", "vm2");
+        trials.type("vm release vm2", "vm2");
+        trials.awaitVm("vm2", "running");
+        trials.type("service list", "pay", "http 8080/health");
+        trials.type("service show pay", "10.0.5.12");
+        trials.type("service remove pay", "pay");
     }
 
     private static void hosts(Trials trials) {
@@ -141,6 +155,11 @@ final class ClusterTrials {
         trials.await("/status", "/activeFailovers", "0");
         trials.type("failover list", "$host");
         trials.type("failover show", "$host", "vm1");
+        trials.keep("failover", "/failovers/latest", "/id");
+        trials.keep("record", "/failover-records?failover=$failover", "/items/0/id");
+        trials.type("failover records", "$record");
+        trials.type("failover save --out $here", "$record");
+        trials.type("verify $here/$record.hfr", "vm1");
         trials.type("alarm list", "$host");
         trials.type("event list", "$host");
         trials.type("availability", "vm1");

@@ -66,7 +66,7 @@ class SupportBundleTest {
                             .asText()
                             .equals("ok"));
 
-            Map<String, String> files = bundle(manager);
+            Map<String, String> files = bundle(manager, directory);
 
             assertThat(files.get("default/hosts/host1.txt"))
                     .contains("renewed late", "chat.example", "\"user\":\"anna\"", "the last line");
@@ -107,7 +107,7 @@ class SupportBundleTest {
         return bytes.toByteString();
     }
 
-    private Map<String, String> bundle(TestManager manager) throws IOException {
+    static Map<String, String> bundle(TestManager manager, Path directory) throws IOException {
         HttpURLConnection connection = (HttpURLConnection)
                 URI.create("http://127.0.0.1:" + manager.manager.restPort() + "/api/v1/support-bundle/content")
                         .toURL()

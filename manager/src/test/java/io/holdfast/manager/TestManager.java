@@ -141,7 +141,8 @@ final class TestManager extends RestClient {
                     https,
                     fourEyes,
                     fourEyes,
-                    false);
+                    false,
+                    true);
             Manager manager = new Manager(
                     settings,
                     new Manager.World(

@@ -214,7 +214,8 @@ final class TestPair implements AutoCloseable {
                             false,
                             false,
                             false,
-                            false),
+                            false,
+                            true),
                     new Manager.World(
                             () -> new Now(System.nanoTime(), System.currentTimeMillis()),
                             new SqlLedger(database, new RecordJson(), box, System::currentTimeMillis),

@@ -31,6 +31,8 @@ import java.util.function.Predicate;
 final class TwinAgents implements AutoCloseable {
     /** False: a live move stays under way for ever. */
     volatile boolean movesEnd;
+    /** No guest answers the probe of a service. */
+    volatile boolean probesFail;
 
     /** False: the copy of a disk that moves under its guest stays at 40 %. */
     volatile boolean mirrorsCatchUp;

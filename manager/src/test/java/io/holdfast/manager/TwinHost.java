@@ -323,6 +323,11 @@ final class TwinHost {
         }
         switch (command.getKindCase()) {
             case CHANGE_SWITCH -> switches.carryOut(command.getChangeSwitch(), result);
+            case PROBE_GUEST -> {
+                if (world.probesFail) {
+                    result.setOutcome(Outcome.FAILED).setMessage("connection refused");
+                }
+            }
             case START_VM -> {
                 var vm = command.getStartVm();
                 vm.getGenerationsList().forEach(lease -> leased.add(vm.getVmId() + "/" + lease.getDatastoreId()));

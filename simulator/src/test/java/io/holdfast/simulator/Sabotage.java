@@ -2,6 +2,7 @@ package io.holdfast.simulator;
 
 import static io.holdfast.simulator.fault.FaultKind.*;
 import static io.holdfast.simulator.fault.FaultKind.AGENT_BROKEN;
+import static io.holdfast.simulator.fault.FaultKind.KEEPER_STOPPED;
 import static io.holdfast.simulator.fault.FaultKind.OPERATOR_CHANGES_LEASE;
 
 import io.holdfast.core.settings.LeaseProfile;
@@ -110,6 +111,10 @@ enum Sabotage {
     WAKE_IN_ANY_GENERATION(GrantSabotages.WakeInAnyGeneration::new),
     WAKE_BEFORE_THE_PLACEMENT_IS_STORED(GrantSabotages.WakeBeforeStoring::new, BOTH_SWITCHES_DOWN),
     PARKED_RUNS_ARE_NEVER_WOKEN(GrantSabotages.NeverWake::new, BOTH_SWITCHES_DOWN),
+    // Proofs for guests.
+    LOCK_OUT_ENDS_THE_GUEST(FenceSabotages.LockOutEndsTheGuest::new, HOST_FROZEN, KEEPER_STOPPED, MANAGEMENT_CUT),
+    LIVE_MOVE_ENDS_THE_GUEST(FenceSabotages.MoveEndsTheGuest::new, OPERATOR_MOVES),
+
     // Patience. These come last.
     NO_HOMECOMING(GrantSabotages.NoHomecoming::new),
     RELOCATION_DURING_A_GENERAL_OUTAGE(GrantSabotages.RelocateInOutage::new),
@@ -133,6 +138,9 @@ enum Sabotage {
      * rule. The latter counts only for the rules that are there to spare guests.
      */
     boolean shownBy(Violation violation) {
+        if (this == LOCK_OUT_ENDS_THE_GUEST || this == LIVE_MOVE_ENDS_THE_GUEST) {
+            return violation.invariant().equals("DeclaredEndedStaysSilent");
+        }
         boolean sparesGuests = this == KILL_INSTEAD_OF_PARKING || compareTo(NO_HOMECOMING) >= 0;
         return !violation.invariant().equals("AlarmsEnd")
                 && violation.invariant().equals("NoHarm") == sparesGuests;

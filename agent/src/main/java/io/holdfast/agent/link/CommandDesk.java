@@ -61,7 +61,7 @@ public final class CommandDesk {
             from.result(Results.failed(command.getOperationId(), "epoch can't be stored: " + e.getMessage()));
             return;
         }
-        LOG.atLevel(command.hasMeasureUsage() ? Level.DEBUG : Level.INFO)
+        LOG.atLevel(command.hasMeasureUsage() || command.hasProbeGuest() ? Level.DEBUG : Level.INFO)
                 .log("command {} of epoch {} accepted", command.getKindCase(), command.getEpoch());
         synchronized (this) {
             CommandResult known = results.get(key(command));
@@ -110,8 +110,11 @@ public final class CommandDesk {
         }
         List<ManagerLink> waiting;
         synchronized (this) {
-            // These are large, and have no effect that must not be repeated.
-            if (!command.hasSupportReport() && !command.hasStorage() && !command.hasMeasureUsage()) {
+            // These are large or many, and have no effect that must not be repeated.
+            if (!command.hasSupportReport()
+                    && !command.hasStorage()
+                    && !command.hasMeasureUsage()
+                    && !command.hasProbeGuest()) {
                 results.put(key(command), result);
             }
             waiting = underWay.remove(key(command));

@@ -12,6 +12,7 @@ import io.holdfast.cli.output.Elapsed;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.output.Words;
+import io.holdfast.cli.services.ServiceCommands;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -227,6 +228,7 @@ public final class DrillCommands implements Runnable {
                         side(vm.actualHost(), vm.actualMillis()),
                         vm.failover()));
         table.print(session.terminal(), "");
+        ServiceCommands.print(session, drill.services());
         drill.differences().forEach(each -> session.terminal().line(words.text(each)));
     }
 

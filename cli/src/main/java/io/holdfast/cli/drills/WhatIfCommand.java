@@ -164,6 +164,7 @@ public final class WhatIfCommand implements Callable<Integer> {
             session.terminal().line(words.text(prediction.reserve().text()));
             prediction.reserve().details().forEach(detail -> session.terminal().line(words.text(detail)));
         }
+        prediction.services().forEach(service -> session.terminal().line(words.text(service.text())));
         session.terminal().line(words.of(prediction.complete() ? "whatIf.estimate" : "whatIf.unfinished"));
     }
 

@@ -82,9 +82,27 @@ public final class AvailabilityCommand implements Callable<Integer> {
         }
         vms.print(terminal, "");
         terminal.line("");
+        printServices(session, report);
         printDowntimes(session, report);
         terminal.line("");
         terminal.line(words.of("availability.unmeasured"));
+    }
+
+    private static void printServices(Session session, Api.Availability report) {
+        Table table = session.table("service", ">availability", ">downtime", ">outages", ">longest", ">late");
+        for (Api.Availability.ServicesItem each : report.services()) {
+            table.row(
+                    each.name(),
+                    String.format(Locale.ROOT, "%.3f %%", each.percent().orElse(0)),
+                    Elapsed.text(each.downMillis()),
+                    String.valueOf(each.outages()),
+                    Elapsed.text(each.longestMillis()),
+                    String.valueOf(each.late()));
+        }
+        if (!table.isEmpty()) {
+            table.print(session.terminal(), "");
+            session.terminal().line("");
+        }
     }
 
     private static void printDowntimes(Session session, Api.Availability report) {

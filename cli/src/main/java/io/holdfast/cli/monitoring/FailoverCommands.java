@@ -4,12 +4,18 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.SavedFile;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Table;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast failover …}. */
@@ -24,7 +30,7 @@ public final class FailoverCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with failovers: list, or show [ID]");
+        throw root.wrong("say what to do with failovers: list, show [ID], records, or save [ID]");
     }
 
     @Command(name = "list", description = "Failovers, newest first")
@@ -68,6 +74,55 @@ public final class FailoverCommands implements Runnable {
                 session.api().get(ApiClient.path("failovers", wanted)),
                 Api.Failover::new,
                 failover -> new FailoverStory(session).print(failover));
+    }
+
+    @Command(name = "records", description = "The signed records that this management node keeps, and their key")
+    int records() {
+        Session session = root.session();
+        return session.show(session.api().get("/failover-records"), Api.FailoverRecords::new, answer -> {
+            Table table = session.table("id", "time", "cluster", "failover", ">starts", ">size");
+            for (Api.FailoverRecord record : answer.items()) {
+                table.row(
+                        View.value(record.id()),
+                        View.time(record.from()),
+                        View.value(record.cluster()),
+                        View.value(String.join(" ", record.failovers())),
+                        View.value(record.starts()),
+                        View.size(record.sizeBytes()));
+            }
+            table.print(session.terminal(), session.words().of("record.none"));
+            session.terminal().line(session.words().of("record.key", answer.key()));
+        });
+    }
+
+    @Command(name = "save", description = "Saves the signed records of a failover, for holdfast verify")
+    int save(
+            @Parameters(
+                            paramLabel = "ID",
+                            arity = "0..1",
+                            description = "Of a failover; latest, or left out: the newest")
+                    @Nullable
+                    String id,
+            @Option(names = "--out", paramLabel = "FOLDER", defaultValue = ".", description = "Where to") Path folder)
+            throws IOException {
+        Session session = root.session();
+        String wanted = id == null || id.equals("latest") ? latest(session) : id;
+        List<Api.FailoverRecord> records = session.api()
+                .read(ApiClient.query("/failover-records", Map.of("failover", wanted)), Api.FailoverRecords::new)
+                .items();
+        if (records.isEmpty()) {
+            session.removed("record.missing", wanted.isEmpty() ? View.NOTHING : wanted);
+            return ExitCode.NOT_FOUND;
+        }
+        records.forEach(record -> SavedFile.requireNew(root, file(folder, record)));
+        for (Api.FailoverRecord record : records.reversed()) {
+            SavedFile.save(session, ApiClient.path("failover-records", record.id(), "content"), file(folder, record));
+        }
+        return ExitCode.OK;
+    }
+
+    private static Path file(Path folder, Api.FailoverRecord record) {
+        return folder.resolve(record.id().replace('/', '-') + ".hfr").normalize();
     }
 
     private static String latest(Session session) {

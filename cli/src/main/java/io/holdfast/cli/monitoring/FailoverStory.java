@@ -7,6 +7,7 @@ import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Elapsed;
 import io.holdfast.cli.output.Style;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.services.ServiceCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,7 @@ public final class FailoverStory {
         machines(failover.vms());
         timeline(failover.timeline());
         result(failover);
+        ServiceCommands.print(session, failover.services());
     }
 
     private void head(Api.Failover failover) {

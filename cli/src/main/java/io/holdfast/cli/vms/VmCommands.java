@@ -12,6 +12,7 @@ import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.services.GuestEnd;
 import io.holdfast.cli.volumes.VolumeProgress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class VmCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, start, stop, schedule, reset, console, guest, disc, move, accept or delete");
+                "say what to do with VMs: list, show, create, set, plug, unplug, start, stop, schedule, reset, fence, ended, release, console, guest, disc, move, accept or delete");
     }
 
     @Command(name = "list", description = "All VMs")
@@ -398,6 +399,55 @@ public final class VmCommands implements Runnable {
     int reset(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
         Session session = root.session();
         return session.done(session.api().post(ApiClient.path("vms", name) + "/actions/reset", null), "vm.reset", name);
+    }
+
+    @Command(
+            name = "fence",
+            description = "Cuts a guest's power, holds the VM down, and waits for the proof",
+            footer = {"", "Exit code 6: no proof yet; the order stands. See: holdfast help guest-proofs"})
+    int fence(
+            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Option(names = "--restart", description = "No hold: the VM starts again by itself") boolean restart,
+            @Option(
+                            names = "--after-its-end",
+                            description = "Cuts no power: holds the VM down when its guest has ended")
+                    boolean later,
+            @Option(names = "--run", paramLabel = "N", defaultValue = "0", description = "Only the guest of this run")
+                    long run,
+            @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "60", description = "For the proof (60)")
+                    int seconds) {
+        Session session = root.session();
+        Api.FenceVmRequest order =
+                new Api.FenceVmRequest().run(run).kill(!later).hold(!restart);
+        Api.Fence fence = Json.parse(
+                session.api().post(ApiClient.path("vms", name) + "/actions/fence", order.json()), Api.Fence::new);
+        int code = GuestEnd.await(session, fence, later ? 0 : seconds);
+        return later ? ExitCode.OK : code;
+    }
+
+    @Command(
+            name = "ended",
+            description = "Whether a VM's guest has ended for good, by which proof",
+            footer = {"", "Exit code 6: it has not. See: holdfast help guest-proofs"})
+    int ended(
+            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Option(
+                            names = "--run",
+                            paramLabel = "N",
+                            defaultValue = "0",
+                            description = "The guest of this run, instead of the present one")
+                    long run,
+            @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "0", description = "Waits for its end")
+                    int seconds) {
+        Session session = root.session();
+        return GuestEnd.await(session, session.api().read(GuestEnd.path(name, run, 0), Api.Fence::new), seconds);
+    }
+
+    @Command(name = "release", description = "Ends a fence or a hold; a VM that was held down starts")
+    int release(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
+        Session session = root.session();
+        return session.done(
+                session.api().post(ApiClient.path("vms", name) + "/actions/release", null), "fence.released", name);
     }
 
     @Command(name = "accept", description = "Takes the record of an unverified VM as it stands; read vm show first")

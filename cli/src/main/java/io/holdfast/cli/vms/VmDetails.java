@@ -9,6 +9,7 @@ import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Style;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.services.GuestEnd;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,7 +49,7 @@ final class VmDetails {
         String when = session.words().code(code);
         return switch (code) {
             case "delay" -> when + " " + View.text(vm.delayMillis()) + " ms";
-            case "guest-heartbeat" -> when + " <= " + View.text(vm.heartbeatWaitMillis()) + " ms";
+            case "guest-heartbeat", "probe" -> when + " <= " + View.text(vm.heartbeatWaitMillis()) + " ms";
             default -> when;
         };
     }
@@ -93,6 +94,7 @@ final class VmDetails {
                 .add("memory", View.size(vm.memoryBytes()))
                 .add("restart", View.yesNo(session, !vm.hasRestart() || vm.restart()))
                 .add("protected", protection(session, vm.protection()))
+                .add("fence", GuestEnd.order(session.words(), vm.name(), vm.fence()))
                 .add("priority", session.words().code(vm.priority()))
                 .add("nextWhen", nextWhen(session, vm))
                 .add("failback", flag(session, vm.hasFailback(), vm.failback()))
@@ -157,7 +159,12 @@ final class VmDetails {
         if (vm.hasReserveWarning()) {
             warn(
                     session,
-                    session.words().of("vm.growthTookReserve", session.words().text(vm.reserveWarning())));
+                    session.words()
+                            .of(
+                                    vm.reserveWarning().code().startsWith("service-")
+                                            ? "service.warning"
+                                            : "vm.growthTookReserve",
+                                    session.words().text(vm.reserveWarning())));
         }
         if (vm.hasTuningWarning()) {
             warn(session, session.words().text(vm.tuningWarning()));

@@ -16,7 +16,7 @@ final class VmSettings {
 
     @Option(
             names = "--next-when",
-            paramLabel = "started|guest-heartbeat|delay",
+            paramLabel = "started|guest-heartbeat|probe|delay",
             description = "When lower priorities, and those that depend on it, may start")
     @Nullable
     String nextWhen;
@@ -28,7 +28,7 @@ final class VmSettings {
     @Option(
             names = "--heartbeat-wait-millis",
             paramLabel = "N",
-            description = "For --next-when guest-heartbeat: the others wait no longer (default 600000)")
+            description = "For --next-when guest-heartbeat or probe: the others wait no longer (default 600000)")
     @Nullable
     Integer heartbeatWaitMillis;
 

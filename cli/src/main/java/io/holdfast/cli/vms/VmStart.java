@@ -89,7 +89,9 @@ public final class VmStart {
         if (warning.exists() && !session.json()) {
             session.terminal()
                     .line(session.words()
-                            .of("check.reserveWarning", session.words().text(warning)));
+                            .of(
+                                    warning.code().startsWith("service-") ? "service.warning" : "check.reserveWarning",
+                                    session.words().text(warning)));
         }
         return answer;
     }

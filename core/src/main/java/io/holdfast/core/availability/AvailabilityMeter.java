@@ -156,9 +156,9 @@ public final class AvailabilityMeter {
         long at = line.wallMillis();
         return switch (line.message()) {
             case VM_RUNNING, VM_IO_ERROR_OVER -> new VmHistory.Runs(at);
-            case VM_STOPPED, VM_GUEST_SHUTDOWN, VM_NOT_RESTARTED, VM_LEFT_STOPPED -> new VmHistory.Off(at);
+            case VM_STOPPED, VM_GUEST_SHUTDOWN, VM_NOT_RESTARTED, VM_LEFT_STOPPED, VM_HELD -> new VmHistory.Off(at);
             case VM_IO_ERROR -> new VmHistory.Down(at, Downtime.Cause.DISK_ERROR, null, at);
-            case VM_RESET -> new VmHistory.Down(at, Downtime.Cause.GUEST_HUNG, null, at);
+            case VM_RESET, VM_RESET_BY_PROBE -> new VmHistory.Down(at, Downtime.Cause.GUEST_HUNG, null, at);
             case MOVE_COLD -> new VmHistory.Down(at, Downtime.Cause.COLD_MOVE, null, at);
             case VM_WAITS, VM_START_FAILED -> new VmHistory.Down(at, Downtime.Cause.START_DELAYED, null, at);
             default -> null;

@@ -24,6 +24,7 @@ import io.holdfast.core.decision.recovery.GuestHeartbeats;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
+import io.holdfast.core.decision.recovery.Services;
 import io.holdfast.core.decision.report.AlarmEnds;
 import io.holdfast.core.decision.report.Degradations;
 import io.holdfast.core.decision.report.FailingHardware;
@@ -116,6 +117,7 @@ public final class Core {
             case Event.PowerRead read -> SuspectProbing.powerRead(turn, read);
             case Event.BmcIdentified read -> BmcIdentity.read(turn, read);
             case Event.HardwareRead read -> FailingHardware.read(turn, read);
+            case Event.GuestProbed probed -> Services.probed(turn, probed);
             case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);
             case Event.PowerOffDone done -> SuspectProbing.powerOffDone(turn, done);
             case Event.LockOutDone done -> {
@@ -198,6 +200,7 @@ public final class Core {
         PowerFencing.tick(turn);
         HostIdentity.tick(turn);
         StuckStops.tick(turn);
+        Services.tick(turn);
         AlarmEnds.tick(turn);
     }
 }

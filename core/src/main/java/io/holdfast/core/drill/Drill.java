@@ -30,12 +30,31 @@ public record Drill(
     public record Happened(VmId vm, String to, long downMillis, FailoverId failover) {}
 
     /**
+     * A service that answers again.
+     *
+     * @param downMillis from the act; 0: it has answered throughout
+     * @param recoveryMillis 0: it has none
+     */
+    public record Served(String service, long downMillis, int recoveryMillis) {}
+
+    /**
      * How it ended.
      *
      * @param millis to compare with {@code expectedMillis}; -1: not measured
      * @param differences each a sentence in its form as an argument
      */
-    public record Outcome(Result result, long wallMillis, long millis, List<Happened> vms, List<String> differences) {}
+    public record Outcome(
+            Result result,
+            long wallMillis,
+            long millis,
+            List<Happened> vms,
+            List<String> differences,
+            List<Served> services) {
+        /** Of a drill that has hit no service. */
+        public Outcome(Result result, long wallMillis, long millis, List<Happened> vms, List<String> differences) {
+            this(result, wallMillis, millis, vms, differences, List.of());
+        }
+    }
 
     /** A drill that has passed may still have differences, such as another host. */
     public enum Result {

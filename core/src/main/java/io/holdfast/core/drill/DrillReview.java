@@ -3,6 +3,7 @@ package io.holdfast.core.drill;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.core.State;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Host;
@@ -32,6 +33,7 @@ public final class DrillReview {
     private final long wallMillis;
     private final long age;
     private final List<Drill.Happened> happened = new ArrayList<>();
+    private final List<Drill.Served> served = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
 
@@ -119,9 +121,13 @@ public final class DrillReview {
                 .filter(vm -> happened.stream().noneMatch(each -> each.vm().equals(vm.vm())))
                 .toList();
         boolean away = host != null && !(reports(host) && rebooted(host));
-        if ((away || !missing.isEmpty()) && age < LIMIT_MILLIS) {
+        List<Service> services = state.services().values().stream()
+                .filter(service -> drill.expected().stream().anyMatch(vm -> service.member(vm.vm()) != null))
+                .toList();
+        if ((away || !missing.isEmpty() || services.stream().anyMatch(DrillReview::down)) && age < LIMIT_MILLIS) {
             return Optional.empty();
         }
+        services.forEach(this::compare);
         missing.forEach(vm -> faults.add(Phrase.DRILL_NOT_BACK.asArgument(vm.name())));
         if (away) {
             faults.add(Phrase.DRILL_NOT_BACK.asArgument(drill.target().name()));
@@ -133,6 +139,25 @@ public final class DrillReview {
                                 .max()
                                 .orElse(-1)
                         : -1);
+    }
+
+    private static boolean down(Service service) {
+        return service.status().stage() == Service.Stage.DOWN;
+    }
+
+    private void compare(Service service) {
+        if (down(service)) {
+            faults.add(Phrase.DRILL_NOT_BACK.asArgument(service.name()));
+        } else if (service.status().stage() == Service.Stage.UP) {
+            long millis = Math.max(0, service.status().backWallMillis() - drill.beganWallMillis());
+            served.add(new Drill.Served(service.name(), millis, service.recoveryMillis()));
+            if (service.recoveryMillis() > 0 && millis > service.recoveryMillis()) {
+                faults.add(Phrase.DRILL_SERVICE_LATE.asArgument(
+                        service.name(),
+                        String.valueOf(Math.ceilDiv(millis, 1000)),
+                        String.valueOf(service.recoveryMillis() / 1000)));
+            }
+        }
     }
 
     /** The end of a drill of the management node: {@code node} has led next, after so many milliseconds. */
@@ -157,6 +182,7 @@ public final class DrillReview {
                 wallMillis,
                 millis,
                 List.copyOf(happened),
-                Stream.concat(faults.stream(), remarks.stream()).toList())));
+                Stream.concat(faults.stream(), remarks.stream()).toList(),
+                List.copyOf(served))));
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param delayMillis for {@link NextWhen#DELAY}
  * @param liveMigration it can be moved while it runs; false (a passed-through device, for example): it is stopped and
  *     started to be moved
- * @param heartbeatWaitMillis for {@link NextWhen#GUEST_HEARTBEAT}: those after it wait for its guest at most this long,
+ * @param heartbeatWaitMillis for a heartbeat and a probe: those after it wait for its guest at most this long,
  *     0..3600000; a guest without an agent holds up nobody for ever
  * @param hungAfterMillis a guest that has answered, and then leaves its open channel unanswered for this long, counts
  *     as hung, 10000..3600000
@@ -166,6 +166,8 @@ public record HaSettings(
         /** Its guest has answered through the QEMU guest agent, or the wait for that is over. */
         GUEST_HEARTBEAT,
         /** Some time after its process runs. */
-        DELAY
+        DELAY,
+        /** The probe of one of its services has an answer, or the wait for that is over. */
+        PROBE
     }
 }

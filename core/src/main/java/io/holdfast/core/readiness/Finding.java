@@ -32,6 +32,25 @@ public enum Finding {
             "There is room, but {0} would stay down for another reason. \"holdfast vm show\" names it.",
             "余量充足，但 {0} 会因其他原因无法恢复。详见 \"holdfast vm show\"。"),
     RESERVE_IN_USE("A failover is under way. The reserve is checked again afterwards.", "正在进行故障切换，结束后将重新验证预留。"),
+    SERVICE_IN_TIME(
+            "Service {0} is predicted to answer within its {3} s after the loss of any host or rack. The worst is {1}, with {2} s.",
+            "预计任一主机或机架故障后，服务 {0} 都能在 {3} 秒的目标内恢复应答。最慢的是{1}，需 {2} 秒。"),
+    SERVICE_LATE(
+            "After the loss of {1}, service {0} would need {2} s, but its recovery time is {3} s. Start it earlier, give it a standby, or allow more time.",
+            "{1}故障后，服务 {0} 预计需要 {2} 秒，而恢复时间目标为 {3} 秒。请提高其启动优先级、增加备机或放宽目标。"),
+    SERVICE_STAYS_DOWN(
+            "After the loss of {1}, service {0} would stay down. {2}: {3} Look at \"holdfast what-if\".",
+            "{1}故障后，服务 {0} 将无法恢复。{2}：{3} 请查看 \"holdfast what-if\"。"),
+    SERVICE_UNMEASURED(
+            "Service {0} has no prediction for the loss of {1}: nobody has measured how soon {2} answers. Restart it once, or have it take over.",
+            "无法预测{1}故障后服务 {0} 的恢复时间：尚未测得 {2} 需要多久才有应答。请重启它一次，或让它接管一次。"),
+    SERVICE_SILENT(
+            "Service {0} does not answer now: {1}. Look at \"holdfast service list\".",
+            "服务 {0} 目前无应答：{1}。请查看 \"holdfast service list\"。"),
+    SERVICE_OFF("Service {0} is switched off.", "服务 {0} 已关闭。"),
+    SERVICE_PENDING(
+            "The recovery time of service {0} is being worked out. Look again in a minute.",
+            "正在计算服务 {0} 的恢复时间。请一分钟后再看。"),
     PAIR_IN_SYNC("Two management nodes are in sync.", "两个管理节点已同步。"),
     PAIR_NOT_IN_SYNC(
             "The two management nodes are not in sync: if this one fails, nobody takes over. Look at \"holdfast ha status\".",
@@ -235,6 +254,7 @@ public enum Finding {
     VM_NOT_WANTED("It is not to run.", "它不需要运行。"),
     VM_NEVER_RESTARTED(
             "It is not started again after a failure: its priority is \"never\".", "故障后不会重新启动：其优先级为“never”。"),
+    VM_WILL_BE_HELD("It is not started again after a failure: {0} has asked for a hold.", "故障后不会重新启动：{0} 已要求保持关机。"),
     VM_IGNORED("Holdfast does not manage it: its requested state is \"ignored\".", "Holdfast 不管理它：其期望状态为“ignored”。"),
     VM_NOT_RUNNING("It does not run at the moment.", "它目前没有运行。"),
     VM_HA_PAUSED("HA is paused.", "高可用已暂停。"),

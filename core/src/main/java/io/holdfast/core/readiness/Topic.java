@@ -5,6 +5,7 @@ public enum Topic {
     // Of the cluster
     HA,
     RESERVE,
+    SERVICE,
     MANAGEMENT,
     ARBITER,
     BACKUP,

@@ -156,6 +156,22 @@ public enum Message implements Wording {
             WARNING,
             "{0} is stopped on host {1} and started anew, because its guest hangs.",
             "{0} 的客户机已挂起，正在主机 {1} 上停止并重新启动。"),
+    VM_RESET_BY_PROBE(
+            WARNING,
+            "{0} is stopped on host {1} and started anew, because its service's probe keeps failing.",
+            "{0} 的服务探测持续失败，正在主机 {1} 上停止并重新启动。"),
+    VM_DECLARED_ENDED(
+            "The guest of {0} can neither write nor answer any more (up to run {1}): {2}.",
+            "{0} 的客户机已无法写入或应答（至运行编号 {1}）：{2}。"),
+    VM_HELD(WARNING, "{0} is held down, as {1} has asked.", "按 {1} 的要求，{0} 保持关机。"),
+    SERVICE_UP("Service {0} answers.", "服务 {0} 有应答。"),
+    SERVICE_DOWN(WARNING, "Service {0} does not answer: {1}.", "服务 {0} 无应答：{1}。"),
+    SERVICE_BACK("Service {0} answers again after {1} ms.", "服务 {0} 在 {1} 毫秒后恢复应答。"),
+    SERVICE_BACK_LATE(
+            WARNING,
+            "Service {0} answers again after {1} ms. Its recovery time is {2} ms.",
+            "服务 {0} 在 {1} 毫秒后恢复应答，超过了 {2} 毫秒的恢复时间目标。"),
+    SERVICE_GIVEN_UP("Service {0} was switched off after an outage of {1} ms.", "服务 {0} 在中断 {1} 毫秒后被关闭。"),
     VM_RESET_LIMIT(
             ERROR,
             "The guest of {0} hangs again; it has been reset {1} times within an hour and is left as it is.",
@@ -188,6 +204,7 @@ public enum Message implements Wording {
     WHY_IMPORTED("its datastore was imported, and the former hosts were off", "其数据存储已导入，原主机均已关闭"),
     WHY_PRIORITY_NEVER("its restart priority is never", "其重启优先级为“从不”"),
     WHY_NOT_REQUESTED("its requested state is {0}", "其期望状态为“{0}”"),
+    WHY_HELD("{0} holds it down", "{0} 要求其保持关机"),
     WHY_SUPERSEDED("failover {0} took it over", "已由故障切换 {0} 接管"),
     WHY_STOPPED_BY_OPERATOR("it was stopped by an operator", "已由操作员停止"),
     WHY_STARTED_BY_OPERATOR("an operator started it by hand while HA was paused", "高可用暂停期间已由操作员手动启动"),
@@ -574,6 +591,14 @@ public enum Message implements Wording {
             WARNING,
             "The certificate of {0} ends on {1}. After that day its connections are refused. Have it renewed.",
             "{0} 的证书将于 {1} 到期，此后其连接会被拒绝。请更新证书。"),
+    ALARM_VM_HELD(
+            WARNING,
+            "{1} holds {0} down. Make sure that it can't return as a primary, then: \"holdfast vm release {0}\".",
+            "{1} 要求 {0} 保持关机。请确认它不会再以主节点身份启动，然后执行：\"holdfast vm release {0}\"。"),
+    ALARM_SERVICE_DOWN(ERROR, "Service {0} does not answer: {1}.", "服务 {0} 无应答：{1}。"),
+    ALARM_SERVICE_UNSEEN(WARNING, "Service {0} can't be probed: {1}.", "无法探测服务 {0}：{1}。"),
+    ALARM_RECOVERY_TIME(
+            WARNING, "A service of cluster {0} would miss its recovery time. {1}", "集群 {0} 中有服务将无法达到恢复时间目标。{1}"),
     ALARM_DRILL(WARNING, "The last drill of {0} did not pass. {1}", "{0} 的最近一次故障演练未通过。{1}"),
     ALARM_RESERVE(
             WARNING,

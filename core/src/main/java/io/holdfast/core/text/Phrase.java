@@ -25,6 +25,15 @@ public enum Phrase implements Wording {
             "the locks of a dead host would stop a failover. Mount it with \"nolock\", or use NFS 4",
             "宕机主机的文件锁会阻止故障切换。请使用 \"nolock\" 选项挂载，或改用 NFS 4"),
 
+    // Of services
+    SERVICE_VM_AWAY("{0} is down, boots, or has not been asked", "{0} 已停机、正在启动或尚未探测"),
+    SERVICE_VM_SAYS("{0}: {1}", "{0}：{1}"),
+    SERVICE_WOULD_MISS(
+            "Service {0} would no longer meet its recovery time after the loss of {1}.", "{1}故障后，服务 {0} 将无法达到恢复时间目标。"),
+    LOSS_OF_HOST("host {0}", "主机 {0} "),
+    LOSS_OF_RACK("rack {0}", "机架 {0} "),
+    PROBE_NO_HOST("its host does not answer", "其主机无应答"),
+
     // What a peer found
     PEER_NOT_ASKED("the peer could not ask", "未能探测"),
     PEER_AGENT_ANSWERS("the agent answers", "代理有应答"),
@@ -150,6 +159,7 @@ public enum Phrase implements Wording {
     DRILL_OTHER_FAILURE("{0} failed unexpectedly (failover {1}).", "{0} 发生了预期之外的故障（故障切换 {1}）。"),
     DRILL_OTHER_HOST("{0} came back on host {1}, not on {2}.", "{0} 在主机 {1} 上恢复，而非预期的 {2}。"),
     DRILL_SLOWER("{0} took {1} s longer than expected.", "{0} 比预期慢 {1} 秒。"),
+    DRILL_SERVICE_LATE("Service {0} took {1} s, but its recovery time is {2} s.", "服务 {0} 用时 {1} 秒，而恢复时间目标为 {2} 秒。"),
     DRILL_POWER_STAYED("Host {0} did not lose its power. Check its BMC.", "主机 {0} 未断电，请检查其 BMC。"),
     DRILL_NOT_BACK("{0} did not come back in time.", "{0} 未按时恢复。"),
     DRILL_SAME_LEADER("The standby did not take over.", "备用管理节点未接管。"),
@@ -218,6 +228,11 @@ public enum Phrase implements Wording {
     DID_IGNORE_VM("ended the management of virtual machine", "不再管理虚拟机"),
     DID_MOVE_VM("moved virtual machine", "迁移虚拟机"),
     DID_BALANCE_VM("began a move to balance the load:", "为均衡负载发起迁移"),
+    DID_FENCE_VM("fenced", "隔离虚拟机："),
+    DID_HOLD_VM("asked for a hold after the end of", "要求结束后保持关机："),
+    DID_RELEASE_VM("released", "解除保持关机："),
+    DID_PUT_SERVICE("set the service", "设置服务："),
+    DID_REMOVE_SERVICE("removed the service", "删除服务："),
     DID_DRILL("began a drill of", "发起故障演练："),
     DID_PUT_RULE("stored rule", "保存规则"),
     DID_REMOVE_RULE("removed rule", "删除规则"),

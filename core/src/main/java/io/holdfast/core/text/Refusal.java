@@ -419,6 +419,37 @@ public enum Refusal implements Text {
     REJECT_OTHER_MACHINE(
             "These figures are of another machine than the one that is {0} now. Measure again.",
             "这些测量值不属于主机 {0} 当前的硬件。请重新测量。"),
+    REJECT_FENCE_NOTHING(
+            "This order asks for nothing. Ask for the guest's end, for a hold, or for both.",
+            "此请求没有任何内容。请要求结束客户机、保持关机，或两者都要求。"),
+    REJECT_FENCE_RUN(
+            "{0} has had no run {1}. Leave the run out to mean its present guest.", "{0} 没有运行编号 {1}。省略运行编号即表示当前的客户机。"),
+    REJECT_FENCE_RUNS_AGAIN(
+            "Run {1} of {0} is over, but the VM has been started again as run {2}. Fence that run to hold it down.",
+            "{0} 的运行 {1} 已结束，但虚拟机已作为运行 {2} 再次启动。如需保持关机，请隔离该运行。"),
+    REJECT_VM_HELD(
+            "{1} holds {0} down. Make sure that it can't return as a primary, then release it: \"holdfast vm release {0}\".",
+            "{1} 要求 {0} 保持关机。请确认它不会再以主节点身份启动，然后解除：\"holdfast vm release {0}\"。"),
+    REJECT_UNKNOWN_SERVICE("There is no service {0} in this cluster.", "本集群中没有服务 {0}。"),
+    REJECT_VM_IN_SERVICE(
+            "Virtual machine {0} belongs to service {1}. Change the service first.", "虚拟机 {0} 属于服务 {1}。请先更改该服务。"),
+    REJECT_SERVICE_VMS(
+            "A service has 1 to {0} virtual machines. Name each of them once.", "一个服务包含 1 到 {0} 台虚拟机，每台只能填写一次。"),
+    REJECT_SERVICE_ADDRESS(
+            "\"{0}\" is no address. Write an IP address or a host name, without a port.",
+            "“{0}”不是有效的地址。请填写 IP 地址或主机名，不要带端口。"),
+    REJECT_SERVICE_NO_ADDRESS(
+            "A probe from the manager needs the address of {0}. Name it, or probe from the host.",
+            "从管理节点探测需要 {0} 的地址。请填写地址，或改为从主机探测。"),
+    REJECT_SERVICE_SHARED_ADDRESS(
+            "Virtual machines that share an address can't be told apart, so none can be reset. Give each its own address, or leave the reset out.",
+            "共用同一地址的虚拟机无法区分，因此不能重置。请为每台指定各自的地址，或不使用重置。"),
+    REJECT_PROBE_COMMAND(
+            "Only a probe of the kind \"command\" has a command. Give it a program with at most 2000 characters, and no port. It runs through the host.",
+            "只有“command”类型的探测才有命令。请填写不超过 2000 个字符的程序，不要填写端口；命令通过主机执行。"),
+    REJECT_PROBE_PATH(
+            "\"{0}\" is no path for this probe. Only HTTP and HTTPS have one. Begin it with a slash, and write blanks as %20.",
+            "“{0}”不是此探测的有效路径。只有 HTTP 和 HTTPS 才有路径；请以斜杠开头，空格写作 %20。"),
     REJECT_NOT_LEADER("This manager does not lead; ask the one that does.", "本管理节点不是主节点；请访问主节点。");
 
     private final String english;

@@ -41,6 +41,11 @@ public final class ClusterSecret {
         return Base64.getUrlDecoder().decode(sign("mailbox", ""));
     }
 
+    /** The 32 bytes from which the key that signs the records of failovers is made. */
+    public byte[] recordSeed() {
+        return Base64.getUrlDecoder().decode(sign("failover-record", ""));
+    }
+
     /** A request's SHA-256 under a key: a copy of the database must not let anybody try passwords against it. */
     public String fingerprint(String hash) {
         return sign("request", hash);

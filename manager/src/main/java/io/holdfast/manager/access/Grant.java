@@ -20,9 +20,11 @@ public record Grant(Role role, String cluster, String tag, String folder) implem
             .thenComparing(Grant::tag)
             .thenComparing(Grant::folder);
 
-    /** Every role, everywhere: what root on a management node has. */
-    public static final List<Grant> ALL =
-            Arrays.stream(Role.values()).map(Grant::global).toList();
+    /** Every role, everywhere: what root on a management node has. An operator is a fencer too. */
+    public static final List<Grant> ALL = Arrays.stream(Role.values())
+            .filter(role -> role != Role.FENCER)
+            .map(Grant::global)
+            .toList();
 
     /** A role that holds everywhere. */
     public static Grant global(Role role) {

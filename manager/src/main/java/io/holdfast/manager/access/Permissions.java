@@ -71,6 +71,8 @@ public final class Permissions {
             viewer            GET    /readiness                                      cluster
             viewer            GET    /failovers                                      cluster
             viewer            GET    /failovers/{failover}                           cluster
+            viewer            GET    /failover-records
+            viewer            GET    /failover-records/{record}/content
             viewer            GET    /clusters/{cluster}/availability                cluster
 
             viewer            GET    /backup-repositories
@@ -137,6 +139,10 @@ public final class Permissions {
             operator          PUT    /clusters/{cluster}/rules/{rule}                cluster  one
             operator          DELETE /clusters/{cluster}/rules/{rule}                cluster  one
 
+            viewer            GET    /clusters/{cluster}/services                    cluster
+            viewer            GET    /clusters/{cluster}/services/{service}          cluster
+            administrator     PUT    /clusters/{cluster}/services/{service}                   one
+            administrator     DELETE /clusters/{cluster}/services/{service}                   one
             viewer            GET    /clusters/{cluster}/switches                    cluster
             viewer            GET    /clusters/{cluster}/switches/{switch}           cluster
             administrator     PUT    /clusters/{cluster}/switches/{switch}           cluster  one
@@ -201,6 +207,9 @@ public final class Permissions {
             operator          POST   /vms/{vm}/actions/move                          cluster  one
             operator          POST   /vms/{vm}/actions/disc                          folder   one
             operator          POST   /vms/{vm}/actions/reset                         group    one
+            viewer            GET    /vms/{vm}/fence                                 group
+            fencer            POST   /vms/{vm}/actions/fence                         group    one
+            fencer            POST   /vms/{vm}/actions/release                       group    one
             operator          POST   /vms/{vm}/actions/accept                        group    two
             viewer            GET    /vms/{vm}/move-targets                          cluster
             viewer            GET    /vms/{vm}/guest                                 group

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What somebody may do. An account has one or more; China's classified protection (三员) wants the last three in three
- * hands.
+ * What somebody may do. An account has one or more; China's classified protection (三员) wants administrator, security
+ * officer and auditor in three hands.
  */
 public enum Role {
     /** Looks, and changes nothing. */
@@ -19,12 +19,14 @@ public enum Role {
     /** Looks after accounts and tokens. */
     SECURITY_OFFICER,
     /** Reads who did what. */
-    AUDITOR;
+    AUDITOR,
+    /** Ends guests, holds them down and releases them, and nothing else. It is for tokens that lie in guests. */
+    FENCER;
 
     /** The narrowest scope that this role can be given on. Accounts and the audit belong to no cluster. */
     public Scope narrowest() {
         return switch (this) {
-            case VIEWER, OPERATOR -> Scope.GROUP;
+            case VIEWER, OPERATOR, FENCER -> Scope.GROUP;
             case ADMINISTRATOR -> Scope.CLUSTER;
             case SECURITY_OFFICER, AUDITOR -> Scope.GLOBAL;
         };
@@ -32,7 +34,10 @@ public enum Role {
 
     /** Whether who has this role may do what asks for that one. Everybody may look. */
     public boolean covers(Role asked) {
-        return this == asked || asked == VIEWER || (this == ADMINISTRATOR && asked == OPERATOR);
+        return this == asked
+                || asked == VIEWER
+                || (this == ADMINISTRATOR && asked == OPERATOR)
+                || (asked == FENCER && covers(OPERATOR));
     }
 
     /**
@@ -42,7 +47,7 @@ public enum Role {
     public static boolean clash(Collection<Role> roles) {
         return roles.stream()
                         .filter(role -> role != VIEWER)
-                        .map(role -> role == OPERATOR ? ADMINISTRATOR : role)
+                        .map(role -> role == OPERATOR || role == FENCER ? ADMINISTRATOR : role)
                         .distinct()
                         .count()
                 > 1;

@@ -36,6 +36,12 @@ public final class DrillView {
         return result.differences(outcome.differences().stream()
                         .map(each -> Texts.of(requireNonNull(Sentence.read(each))))
                         .toList())
+                .services(outcome.services().stream()
+                        .map(each -> new Api.ServiceOutage()
+                                .name(each.service())
+                                .downMillis(each.downMillis())
+                                .late(each.recoveryMillis() > 0 && each.downMillis() > each.recoveryMillis()))
+                        .toList())
                 .ended(Texts.instant(outcome.wallMillis()))
                 .actualMillis(outcome.millis() >= 0 ? outcome.millis() : null);
     }

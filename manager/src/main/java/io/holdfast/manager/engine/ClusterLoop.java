@@ -19,6 +19,9 @@ import io.holdfast.manager.store.OperationRecord;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.store.TimelineRecord;
 import io.holdfast.manager.store.Transaction;
+import io.holdfast.replay.Recorder;
+import io.holdfast.replay.Recording;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +29,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,6 +73,8 @@ public final class ClusterLoop implements AutoCloseable {
     private volatile State state;
     private volatile boolean stopped;
     private volatile Limits limits = Limits.NONE;
+    private volatile CountDownLatch nextCommit = new CountDownLatch(1);
+    private volatile @Nullable Recorder recorder;
     /** Guarded by {@link #intake}. */
     private long dropped;
     /** Guarded by {@link #intake}. */
@@ -175,6 +184,31 @@ public final class ClusterLoop implements AutoCloseable {
 
     void limitBy(Limits all) {
         limits = all;
+    }
+
+    void recordTo(Consumer<Recording> records) {
+        recorder = new Recorder(records);
+    }
+
+    private void record(State before, Event event, Step step) {
+        if (recorder instanceof Recorder watching) {
+            watching.stepped(before, event, step);
+        }
+    }
+
+    /** Waits until a committed state passes the test, and gives the latest state in any case; any thread. */
+    public State await(Predicate<State> test, Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (true) {
+            CountDownLatch commit = nextCommit;
+            State seen = state;
+            long left = end - System.nanoTime();
+            if (left <= 0 || stopped || test.test(seen)) {
+                return seen;
+            }
+            // Health changes without a commit.
+            boolean _ = commit.await(Math.min(left, TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)), TimeUnit.NANOSECONDS);
+        }
     }
 
     /** Refuses what the limits would refuse now, before work is done for it. Promises nothing for later. */
@@ -322,7 +356,7 @@ public final class ClusterLoop implements AutoCloseable {
         for (int tries = 1; !stopped; tries++) {
             try {
                 Step step = Core.step(state, event);
-                commitAndCarryOut(event.getClass().getSimpleName(), step.state(), step.changes(), step.commands());
+                commitAndCarryOut(event, step);
                 leadAboveRaisedEpoch(step.changes(), event.now());
                 return;
             } catch (StorageException failure) {
@@ -376,8 +410,8 @@ public final class ClusterLoop implements AutoCloseable {
     }
 
     private void lead(Now now, long epoch) throws DeposedException {
-        Step step = Core.step(state, new Event.BecameLeader(now, epoch));
-        commitAndCarryOut("BecameLeader", step.state(), step.changes(), step.commands());
+        Event event = new Event.BecameLeader(now, epoch);
+        commitAndCarryOut(event, Core.step(state, event));
     }
 
     private void followed(StoredState stored) {
@@ -387,12 +421,20 @@ public final class ClusterLoop implements AutoCloseable {
         }
     }
 
-    private void commitAndCarryOut(String cause, State next, List<Change> changes, List<Command> commands)
-            throws DeposedException {
-        List<TimelineRecord> lines = changes.isEmpty()
+    private void commitAndCarryOut(Event event, Step step) throws DeposedException {
+        String cause = event.getClass().getSimpleName();
+        List<TimelineRecord> lines = step.changes().isEmpty()
                 ? List.of()
-                : commit(new Transaction(cluster, cause, changes, Map.of(), null, next.epoch()));
-        publish(next, changes, commands, lines);
+                : commit(new Transaction(
+                        cluster,
+                        cause,
+                        step.changes(),
+                        Map.of(),
+                        null,
+                        step.state().epoch()));
+        State before = state;
+        publish(step.state(), step.changes(), step.commands(), lines);
+        record(before, event, step);
     }
 
     private List<TimelineRecord> commit(Transaction transaction) throws DeposedException {
@@ -409,6 +451,11 @@ public final class ClusterLoop implements AutoCloseable {
             if (shell.mayAct(next.epoch())) {
                 shell.carryOut(this, command);
             }
+        }
+        if (!changes.isEmpty()) {
+            CountDownLatch reached = nextCommit;
+            nextCommit = new CountDownLatch(1);
+            reached.countDown();
         }
         shell.stepped(this, next, changes, lines);
     }
@@ -496,9 +543,13 @@ public final class ClusterLoop implements AutoCloseable {
         State next = state;
         List<Change> changes = new ArrayList<>();
         List<Command> commands = new ArrayList<>();
+        List<Runnable> records = new ArrayList<>();
         List<Request> requests = submission.requests().apply(state);
         for (Request request : requests) {
-            Step step = Core.step(next, new Event.Requested(now, submission.actor(), request));
+            State before = next;
+            Event event = new Event.Requested(now, submission.actor(), request);
+            Step step = Core.step(before, event);
+            records.add(() -> record(before, event, step));
             if (step.rejected() != null) {
                 throw new RejectedException(step.rejected());
             }
@@ -531,6 +582,7 @@ public final class ClusterLoop implements AutoCloseable {
                     attached == null ? List.of() : List.of(attached.row())));
         }
         publish(next, changes, commands, lines);
+        records.forEach(Runnable::run);
         if (attached != null) {
             attached.stored().run();
         }

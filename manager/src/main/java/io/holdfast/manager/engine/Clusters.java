@@ -3,24 +3,36 @@ package io.holdfast.manager.engine;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.replay.Recording;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The loops of all clusters of one manager; read by any thread. */
 public final class Clusters {
     private final Map<ClusterId, ClusterLoop> loops = new ConcurrentSkipListMap<>();
 
     private volatile Limits limits = Limits.NONE;
+    private volatile @Nullable Consumer<Recording> records;
 
     /** Holds for every loop, also for those that come later. */
     public void limitBy(Limits all) {
         limits = all;
     }
 
+    /** Loops that are added from now on hand the records of their failovers over to this, which must not wait. */
+    public void recordTo(Consumer<Recording> taker) {
+        records = taker;
+    }
+
     public void add(ClusterLoop loop) {
+        if (records instanceof Consumer<Recording> taker) {
+            loop.recordTo(taker);
+        }
         loop.limitBy((before, requests, after) -> limits.require(before, requests, after));
         loops.put(loop.cluster(), loop);
     }

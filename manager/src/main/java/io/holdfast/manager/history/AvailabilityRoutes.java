@@ -3,6 +3,7 @@ package io.holdfast.manager.history;
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.availability.AvailabilityMeter;
+import io.holdfast.core.availability.ServiceMeter;
 import io.holdfast.core.recovery.FailoverId;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
@@ -80,11 +81,13 @@ public final class AvailabilityRoutes {
                 page.isEmpty() ? now : page.getFirst().entry().wallMillis());
         long to = Math.min(begin(month.plusMonths(1), zone), now);
         AvailabilityMeter meter = new AvailabilityMeter(state);
+        ServiceMeter services = new ServiceMeter();
         Set<FailoverId> failovers = new TreeSet<>(state.failovers().keySet());
         for (; !page.isEmpty(); page = linesAfter(page.getLast().id())) {
             for (TimelineRecord line : page) {
                 if (line.cluster().equals(loop.cluster())) {
                     meter.read(line.entry());
+                    services.read(line.entry());
                     Optional.ofNullable(line.entry().failover()).ifPresent(failovers::add);
                 }
             }
@@ -92,6 +95,9 @@ public final class AvailabilityRoutes {
         Absences.ABSENCE.read(ledger).values().forEach(meter::read);
         failovers.forEach(id -> ledger.failover(loop.cluster(), id.value()).ifPresent(meter::read));
         Api.Availability result = AvailabilityView.of(state, meter.between(from, to))
+                .services(services.between(state.services().values(), from, to).stream()
+                        .map(AvailabilityView::of)
+                        .toList())
                 .month(month.toString())
                 .zone(zone.getId())
                 .wholeMonth(from == begin(month, zone) && to < now);

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.availability.Availability;
 import io.holdfast.core.availability.Downtime;
+import io.holdfast.core.availability.ServiceMeter;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.view.References;
@@ -52,6 +53,16 @@ public final class AvailabilityView {
                 .causes(causes)
                 .omitted(Math.max(0, all.size() - MOST_DOWNTIMES))
                 .downtimes(downtimes);
+    }
+
+    static Api.Availability.ServicesItem of(ServiceMeter.Sum sum) {
+        return new Api.Availability.ServicesItem()
+                .name(sum.service())
+                .percent(new Availability.Sum(sum.watchedMillis(), sum.downMillis(), 0).percent())
+                .downMillis(sum.downMillis())
+                .outages(sum.outages())
+                .longestMillis(sum.longestMillis())
+                .late(sum.missed());
     }
 
     private static Api.Availability.DowntimesItem downtime(Downtime downtime) {

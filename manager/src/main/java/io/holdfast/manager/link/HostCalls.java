@@ -149,8 +149,8 @@ public final class HostCalls {
         return await(ask(state, host, command));
     }
 
-    @Nullable
-    CommandResult answer(State state, Host host, Command.Builder command, Duration limit) {
+    /** The same within this limit. */
+    public @Nullable CommandResult answer(State state, Host host, Command.Builder command, Duration limit) {
         return await(ask(state, host, command), limit);
     }
 

@@ -92,7 +92,7 @@ public final class AdmissionControl {
             start.accept(
                     ReserveCheck.failoverUnderWay(state)
                             ? Optional.empty()
-                            : Optional.ofNullable(objection(state, request)));
+                            : Optional.ofNullable(objection(state, request)).or(() -> warning(state, request)));
             return;
         }
         // Until the start is stored: two starts at once would both count on the same room.
@@ -101,13 +101,20 @@ public final class AdmissionControl {
             if (why != null) {
                 throw refusal.apply(why);
             }
-            start.accept(Optional.empty());
+            start.accept(warning(loop.state(), request));
         }
     }
 
     /** The same for a start by a schedule, where no person waits for the answer. */
     public synchronized void judge(ClusterLoop loop, Request request, Consumer<Boolean> store) {
         store.accept(desk.objection(loop.state(), request) == null);
+    }
+
+    /** A recovery time is a prediction, so it refuses nothing. */
+    private Optional<Sentence> warning(State state, Request request) {
+        return Rights.present().sees(state)
+                ? Optional.ofNullable(desk.recoveryTimes().objection(state, request))
+                : Optional.empty();
     }
 
     /** An objection names hosts and other people's VMs, which a role on a group must not see. */

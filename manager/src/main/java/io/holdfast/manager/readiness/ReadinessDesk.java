@@ -16,6 +16,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.ManagerFacts;
+import io.holdfast.core.readiness.Outlook;
 import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.readiness.Readiness;
 import io.holdfast.core.text.Sentence;
@@ -66,6 +67,7 @@ public final class ReadinessDesk {
     private final Parts parts;
     private final MachineAlarms machines;
     private final ReserveWatch reserves = new ReserveWatch();
+    private final RecoveryWatch recoveryTimes;
     private final Map<ClusterId, Readiness> latest = new ConcurrentHashMap<>();
     private volatile Function<State, List<Check>> backups = state -> List.of();
 
@@ -90,12 +92,18 @@ public final class ReadinessDesk {
 
     public ReadinessDesk(Parts parts) {
         this.parts = parts;
+        recoveryTimes = new RecoveryWatch(parts.clock(), this::facts);
         machines = new MachineAlarms(parts.hosts(), parts.files(), parts.webCertificateEnds(), parts.supervisor());
     }
 
     /** What the hosts show of themselves. */
     public HostSights hosts() {
         return parts.hosts();
+    }
+
+    /** The predictions for services. */
+    public RecoveryWatch recoveryTimes() {
+        return recoveryTimes;
     }
 
     /** Names the source of the lines about the backups of VMs. */
@@ -106,6 +114,7 @@ public final class ReadinessDesk {
     /** Begins to judge. */
     public void start(Workers workers) {
         workers.every("readiness", Duration.ZERO, this::pause, this::round);
+        workers.every("recovery-times", Duration.ofSeconds(5), () -> recoveryTimes.round(parts.clusters()));
     }
 
     /** A round plans the failure of every host. So the pause grows, by a millisecond for each VM. */
@@ -123,10 +132,14 @@ public final class ReadinessDesk {
         }
     }
 
-    /** Alarms about disks that fill up, clocks that go wrong, and reserves that are broken. */
+    /** Alarms about disks that fill up, clocks that go wrong, and reserves and recovery times that are broken. */
     public List<Alarm> alarms() {
         long wall = now().wallMillis();
-        return Stream.concat(machines.alarms(parts.clusters().states(), wall).stream(), reserves.alarms(wall).stream())
+        return Stream.of(
+                        machines.alarms(parts.clusters().states(), wall),
+                        reserves.alarms(wall),
+                        recoveryTimes.alarms(wall))
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -162,6 +175,8 @@ public final class ReadinessDesk {
                 (int) checks.stream().takeWhile(check -> check.host() == null).count();
         CpuModelCheck.of(state, cpus(state)).ifPresent(line -> checks.add(ofCluster, line));
         checks.addAll(ofCluster, backups.apply(state));
+        checks.addAll(
+                ofCluster, recoveryTimes.of(state).stream().map(Outlook::line).toList());
         Readiness readiness = new Readiness(checks, judged.vms());
         latest.put(state.cluster().id(), readiness);
         return readiness;

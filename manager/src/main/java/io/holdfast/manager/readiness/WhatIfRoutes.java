@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.readiness.Outage;
+import io.holdfast.core.readiness.Outlook;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.clusters.ClusterChange;
 import io.holdfast.manager.http.Answers;
@@ -69,7 +70,14 @@ public final class WhatIfRoutes {
                     throw ProblemException.of(rejected);
                 }
             }
-            Answers.json(context, ReadinessView.prediction(state, play.play(outage)));
+            List<Outlook> services =
+                    changes.isEmpty() ? List.of() : desk.recoveryTimes().after(state, changes);
+            Answers.json(
+                    context,
+                    ReadinessView.prediction(state, play.play(outage))
+                            .services(services.stream()
+                                    .map(each -> ReadinessView.check(state, each.line()))
+                                    .toList()));
         } finally {
             playing.release();
         }

@@ -6,6 +6,7 @@ import io.holdfast.core.Request.AdoptRuns.Forgotten;
 import io.holdfast.core.backup.BackupStatus;
 import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.backup.Repository;
+import io.holdfast.core.drill.Drill;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore.Location;
@@ -63,6 +64,7 @@ final class AddedFields {
             Field.of(Location.SharedPath.class, "nfs", "null"),
             Field.of(ClusterSettings.class, "moves", "{\"network\":\"\",\"streams\":4,\"longestPauseMillis\":2000}"),
             Field.of(ClusterSettings.class, "hardwareAction", "\"ALARM\""),
+            Field.of(Drill.Outcome.class, "services", "[]"),
             Field.of(RecoveryPlan.class, "maxAgeHours", "48"),
             Field.of(RecoveryPlan.class, "lineages", "{}"));
 

@@ -5,6 +5,7 @@ import static io.holdfast.manager.schema.Tables.CLUSTERS;
 import static io.holdfast.manager.schema.Tables.COMMIT_GAPS;
 import static io.holdfast.manager.schema.Tables.DATASTORES;
 import static io.holdfast.manager.schema.Tables.FAILOVERS;
+import static io.holdfast.manager.schema.Tables.GUEST_FENCES;
 import static io.holdfast.manager.schema.Tables.HOSTS;
 import static io.holdfast.manager.schema.Tables.HOST_FACTS;
 import static io.holdfast.manager.schema.Tables.HOST_WORK;
@@ -15,6 +16,7 @@ import static io.holdfast.manager.schema.Tables.PLACEMENTS;
 import static io.holdfast.manager.schema.Tables.PROOFS;
 import static io.holdfast.manager.schema.Tables.RECOVERIES;
 import static io.holdfast.manager.schema.Tables.RULES;
+import static io.holdfast.manager.schema.Tables.SERVICES;
 import static io.holdfast.manager.schema.Tables.SNAPSHOTS;
 import static io.holdfast.manager.schema.Tables.SNAPSHOT_PLANS;
 import static io.holdfast.manager.schema.Tables.TIMELINE;
@@ -218,6 +220,31 @@ final class ChangeWriter {
                         .where(RULES.CLUSTER_ID.eq(cluster.value()))
                         .and(RULES.ID.eq(remove.rule().value()))
                         .execute();
+            case Change.PutService put ->
+                put(
+                        SERVICES,
+                        Map.of(
+                                SERVICES.CLUSTER_ID,
+                                cluster.value(),
+                                SERVICES.ID,
+                                put.service().name()),
+                        Map.of(SERVICES.CONTENT, json.write(put.service())));
+            case Change.RemoveService remove ->
+                write.deleteFrom(SERVICES)
+                        .where(SERVICES.CLUSTER_ID.eq(cluster.value()))
+                        .and(SERVICES.ID.eq(remove.name()))
+                        .execute();
+            case Change.PutGuestFence put ->
+                put(
+                        GUEST_FENCES,
+                        Map.of(GUEST_FENCES.VM_ID, put.fence().vm().value()),
+                        Map.of(
+                                GUEST_FENCES.CLUSTER_ID,
+                                cluster.value(),
+                                GUEST_FENCES.CONTENT,
+                                json.write(put.fence())));
+            case Change.RemoveGuestFence remove ->
+                remove(GUEST_FENCES, GUEST_FENCES.VM_ID, remove.vm().value());
             case Change.PutPlacement put ->
                 put(
                         PLACEMENTS,

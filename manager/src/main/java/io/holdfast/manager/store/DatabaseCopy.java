@@ -48,6 +48,8 @@ public final class DatabaseCopy {
             Tables.MADE_VOLUMES,
             Tables.SNAPSHOTS,
             Tables.SNAPSHOT_PLANS,
+            Tables.SERVICES,
+            Tables.GUEST_FENCES,
             Tables.HOST_WORK,
             Tables.ALARMS,
             Tables.TIMELINE,

@@ -8,6 +8,7 @@ import static io.holdfast.manager.schema.Tables.CLUSTERS;
 import static io.holdfast.manager.schema.Tables.COMMIT_GAPS;
 import static io.holdfast.manager.schema.Tables.DATASTORES;
 import static io.holdfast.manager.schema.Tables.FAILOVERS;
+import static io.holdfast.manager.schema.Tables.GUEST_FENCES;
 import static io.holdfast.manager.schema.Tables.HOSTS;
 import static io.holdfast.manager.schema.Tables.HOST_FACTS;
 import static io.holdfast.manager.schema.Tables.HOST_WORK;
@@ -21,6 +22,7 @@ import static io.holdfast.manager.schema.Tables.RECEIVERS;
 import static io.holdfast.manager.schema.Tables.RECOVERIES;
 import static io.holdfast.manager.schema.Tables.RULES;
 import static io.holdfast.manager.schema.Tables.SECRETS;
+import static io.holdfast.manager.schema.Tables.SERVICES;
 import static io.holdfast.manager.schema.Tables.SNAPSHOTS;
 import static io.holdfast.manager.schema.Tables.SNAPSHOT_PLANS;
 import static io.holdfast.manager.schema.Tables.SWITCH_OVERS;
@@ -37,6 +39,8 @@ import io.holdfast.core.CommitGap;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.TimelineEntry;
 import io.holdfast.core.arbiter.ArbiterPlacement;
+import io.holdfast.core.guests.GuestFence;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
@@ -153,6 +157,16 @@ final class LedgerReads {
                     Change.PutSnapshotPlan::new));
             puts.addAll(records(read, VMS, VMS.CONTENT, VMS.CLUSTER_ID, id, Vm.class, Change.PutVm::new));
             puts.addAll(records(read, RULES, RULES.CONTENT, RULES.CLUSTER_ID, id, Rule.class, Change.PutRule::new));
+            puts.addAll(records(
+                    read, SERVICES, SERVICES.CONTENT, SERVICES.CLUSTER_ID, id, Service.class, Change.PutService::new));
+            puts.addAll(records(
+                    read,
+                    GUEST_FENCES,
+                    GUEST_FENCES.CONTENT,
+                    GUEST_FENCES.CLUSTER_ID,
+                    id,
+                    GuestFence.class,
+                    Change.PutGuestFence::new));
             puts.addAll(records(
                     read,
                     PLACEMENTS,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.manager.link.HostCalls;
+import io.holdfast.manager.replay.FailoverRecords;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.protocol.agent.Command;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +22,17 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Writes the bundle, a ZIP file. Every text in it has passed the {@link Redaction}. */
+/**
+ * Writes the bundle, a ZIP file. Every text in it has passed the {@link Redaction}. Records of failovers hide their
+ * secrets before they are signed.
+ */
 public final class SupportBundle {
     private static final Duration HOST_LIMIT = Duration.ofMinutes(1);
     private static final int HOSTS_AT_ONCE = 16;
     /** More than an agent sends; a host that lies can't fill the heap. */
     private static final int MOST_BYTES = 4 << 20;
+
+    private static final long RECORD_BYTES = 32 << 20;
     /** This node may be no host. */
     private static final List<String> OWN_LOG = List.of(
             "sh",
@@ -37,8 +44,10 @@ public final class SupportBundle {
     private final Ledger ledger;
     private final SecretBox box;
     private final HostCalls hosts;
+    private final FailoverRecords records;
 
-    public SupportBundle(Ledger ledger, SecretBox box, HostCalls hosts) {
+    public SupportBundle(Ledger ledger, SecretBox box, HostCalls hosts, FailoverRecords records) {
+        this.records = records;
         this.ledger = ledger;
         this.box = box;
         this.hosts = hosts;
@@ -54,6 +63,12 @@ public final class SupportBundle {
             }
             entries.add("names.txt", names(states));
             entries.add("leader.txt", ownLog());
+            for (Path record : records.newest(RECORD_BYTES)) {
+                if (FailoverRecords.content(record) instanceof byte[] content) {
+                    zip.putNextEntry(new ZipEntry("failover-records/" + record.getFileName()));
+                    zip.write(content);
+                }
+            }
             List<String> missing = new ArrayList<>();
             for (State state : states) {
                 addHosts(entries, state, missing);

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.State;
+import io.holdfast.core.availability.ServiceMeter;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.HostId;
@@ -21,6 +23,8 @@ import io.holdfast.manager.store.TimelineRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Failovers, timeline and alarms as the interface shows them. */
@@ -72,8 +76,33 @@ public final class StoryView {
                 .vms(failover.vms().stream()
                         .map(outcome -> outcome(state, failover, outcome))
                         .toList())
+                .services(services(state, failover, lines))
                 .timeline(lines.reversed().stream().map(StoryView::event).toList())
                 .json();
+    }
+
+    /**
+     * Those that the failure took down. They answer again after the failover has closed, when their guests have booted.
+     */
+    private static List<Api.ServiceOutage> services(State state, Failover failover, List<TimelineRecord> lines) {
+        Map<String, Api.ServiceOutage> services = new TreeMap<>();
+        for (Service service : state.services().values()) {
+            if (failover.id().equals(service.status().failover())) {
+                services.put(service.name(), new Api.ServiceOutage().name(service.name()));
+            }
+        }
+        for (TimelineRecord line : lines) {
+            List<String> arguments = line.entry().arguments();
+            if (ServiceMeter.endsOutage(line.entry())) {
+                services.put(
+                        arguments.getFirst(),
+                        new Api.ServiceOutage()
+                                .name(arguments.getFirst())
+                                .downMillis(Long.parseLong(arguments.get(1)))
+                                .late(line.entry().message() == Message.SERVICE_BACK_LATE));
+            }
+        }
+        return List.copyOf(services.values());
     }
 
     private static String word(Failover failover) {
@@ -155,7 +184,7 @@ public final class StoryView {
     }
 
     /** The kind of a proof as the interface names it. */
-    static String kind(Proof proof) {
+    public static String kind(Proof proof) {
         return switch (proof) {
             case Proof.PoweredOff off -> "powered-off";
             case Proof.ProcessEnded ended -> "process-ended";

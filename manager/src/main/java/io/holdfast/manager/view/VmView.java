@@ -5,6 +5,7 @@ import io.holdfast.api.Api;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.Unverified;
+import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.health.Report;
@@ -65,6 +66,7 @@ public final class VmView {
         Slots slots = Slots.of(vm);
         Move move = state.moves().get(vm.id());
         Alarm unverified = Unverified.mark(state.stored(), vm.id());
+        GuestFence fence = state.stored().fences().get(vm.id());
         Api.Vm result = new Api.Vm()
                 .id(vm.id().value())
                 .name(vm.name())
@@ -83,6 +85,7 @@ public final class VmView {
                 .next(vm.next() == null ? null : next(state, vm.atNextStart()))
                 .restart(vm.priority() != RestartPriority.NEVER)
                 .protection(ReadinessView.protection(protection.apply(state, vm)))
+                .fence(fence != null && fence.order() != null ? order(fence.order(), fence.held()) : null)
                 .desired(Texts.code(vm.requested()))
                 .state(word)
                 .since(Texts.instant(sightings.since(vm.id() + "/vm", word)))
@@ -165,7 +168,8 @@ public final class VmView {
                 sightings.since(vm.id() + "/vm", word),
                 heartbeat(state, vm, placement),
                 protection.apply(state, vm),
-                Unverified.mark(state.stored(), vm.id()));
+                Unverified.mark(state.stored(), vm.id()),
+                state.stored().fences().get(vm.id()));
     }
 
     /** Whether every VM has the same {@link #word} in both states of a cluster. Far cheaper than asking each. */
@@ -195,7 +199,8 @@ public final class VmView {
             long sinceWallMillis,
             String heartbeat,
             Protection protection,
-            @Nullable Alarm unverified) {
+            @Nullable Alarm unverified,
+            @Nullable GuestFence fence) {
         /** Records that no step has touched are the same objects, and comparing their fields is slow. */
         @SuppressWarnings("ReferenceEquality")
         boolean same(Glance other) {
@@ -204,11 +209,20 @@ public final class VmView {
                     && recovery == other.recovery
                     && move == other.move
                     && unverified == other.unverified
+                    && fence == other.fence
                     && word.equals(other.word)
                     && sinceWallMillis == other.sinceWallMillis
                     && heartbeat.equals(other.heartbeat)
                     && Objects.equals(protection, other.protection);
         }
+    }
+
+    public static Api.FenceOrder order(GuestFence.Order order, boolean held) {
+        return new Api.FenceOrder()
+                .actor(order.actor())
+                .kill(order.kills())
+                .hold(order.holds())
+                .held(held);
     }
 
     public static Api.Hardware hardware(State state, Hardware hardware) {

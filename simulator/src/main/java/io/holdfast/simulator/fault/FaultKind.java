@@ -135,7 +135,9 @@ public enum FaultKind {
     OPERATOR_CONFIRMS_HASTILY(Target.HOST, 0, 0),
     /** An operator gives the cluster a lease that lasts 15 s longer, and takes that back at the end. */
     OPERATOR_CHANGES_LEASE(Target.NONE, 1, 60),
-    OPERATOR_FREEZES_HA(Target.NONE, 5, 40);
+    OPERATOR_FREEZES_HA(Target.NONE, 5, 40),
+    /** A program asks for a guest's end, for a hold after it, or for both. At the end it releases the VM. */
+    PROGRAM_FENCES(Target.VM, 1, 60);
 
     /** What it is done to. */
     public enum Target {

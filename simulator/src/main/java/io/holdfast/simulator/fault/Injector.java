@@ -302,6 +302,10 @@ public final class Injector {
             }
             case OPERATOR_MOVES -> move(vm, fault.part(), true);
             case OPERATOR_MOVES_COLD -> move(vm, fault.part(), false);
+            case PROGRAM_FENCES -> {
+                long way = fault.atMillis() % 3;
+                world.request(on ? new Request.FenceVm(vm, 0, way != 0, way != 1) : new Request.ReleaseVm(vm));
+            }
             case OPERATOR_STOPS -> world.request(on ? new Request.StopVm(vm, true, 0) : new Request.StartVm(vm));
             default -> throw new IllegalArgumentException(fault + " is not done to a VM");
         }
@@ -507,6 +511,9 @@ public final class Injector {
             requests.add(new Request.SetAdminState(host.id, AdminState.ENABLED));
             requests.add(new Request.LiftHold(host.id));
         }
+        vms.stream()
+                .filter(vm -> world.database.stored().fence(vm).order() != null)
+                .forEach(vm -> requests.add(new Request.ReleaseVm(vm)));
         vms.forEach(vm -> requests.add(new Request.StartVm(vm)));
         requests.forEach(world::request);
     }

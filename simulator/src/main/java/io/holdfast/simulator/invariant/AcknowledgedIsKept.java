@@ -43,9 +43,19 @@ public final class AcknowledgedIsKept implements Invariant {
     public void beforeChange(World world, StoredState stored, long epoch, Change change, List<Change> transaction) {
         switch (change) {
             case Change.PutVm put -> guestShutDown(put, transaction);
+            case Change.PutGuestFence put
+            when put.fence().held() -> heldDown(put.fence().vm());
             case Change.PutMove put -> known(put.move().vm());
             case Change.PutRecovery put -> known(put.recovery().vm());
             default -> {}
+        }
+    }
+
+    /** A hold outweighs an earlier start. */
+    private void heldDown(VmId vm) {
+        requested.remove(vm, RequestedState.STARTED);
+        if (last.get(vm.value()) instanceof Request.StartVm) {
+            last.remove(vm.value());
         }
     }
 

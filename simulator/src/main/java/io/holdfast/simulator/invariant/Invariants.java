@@ -22,6 +22,7 @@ public final class Invariants {
                 new ForgottenRunsLive(),
                 new NeverContinuedFromOldMemory(),
                 new ParkedRunsRest(),
+                new DeclaredEndedStaysSilent(),
                 new NoHarm());
     }
 }

@@ -31,6 +31,7 @@ public final class NoHarm implements Invariant {
         switch (request) {
             case Request.StopVm stop -> askedVms.add(stop.vm());
             case Request.SetRequestedState set when set.state() != RequestedState.STARTED -> askedVms.add(set.vm());
+            case Request.FenceVm fence when fence.kills() -> askedVms.add(fence.vm());
             case Request.MoveVm move when !move.live() -> askedVms.add(move.vm());
             case Request.SetAdminState set when set.admin() == AdminState.MAINTENANCE -> askedHosts.add(set.host());
             case Request.ShutDownHost down -> askedHosts.add(down.host());

@@ -8,7 +8,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the guest agent says of its guest. A guest may say anything: it is shown to people, and nothing goes by it. */
+/**
+ * What the guest agent says of its guest. A guest may say anything: it is shown to people, and only its own probe goes
+ * by it.
+ */
 final class GuestAnswers {
     static final String HOST_NAME = "{\"execute\":\"guest-get-host-name\"}";
     static final String INTERFACES = "{\"execute\":\"guest-network-get-interfaces\"}";

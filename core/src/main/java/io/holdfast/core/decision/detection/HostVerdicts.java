@@ -11,6 +11,7 @@ import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.isolation.SuddenSilence;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PeerAnswer;
@@ -195,6 +196,7 @@ final class HostVerdicts {
             if (vm == null) {
                 continue;
             }
+            leaving |= GuestFences.doomed(turn, id);
             boolean business = leases.businessFault() && !vm.nics().isEmpty();
             if (turn.policy(vm).action(true, false, business) != Action.KEEP) {
                 leaving = true;

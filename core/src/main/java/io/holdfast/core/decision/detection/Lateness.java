@@ -1,9 +1,9 @@
 package io.holdfast.core.decision.detection;
 
-import io.holdfast.core.health.Verdict;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.HostId;
 

@@ -10,6 +10,7 @@ import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.isolation.SuddenSilence;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PeerAnswer;
@@ -208,7 +209,7 @@ public final class SuspectProbing {
     private static long pause(StepDraft turn, HostId host, Suspicion suspicion) {
         PowerLadder power = suspicion.power();
         PowerState last = power.last();
-        boolean unfinished = !turn.liveOn(host).isEmpty();
+        boolean unfinished = !turn.liveOn(host).isEmpty() || GuestFences.awaited(turn, host);
         boolean early = turn.nanos() - suspicion.sinceNanos() < EARLY_NANOS;
         if (last == null) {
             return 0;

@@ -9,6 +9,7 @@ import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.RunEnds;
+import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
@@ -25,6 +26,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.movement.Move;
+import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.settings.LeaseProfile;
@@ -60,9 +62,31 @@ public final class IsolationProofs {
                 endByProof(turn, placement, proofs, leases);
             }
         }
+        StrayRuns.seek(turn, host, leases);
         if (!leases.newest().isEmpty()) {
             watchRung(turn, host, leases);
         }
+    }
+
+    /**
+     * Why a run that was given up can't answer any more; null: it may. One lost lease is enough, on Ceph too: the
+     * keeper parks or kills the run, and nobody wakes it.
+     */
+    static @Nullable Proof silence(StepDraft turn, Placement stray, LeaseView leases) {
+        Proof off = poweredOff(turn, stray.host(), leases);
+        if (off != null && SignsOfLife.unseen(turn, stray, leases) == null) {
+            return off;
+        }
+        for (LeaseGeneration lease : stray.generations()) {
+            if (leases.generation(lease.datastore()) > lease.generation() && !Grants.mayWrite(turn, stray.host())) {
+                return ended(turn, stray, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
+            }
+            Proof expired = leaseExpired(turn, stray, lease.datastore(), leases);
+            if (expired != null && GuestFence.silences(expired)) {
+                return expired;
+            }
+        }
+        return null;
     }
 
     /** For the failovers of hosts that are not suspect. */

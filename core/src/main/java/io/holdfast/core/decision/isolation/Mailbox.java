@@ -6,6 +6,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Shutdown;
@@ -31,16 +32,10 @@ public final class Mailbox {
     /** Has the first run that is to leave this host stopped. The next one follows when its end is proven. */
     public static void stopLeaving(StepDraft turn, HostId host, LeaseView leases) {
         for (VmId vm : turn.liveOn(host)) {
-            Recovery recovery = turn.recoveries.get(vm);
-            if (recovery == null || !recovery.leaving()) {
+            if (!leaves(turn, vm) && !GuestFences.doomed(turn, vm)) {
                 continue;
             }
             Placement placement = turn.liveHere(vm, host);
-            Vm record = turn.vms().get(vm);
-            Shutdown order = record == null ? null : record.shutdown();
-            if (recovery.failover() == null && order != null && !order.kills()) {
-                continue; // The mailbox can only kill.
-            }
             LeaderMemory.Stop stop = turn.stops.get(RunKey.of(placement));
             if (stop != null && turn.nanos() - stop.sentNanos() < AGAIN_NANOS) {
                 return;
@@ -48,6 +43,16 @@ public final class Mailbox {
             write(turn, host, placement, leases);
             return;
         }
+    }
+
+    private static boolean leaves(StepDraft turn, VmId vm) {
+        Recovery recovery = turn.recoveries.get(vm);
+        Vm record = turn.vms().get(vm);
+        Shutdown order = record == null ? null : record.shutdown();
+        // The mailbox can only kill.
+        return recovery != null
+                && recovery.leaving()
+                && (recovery.failover() != null || order == null || order.kills());
     }
 
     private static void write(StepDraft turn, HostId host, Placement placement, LeaseView leases) {

@@ -6,6 +6,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PowerLadder;
 import io.holdfast.core.health.PowerState;
@@ -101,7 +102,7 @@ public final class PowerFencing {
                 return true;
             }
         }
-        return false;
+        return GuestFences.awaited(turn, host);
     }
 
     private static void hold(StepDraft turn, HostId host, int failing) {

@@ -111,7 +111,9 @@ public final class ReserveCheck {
     }
 
     private static boolean exposed(Protection protection) {
-        return !protection.holds() && protection.finding() != Finding.VM_NOT_RUNNING;
+        return !protection.holds()
+                && protection.finding() != Finding.VM_NOT_RUNNING
+                && protection.finding() != Finding.VM_WILL_BE_HELD;
     }
 
     private static String goal(StepDraft turn) {

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
+import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -30,6 +31,11 @@ final class VmProtection {
         }
         if (vm.priority() == RestartPriority.NEVER) {
             return Protection.missing(Finding.VM_NEVER_RESTARTED);
+        }
+        if (turn.stored().fences().get(vm.id()) instanceof GuestFence fence
+                && fence.order() instanceof GuestFence.Order order
+                && order.holds()) {
+            return Protection.missing(Finding.VM_WILL_BE_HELD, order.actor());
         }
         if (turn.settings().haMode() != HaMode.ACTIVE) {
             return Protection.missing(Finding.VM_HA_PAUSED);

@@ -16,11 +16,15 @@ import io.holdfast.core.TimelineEntry;
 import io.holdfast.core.decision.Core;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.guests.Probe;
+import io.holdfast.core.guests.ProbeSight;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Mark;
@@ -122,6 +126,34 @@ public final class WhatIf {
         return new Prediction(zero, timeline, vms, reserve, complete);
     }
 
+    /** The state when the changes have taken effect. In the place of {@link #play}. */
+    State settled() {
+        boolean _ = runUntilCalm();
+        return state;
+    }
+
+    /** Guests that answer today go on doing so. One that was started answers after its slowest measured start. */
+    private void probe() {
+        for (Service service : state.services().values()) {
+            for (Service.Member member : service.members()) {
+                String key = ProbeSight.key(service.name(), member.vm());
+                if (state.working.probes().get(key) instanceof ProbeSight sight
+                        && state.placements().get(member.vm()) instanceof Placement placement
+                        && answers(member, sight)) {
+                    feed(new Event.GuestProbed(
+                            now(), service.name(), member.vm(), placement.servingRun(), Probe.Result.ANSWERS, ""));
+                }
+            }
+        }
+    }
+
+    private boolean answers(Service.Member member, ProbeSight sight) {
+        if (!sight.boots()) {
+            return sight.answered() && !sight.fails() && now().millisSince(sight.heardNanos()) >= CALM_MILLIS;
+        }
+        return member.slowestBootMillis() >= 0 && now().millisSince(sight.startedNanos()) >= member.slowestBootMillis();
+    }
+
     /** Whether the room for the reserve is proven as the play stands now. */
     boolean keepsReserve() {
         return new ReserveProof(Occupancy.of(new StepDraft(state, now())), ReserveProof.MOST_WORK, 1)
@@ -216,6 +248,7 @@ public final class WhatIf {
             reportedMillis = millis;
         }
         feed(new Event.Tick(now()));
+        probe();
         while (!underWay.isEmpty() && underWay.firstKey() <= millis) {
             for (Command command : requireNonNull(underWay.pollFirstEntry()).getValue()) {
                 Event answer = cluster.carryOut(command, now());
@@ -232,7 +265,10 @@ public final class WhatIf {
         steps++;
         for (Change change : step.changes()) {
             if (change instanceof Change.AppendTimeline line) {
-                timeline.add(line.entry());
+                // The play ends before the guests have booted, so it could not tell of a service's return.
+                if (!line.entry().message().name().startsWith("SERVICE_")) {
+                    timeline.add(line.entry());
+                }
             } else if (change instanceof Change.PutPlacement) {
                 busyMillis = Math.max(busyMillis, millis);
             }

@@ -39,6 +39,7 @@ public final class GuestHeartbeats {
             case STARTED -> 0;
             case DELAY -> vm.ha().delayMillis();
             case GUEST_HEARTBEAT -> vm.ha().heartbeatWaitMillis();
+            case PROBE -> Services.of(turn, vm.id()).isEmpty() ? 0 : vm.ha().heartbeatWaitMillis();
         };
         if (waitMillis > 0) {
             turn.readyNanos = turn.readyNanos.plus(vm.id(), turn.nanos() + 1_000_000L * waitMillis);
@@ -54,7 +55,7 @@ public final class GuestHeartbeats {
             turn.readyNanos = turn.readyNanos.minus(entry.getKey());
             turn.dispatchDue = true;
             Vm vm = turn.vms().get(entry.getKey());
-            if (vm != null && vm.ha().nextWhen() == HaSettings.NextWhen.GUEST_HEARTBEAT) {
+            if (vm != null && vm.ha().nextWhen() != HaSettings.NextWhen.DELAY) {
                 turn.tell(
                         Message.VM_NO_HEARTBEAT,
                         About.of(vm.id()),
@@ -104,12 +105,8 @@ public final class GuestHeartbeats {
     /** A report names this run as alive. */
     public static void reported(StepDraft turn, Placement placement, VmStatus status) {
         VmId id = placement.vm();
-        if (status.heartbeat().answered() && turn.readyNanos.containsKey(id)) {
-            Vm vm = turn.vms().get(id);
-            if (vm != null && vm.ha().nextWhen() == HaSettings.NextWhen.GUEST_HEARTBEAT) {
-                turn.readyNanos = turn.readyNanos.minus(id);
-                turn.dispatchDue = true;
-            }
+        if (status.heartbeat().answered()) {
+            ready(turn, id, HaSettings.NextWhen.GUEST_HEARTBEAT);
         }
         long silentMillis =
                 status.state() == VmState.RUNNING ? status.heartbeat().silentMillis() : 0;
@@ -117,6 +114,20 @@ public final class GuestHeartbeats {
             silent(turn, placement, silentMillis);
         } else if (turn.hung.contains(id)) {
             well(turn, id);
+        }
+    }
+
+    /** A probe of one of its services has an answer. */
+    static void probeAnswered(StepDraft turn, VmId id) {
+        ready(turn, id, HaSettings.NextWhen.PROBE);
+    }
+
+    private static void ready(StepDraft turn, VmId id, HaSettings.NextWhen sign) {
+        if (turn.readyNanos.containsKey(id)
+                && turn.vms().get(id) instanceof Vm vm
+                && vm.ha().nextWhen() == sign) {
+            turn.readyNanos = turn.readyNanos.minus(id);
+            turn.dispatchDue = true;
         }
     }
 
@@ -138,11 +149,11 @@ public final class GuestHeartbeats {
             tell(turn, placement, Message.VM_HUNG, vm.name(), host);
         }
         if (vm.ha().hungAction() == HaSettings.HungAction.RESET && mayReset(turn, placement)) {
-            reset(turn, placement, vm, isNew);
+            reset(turn, placement, vm, Message.VM_RESET, isNew);
         }
     }
 
-    private static boolean mayReset(StepDraft turn, Placement placement) {
+    static boolean mayReset(StepDraft turn, Placement placement) {
         Placement whole = turn.placements().get(placement.vm());
         return !turn.haPaused()
                 && whole != null
@@ -152,7 +163,7 @@ public final class GuestHeartbeats {
                 && turn.frozenWith(placement.vm()) == null;
     }
 
-    private static void reset(StepDraft turn, Placement placement, Vm vm, boolean isNew) {
+    static void reset(StepDraft turn, Placement placement, Vm vm, Message why, boolean isNew) {
         PVector<Long> before = turn.resets.getOrDefault(vm.id(), TreePVector.empty());
         while (!before.isEmpty() && turn.nanos() - before.get(0) > RESET_WINDOW_NANOS) {
             before = before.minus(0);
@@ -169,7 +180,7 @@ public final class GuestHeartbeats {
                 .leave());
         turn.removeMove(vm.id());
         turn.stop(placement, true, 0);
-        tell(turn, placement, Message.VM_RESET, vm.name(), turn.name(placement.host()));
+        tell(turn, placement, why, vm.name(), turn.name(placement.host()));
     }
 
     private static void tell(StepDraft turn, Placement placement, Message message, String... arguments) {

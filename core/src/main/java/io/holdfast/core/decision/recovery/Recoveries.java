@@ -133,6 +133,7 @@ public final class Recoveries {
         Vm vm = turn.vms().get(id);
         if (vm != null) {
             GuestHeartbeats.started(turn, vm);
+            Services.started(turn, id);
         }
         turn.tell(
                 Message.VM_RUNNING,

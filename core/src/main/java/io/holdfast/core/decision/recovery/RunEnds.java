@@ -46,7 +46,9 @@ public final class RunEnds {
         boolean obeyed = Shutdowns.ended(turn, placement, told) && told == EndCause.GUEST_SHUTDOWN;
         EndCause cause = obeyed ? EndCause.COMMANDED : told;
         Placement present = turn.placements().get(vm);
-        if (present != null && present.migrating()) {
+        boolean moving = present != null && present.migrating();
+        GuestFences.ended(turn, placement, proofs, !moving);
+        if (moving) {
             LiveMigrations.settled(turn, placement, proofs, cause);
             return;
         }
@@ -66,6 +68,7 @@ public final class RunEnds {
         turn.missing = turn.missing.minus(vm);
         turn.planDue = true;
         tellProven(turn, placement, proofs);
+        Services.ended(turn, vm);
         follow(turn, placement, cause);
     }
 
@@ -114,6 +117,9 @@ public final class RunEnds {
                     vm.name(),
                     Message.WHY_PRIORITY_NEVER.asArgument());
             drop(turn, vm.id(), Message.WHY_PRIORITY_NEVER);
+            return;
+        }
+        if (GuestFences.holdDown(turn, vm.id())) {
             return;
         }
         if (recovery != null) {

@@ -62,6 +62,9 @@ final class StartOrder {
         placed.sort(Comparator.<Recovery>comparingInt(recovery -> priority(turn, recovery.vm()))
                 .thenComparing(Recovery::vm));
         for (Recovery recovery : placed) {
+            if (GuestFences.holdDown(turn, recovery.vm())) {
+                continue;
+            }
             if (Recoveries.holds(turn, recovery)) {
                 continue; // The next plan says so.
             }
@@ -169,6 +172,7 @@ final class StartOrder {
         Placement placement = Placement.of(vm.id(), run, hostId, hello.bootId(), generations, List.of());
         OperationId operation = turn.nextOperation();
         keepPinned(turn, vm);
+        GuestFences.keep(turn, vm.id());
         turn.put(placement);
         turn.put(recovery.start(hostId, operation, turn.wall()));
         turn.startsSent = turn.startsSent.plus(vm.id(), turn.nanos());

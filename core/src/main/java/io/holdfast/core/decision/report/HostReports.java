@@ -8,6 +8,7 @@ import io.holdfast.core.decision.detection.SuspectProbing;
 import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.StorageFencing;
+import io.holdfast.core.decision.isolation.StrayRuns;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
@@ -224,6 +225,7 @@ public final class HostReports {
         DatastoreSpace.reported(turn, last, report);
         LostPaths.reported(turn, host, last, report);
         RunReports.reported(turn, host, report);
+        StrayRuns.reported(turn, host, report);
         StorageLoss.reported(turn, host, fresh ? null : last, report);
         HostPlanes.uplinks(turn, host, report);
         Degradations.reported(turn, host, report);
@@ -329,6 +331,9 @@ public final class HostReports {
                                 event.host(),
                                 entry.getValue().run()),
                         event);
+                if (event.outcome() == Event.Outcome.DONE && event.nothingRunning()) {
+                    StrayRuns.stopped(turn, event.host(), entry.getKey());
+                }
                 return;
             }
         }

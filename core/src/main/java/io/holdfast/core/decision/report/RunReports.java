@@ -6,6 +6,7 @@ import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.recovery.DiskWork;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.GuestHeartbeats;
 import io.holdfast.core.decision.recovery.IoErrors;
 import io.holdfast.core.decision.recovery.LiveMigrations;
@@ -86,6 +87,7 @@ public final class RunReports {
         if (!turn.missing.isEmpty()) {
             turn.missing = turn.missing.minus(placement.vm());
         }
+        GuestFences.strike(turn, placement);
         switch (status.state()) {
             case RUNNING -> {
                 Recoveries.running(turn, placement);

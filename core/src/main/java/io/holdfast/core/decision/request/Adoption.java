@@ -12,6 +12,7 @@ import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.DiskWork;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.report.HostIdentity;
 import io.holdfast.core.decision.report.OldDatabase;
@@ -54,7 +55,7 @@ final class Adoption {
     private static final long RUNS_FORGOTTEN = 1_000_000;
 
     private static final Set<Message> LASTING =
-            Set.of(Message.ALARM_HA_FREEZE, Message.ALARM_STRANGER, Message.ALARM_VM_OUTDATED);
+            Set.of(Message.ALARM_HA_FREEZE, Message.ALARM_VM_HELD, Message.ALARM_STRANGER, Message.ALARM_VM_OUTDATED);
 
     /**
      * A process that a host reports.
@@ -199,10 +200,16 @@ final class Adoption {
         return null;
     }
 
-    /** A parked run behind a later one was given up, and never wakes. It is stopped as one that is not placed. */
+    /**
+     * A parked run that was declared ended, or is behind a later one, never wakes. It is stopped as one that is not
+     * placed.
+     */
     private static boolean givenUp(StepDraft turn, VmStatus status) {
-        return status.state() == VmState.PARKED
-                && turn.health.values().stream()
+        if (status.state() != VmState.PARKED) {
+            return false;
+        }
+        return status.run() <= GuestFences.of(turn, status.vm()).endedRun()
+                || turn.health.values().stream()
                         .filter(HostHealth::reporting)
                         .map(HostHealth::report)
                         .filter(Objects::nonNull)
@@ -278,6 +285,7 @@ final class Adoption {
             turn.adopt(new Placement(vm.id(), next, host, boot, List.of(), List.of(word), next, null), word);
             Unverified.because(turn, vm, Phrase.DIFFERS_PENDING.asArgument());
         } else {
+            GuestFences.forget(turn, vm.id());
             HostHealth health = turn.health(host);
             List<LeaseGeneration> generations = Objects.requireNonNull(HostCapacity.heldGenerations(health, vm));
             String boot = Objects.requireNonNull(health.hello()).bootId();

@@ -11,6 +11,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.isolation.StrayRuns;
 import io.holdfast.core.decision.movement.HostMaintenance;
 import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
@@ -104,7 +105,7 @@ final class HostRequests {
         return null;
     }
 
-    static @Nullable Rejected remove(StepDraft turn, HostId id) {
+    static @Nullable Rejected remove(StepDraft turn, String actor, HostId id) {
         Host host = turn.hosts().get(id);
         if (host == null) {
             return Rejected.unknown(id);
@@ -132,6 +133,7 @@ final class HostRequests {
         if (rules != null) {
             return rules;
         }
+        StrayRuns.removed(turn, id, actor);
         turn.health = turn.health.minus(id);
         turn.suspects = turn.suspects.minus(id);
         turn.removeWork(id);

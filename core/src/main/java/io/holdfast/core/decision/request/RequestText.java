@@ -119,6 +119,12 @@ record RequestText(Phrase what, String subject, About about) {
                         About.of(move.vm()));
             case Request.DrillVm drill -> of(turn, Phrase.DID_DRILL, drill.vm());
             case Request.DrillHost drill -> of(turn, Phrase.DID_DRILL, drill.host());
+            case Request.FenceVm fence ->
+                of(turn, fence.kills() ? Phrase.DID_FENCE_VM : Phrase.DID_HOLD_VM, fence.vm());
+            case Request.ReleaseVm release -> of(turn, Phrase.DID_RELEASE_VM, release.vm());
+            case Request.PutService put ->
+                new RequestText(Phrase.DID_PUT_SERVICE, put.service().name());
+            case Request.RemoveService remove -> new RequestText(Phrase.DID_REMOVE_SERVICE, remove.name());
             case Request.PutRule put ->
                 new RequestText(Phrase.DID_PUT_RULE, put.rule().id().value());
             case Request.RemoveRule remove ->

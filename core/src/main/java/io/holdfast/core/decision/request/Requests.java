@@ -64,7 +64,7 @@ public final class Requests {
             case Request.SwitchFailed failed -> SwitchRequests.failed(turn, failed);
             case Request.AddHost add -> HostRequests.add(turn, add.host());
             case Request.ChangeHost change -> HostRequests.change(turn, change.host());
-            case Request.RemoveHost remove -> HostRequests.remove(turn, remove.host());
+            case Request.RemoveHost remove -> HostRequests.remove(turn, actor, remove.host());
             case Request.SetBmc set -> HostRequests.setBmc(turn, set);
             case Request.QualifyHost measured -> HostRequests.qualify(turn, measured);
             case Request.GrowVm grow -> TuningRequests.grow(turn, grow);
@@ -113,6 +113,10 @@ public final class Requests {
             case Request.BalanceVm move -> BalancingMoves.begin(turn, move);
             case Request.DrillVm drill -> DrillRequests.kill(turn, drill);
             case Request.DrillHost drill -> DrillRequests.cutPower(turn, drill);
+            case Request.FenceVm fence -> FenceRequests.fence(turn, actor, fence);
+            case Request.ReleaseVm release -> FenceRequests.release(turn, release.vm());
+            case Request.PutService put -> ServiceRequests.put(turn, put.service());
+            case Request.RemoveService remove -> ServiceRequests.remove(turn, remove.name());
             case Request.PutRule put -> putRule(turn, put.rule());
             case Request.RemoveRule remove -> removeRule(turn, remove.rule());
             case Request.ConfirmIsolation confirm -> HostRequests.confirmIsolation(turn, actor, confirm);

@@ -9,6 +9,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.Unverified;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Shutdowns;
@@ -95,7 +96,7 @@ final class VmRequests {
                 SnapshotRequests.keeps(turn, vm),
                 vm.hardware().equals(before.atNextStart().hardware()) ? null : DiskMirrors.underWay(turn, vm.id()),
                 PowerSchedules.check(vm),
-                starts ? SnapshotRequests.start(turn, vm) : null,
+                starts ? Rejected.first(FenceRequests.held(turn, vm), SnapshotRequests.start(turn, vm)) : null,
                 Validation.vm(turn, vm, before));
         if (rejected == null) {
             boolean same = sameDevices
@@ -133,12 +134,16 @@ final class VmRequests {
                         rule.id().value());
             }
         }
+        if (ServiceRequests.names(turn, vm) instanceof Rejected member) {
+            return member;
+        }
         if (SnapshotRequests.copied(turn, id) instanceof Rejected read) {
             return read;
         }
         FirmwareRules.removed(turn, vm);
         SnapshotRequests.removed(turn, id);
         RunEnds.drop(turn, id, Message.WHY_REMOVED);
+        GuestFences.forget(turn, id);
         turn.change(new Change.RemovePlacement(id));
         turn.change(new Change.RemoveVm(id));
         turn.clear(Message.ALARM_VOLUME_SHARED, id.value());
@@ -188,6 +193,7 @@ final class VmRequests {
         if (vm.requested() == RequestedState.STARTED) {
             turn.put(vm.withRequested(RequestedState.STOPPED));
         }
+        FenceRequests.stopped(turn, vm.id());
         halt(turn, vm, atOnce ? 0 : stop.graceMillis(), stop.kills());
         return null;
     }
@@ -218,7 +224,7 @@ final class VmRequests {
             return reject(Rejected.Code.NOT_NOW, "disks", Refusal.REJECT_START_NO_DISK, vm.name());
         }
         Rejected unproven = set.state() == RequestedState.STARTED
-                ? Rejected.first(unproven(turn, vm), SnapshotRequests.start(turn, vm))
+                ? Rejected.first(FenceRequests.held(turn, vm), unproven(turn, vm), SnapshotRequests.start(turn, vm))
                 : null;
         if (unproven == null) {
             request(turn, vm, set.state(), true);

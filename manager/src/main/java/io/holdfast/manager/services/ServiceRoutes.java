@@ -1,0 +1,189 @@
+package io.holdfast.manager.services;
+
+import io.holdfast.api.Api;
+import io.holdfast.core.Now;
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.decision.recovery.Services;
+import io.holdfast.core.guests.Probe;
+import io.holdfast.core.guests.ProbeSight;
+import io.holdfast.core.guests.Service;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.readiness.Outlook;
+import io.holdfast.core.text.Phrase;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.manager.engine.Answer;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.http.Answers;
+import io.holdfast.manager.http.Directory;
+import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.WriteRequest;
+import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.readiness.ReadinessDesk;
+import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.ReadinessView;
+import io.holdfast.manager.view.References;
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The services of a cluster. The core checks what is written. */
+record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness) {
+    List<Route> routes() {
+        return List.of(
+                Route.get("/clusters/{cluster}/services", this::list),
+                Route.get("/clusters/{cluster}/services/{service}", this::show),
+                Route.put("/clusters/{cluster}/services/{service}", this::put),
+                Route.delete("/clusters/{cluster}/services/{service}", this::remove));
+    }
+
+    private ClusterLoop loop(Context context) {
+        return directory.cluster("cluster", context.pathParam("cluster"));
+    }
+
+    private void list(Context context) {
+        State state = loop(context).state();
+        List<Outlook> outlooks = readiness.recoveryTimes().of(state);
+        List<Api.Service> items = state.services().values().stream()
+                .map(service -> view(state, service, outlooks))
+                .toList();
+        Answers.json(context, new Api.ListServicesAnswer().items(items));
+    }
+
+    private void show(Context context) {
+        State state = loop(context).state();
+        Answers.json(
+                context,
+                view(
+                        state,
+                        known(state, context.pathParam("service")),
+                        readiness.recoveryTimes().of(state)));
+    }
+
+    private void put(Context context) {
+        ClusterLoop loop = loop(context);
+        Service service = read(context.pathParam("service"), Fields.of(context.body()), loop.state());
+        writes.submit(
+                context,
+                loop,
+                WriteRequest.of(
+                        "PutService",
+                        _ -> List.of(new Request.PutService(service)),
+                        state -> new Answer(
+                                200,
+                                view(state, known(state, service.name()), List.of())
+                                        .toString())));
+    }
+
+    private void remove(Context context) {
+        Request request = new Request.RemoveService(context.pathParam("service"));
+        writes.submit(
+                context,
+                loop(context),
+                WriteRequest.of("RemoveService", _ -> List.of(request), _ -> new Answer(204, "")));
+    }
+
+    private static Service known(State state, String name) {
+        if (state.services().get(name) instanceof Service service) {
+            return service;
+        }
+        throw ProblemException.of(
+                Rejected.reject(Rejected.Code.NOT_FOUND, "service", Refusal.REJECT_UNKNOWN_SERVICE, name));
+    }
+
+    private static Service read(String name, Fields fields, State state) {
+        List<Service.Member> members = new ArrayList<>();
+        for (Fields member : fields.objects("vms")) {
+            VmId vm =
+                    Directory.vmIn(state, member.path("vm"), member.text("vm")).id();
+            members.add(new Service.Member(vm, member.text("address", "").strip(), List.of()));
+            member.end();
+        }
+        Fields probe = fields.object("probe");
+        if (probe == null) {
+            throw ProblemException.about("probe", ProblemText.FIELD_REQUIRED, "probe");
+        }
+        Service service = new Service(
+                name,
+                members,
+                probe(probe),
+                fields.has("needs") ? fields.constant("needs", Service.Needs.values()) : Service.Needs.ALL,
+                fields.integer("recoveryMillis", 0),
+                fields.integer("resetAfterMillis", 0),
+                Service.Status.definedAt(0));
+        fields.end();
+        return service;
+    }
+
+    private static Probe probe(Fields fields) {
+        Probe.Kind kind = fields.constant("kind", Probe.Kind.values());
+        Probe probe = new Probe(
+                kind,
+                switch (kind) {
+                    case TCP -> fields.integer("port");
+                    case HTTP -> fields.integer("port", 80);
+                    case HTTPS -> fields.integer("port", 443);
+                    case COMMAND -> fields.integer("port", 0);
+                },
+                fields.text("path", kind == Probe.Kind.HTTP || kind == Probe.Kind.HTTPS ? "/" : ""),
+                fields.texts("command"),
+                fields.has("from") ? fields.constant("from", Probe.From.values()) : Probe.From.HOST,
+                fields.integer("timeoutMillis", Probe.DEFAULT_TIMEOUT_MILLIS));
+        fields.end();
+        return probe;
+    }
+
+    private Api.Service view(State state, Service service, List<Outlook> outlooks) {
+        Now now = readiness.now();
+        Probe probe = service.probe();
+        Service.Status status = service.status();
+        boolean unseen = status.stage() == Service.Stage.UP
+                && Services.standing(state, now, service) == Services.Standing.UNKNOWN;
+        Api.Service view = new Api.Service()
+                .name(service.name())
+                .cluster(References.cluster(state))
+                .vms(service.members().stream()
+                        .map(member -> view(state, now, service, member))
+                        .toList())
+                .probe(new Api.Probe()
+                        .kind(Texts.code(probe.kind()))
+                        .port(probe.port())
+                        .path(probe.path())
+                        .command(probe.command())
+                        .from(Texts.code(probe.from()))
+                        .timeoutMillis(probe.timeoutMillis()))
+                .needs(Texts.code(service.needs()))
+                .recoveryMillis(service.recoveryMillis())
+                .resetAfterMillis(service.resetAfterMillis())
+                .state(unseen ? "unknown" : Texts.code(status.stage()))
+                .since(Texts.instant(status.sinceWallMillis()));
+        outlooks.stream()
+                .filter(outlook -> outlook.service().equals(service.name()))
+                .forEach(outlook -> view.prediction(ReadinessView.check(state, outlook.line()))
+                        .predictedMillis(outlook.millis() < 0 ? null : outlook.millis()));
+        return view;
+    }
+
+    private static Api.Service.VmsItem view(State state, Now now, Service service, Service.Member member) {
+        ProbeSight sight =
+                state.working.probes().getOrDefault(ProbeSight.key(service.name(), member.vm()), ProbeSight.NONE);
+        return new Api.Service.VmsItem()
+                .vm(References.vm(state, member.vm()))
+                .address(member.address())
+                .state(Texts.code(Services.standing(state, now, service, member.vm())))
+                .why(
+                        sight.detail().isEmpty()
+                                ? null
+                                : Texts.of(
+                                        Phrase.SERVICE_VM_SAYS,
+                                        List.of(
+                                                References.vm(state, member.vm())
+                                                        .name(),
+                                                sight.detail())))
+                .bootMillis(member.slowestBootMillis() < 0 ? null : member.slowestBootMillis());
+    }
+}
