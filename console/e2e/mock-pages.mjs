@@ -79,6 +79,33 @@ const answers = {
     })),
   },
   "/clusters/{cluster}": { ...cluster, reserve: { hosts: 1, rack: false, admission: "warn" } },
+  "/clusters/{cluster}/services": {
+    items: [
+      {
+        name: "payments",
+        cluster,
+        state: "up",
+        vms: vms.slice(0, 2).map((vm) => ({ vm, state: "answers", bootMillis: 21_400 })),
+        probe: { kind: "tcp", port: 5432 },
+        recoveryMillis: 60_000,
+        prediction: {
+          state: "ok",
+          text: {
+            en: "After the loss of host2, payments answers again in 33 s. Its recovery time is 60 s.",
+            zh: "主机 host2 故障后，payments 将在 33 秒内恢复应答，目标为 60 秒。",
+          },
+        },
+      },
+      {
+        name: "portal",
+        cluster,
+        state: "down",
+        vms: [{ vm: vms[2], state: "silent", why: said("gateway: HTTP 503", "gateway：HTTP 503") }],
+        probe: { kind: "https", port: 443, path: "/health" },
+      },
+    ],
+  },
+  "/failover-records": { key: "5e".repeat(32), items: [{ id: "20261229-041500-f1", sizeBytes: 18_400 }] },
   "/clusters/{cluster}/drills": {
     schedules: [{ id: "s1", kind: "host", target: "host2", next: ago(-600), everyDays: 28 }],
     drills: [

@@ -3,6 +3,8 @@ import { useLive } from "../api/store";
 import { type Folder, useFolders } from "../folders/folders";
 import { readGrant, roles } from "./identity";
 
+const onVms = ["viewer", "operator", "fencer"];
+
 export const folderGrant = (role: string, folder: Folder) => `${role}@${folder.cluster.name}:${folder.path}`;
 
 /** A role for people, with the cluster, the folder or the group of VMs that it holds on. */
@@ -22,7 +24,7 @@ export function useGrantOptions(): { value: string; label: string }[] {
   const { clusters, vms, vmTags } = useLive();
   const name = useGrantName();
   const folders = useFolders().data?.items ?? [];
-  const onFolders = folders.flatMap((folder) => ["viewer", "operator"].map((role) => folderGrant(role, folder)));
+  const onFolders = folders.flatMap((folder) => onVms.map((role) => folderGrant(role, folder)));
   const scoped = clusters.flatMap((cluster) => {
     const tags = new Set(
       vmTags[cluster.id] ?? vms.filter((vm) => vm.clusterId === cluster.id).flatMap((vm) => vm.tags ?? []),
@@ -30,7 +32,7 @@ export function useGrantOptions(): { value: string; label: string }[] {
     const groups = [...tags].filter((tag) => !tag.includes("=")).sort();
     return [
       ...["viewer", "operator", "administrator"].map((role) => `${role}@${cluster.name}`),
-      ...groups.flatMap((tag) => ["viewer", "operator"].map((role) => `${role}@${cluster.name}/${tag}`)),
+      ...groups.flatMap((tag) => onVms.map((role) => `${role}@${cluster.name}/${tag}`)),
     ];
   });
   return [...roles, ...scoped, ...onFolders].map((value) => ({ value, label: name(value) }));

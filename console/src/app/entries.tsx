@@ -45,6 +45,7 @@ const entries: readonly Entry[] = [
     icon: <SafetyOutlined />,
     pages: [
       ofClusters("/readiness", "readiness"),
+      ofClusters("/services", "services"),
       global("/backups", "backups"),
       ofClusters("/failovers", "failovers"),
       ofClusters("/policy", "policy"),

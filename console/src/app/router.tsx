@@ -140,6 +140,12 @@ const policyRoute = createRoute({
   component: lazyRouteComponent(() => import("../network/PolicyPage"), "PolicyPage"),
 });
 
+const servicesRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/services",
+  component: lazyRouteComponent(() => import("../services/ServicesPage"), "ServicesPage"),
+});
+
 const drillsRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/drills",
@@ -238,6 +244,7 @@ export const router = createRouter({
     availabilityRoute,
     networksRoute,
     policyRoute,
+    servicesRoute,
     drillsRoute,
     balanceRoute,
     accountsRoute,

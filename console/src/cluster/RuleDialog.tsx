@@ -1,12 +1,9 @@
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { Form, Input, InputNumber, Radio, Select, type SelectProps } from "antd";
-import { useState } from "react";
-import { nameOf } from "../actions";
+import { Form, Input, InputNumber, Radio, Select } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
-import { useVm } from "../api/vms";
 import { FormDialog, required } from "../common/FormDialog";
 import { nameRules } from "../common/names";
 import { useHostChoice } from "../common/useHostChoice";
+import { VmSelect } from "../common/VmSelect";
 import { useWords } from "../common/Words";
 import { loadRules, type Rule } from "./RulesOf";
 
@@ -126,28 +123,4 @@ export function RuleDialog({ things, onClose }: { things: readonly Rule[]; onClo
       )}
     </FormDialog>
   );
-}
-
-/** The manager searches, so that this works with any number of VMs. */
-function VmSelect({ cluster, ...props }: SelectProps & { cluster: string }) {
-  const [search, setSearch] = useState("");
-  const query = { cluster, search, from: 0, limit: 50 };
-  const { data } = useQuery({
-    queryKey: ["vm-choice", query],
-    queryFn: async () => unwrap("vms", await client.GET("/vms", { params: { query } })).items,
-    placeholderData: keepPreviousData,
-  });
-  return (
-    <Select
-      {...props}
-      options={data?.map((vm) => ({ value: vm.id, label: nameOf(vm) }))}
-      labelRender={({ value }) => <VmName id={String(value)} />}
-      showSearch={{ filterOption: false, onSearch: setSearch }}
-      onOpenChange={(isOpen) => isOpen || setSearch("")}
-    />
-  );
-}
-
-function VmName({ id }: { id: string }) {
-  return useVm(id, false)?.displayName ?? "…";
 }

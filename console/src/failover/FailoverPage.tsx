@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, useParams } from "@tanstack/react-router";
 import { Skeleton, Typography } from "antd";
 import "./failover.css";
+import { Allowed } from "../access/Allowed";
 import { adaptFailover } from "../api/adaptFailover";
 import { ApiError, client, unwrap } from "../api/client";
 import { useLive } from "../api/store";
@@ -12,6 +13,7 @@ import { useNow } from "../common/useNow";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Failover } from "../model/types";
+import { ServiceOutages, SignedRecords } from "./Afterwards";
 import { FailoverChart } from "./FailoverChart";
 import { FailoverHead } from "./FailoverHead";
 import { PhaseSteps } from "./PhaseSteps";
@@ -72,12 +74,16 @@ export function Story({ failover }: { failover: Failover }) {
         <PhaseSteps failover={failover} />
         <FailoverChart failover={failover} now={now} />
       </section>
+      <ServiceOutages failover={failover} />
       <div className="story-columns">
         <EvidenceTable failover={failover} />
         <ProofTable failover={failover} />
       </div>
       <PlanTable failover={failover} />
       <Journal failover={failover} />
+      <Allowed to="viewer">
+        <SignedRecords failover={failover} />
+      </Allowed>
     </div>
   );
 }

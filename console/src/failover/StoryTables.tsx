@@ -12,7 +12,7 @@ interface BlockProps {
   children: ReactNode;
 }
 
-function Block({ title, hint, children }: BlockProps) {
+export function Block({ title, hint, children }: BlockProps) {
   const id = useId();
   return (
     <section className="block" aria-labelledby={id}>

@@ -20,6 +20,7 @@ export const accessTexts = {
       administrator: "Administrator",
       "security-officer": "Security officer",
       auditor: "Auditor",
+      fencer: "Fencer",
     },
     state: { enabled: "May sign in", disabled: "Switched off", locked: "Locked", noPassword: "No password yet" },
     unlock: "Unlock",

@@ -20,6 +20,7 @@ export const accessTexts = {
       administrator: "系统管理员",
       "security-officer": "安全管理员",
       auditor: "审计管理员",
+      fencer: "隔离员",
     },
     state: { enabled: "可登录", disabled: "已停用", locked: "已锁定", noPassword: "尚未设置密码" },
     unlock: "解锁",

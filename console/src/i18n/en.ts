@@ -6,6 +6,7 @@ import { frameEn } from "./frameTexts";
 import { networksEn, policyEn } from "./networkTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
+import { servicesEn } from "./serviceTexts";
 import { shutdownEn } from "./shutdownTexts";
 import { tasksEn } from "./taskTexts";
 import { vmCardEn } from "./vmCardTexts";
@@ -31,6 +32,7 @@ export const en = {
     networks: "Networks",
     policy: "Policy",
     drills: "Drills",
+    services: "Services",
     balance: "Balancing",
     accounts: "Accounts",
     audit: "Audit",
@@ -423,6 +425,7 @@ export const en = {
       stall: "database stood still",
     },
   },
+  services: servicesEn,
   ...readinessEn,
   events: {
     details: "Technical details",

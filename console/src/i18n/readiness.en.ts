@@ -34,6 +34,7 @@ export const readinessEn = {
       room: "Room elsewhere",
       clock: "Clock",
       hardware: "Hardware",
+      service: "Recovery time",
       version: "Version",
     },
   },
@@ -122,7 +123,7 @@ export const readinessEn = {
     none: "No downtime was recorded.",
     partial: "This is only a part of the month.",
     unmeasured:
-      "Not measured: the time until a manager notices a failure, even if no manager runs for hours; the boot of a guest; faults inside a guest; a lost network that leads to no restart; the pause of a live move; the time after a VM was left off.",
+      "Not measured for VMs: the time until a manager notices a failure, even if no manager runs for hours; the boot of a guest; faults inside a guest; a lost network that leads to no restart; the pause of a live move; the time after a VM was left off.",
     month: "Month",
     period: "Cluster {{cluster}}, from {{from}} to {{to}} ({{zone}}).",
     percent: "Availability as recorded",

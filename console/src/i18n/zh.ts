@@ -7,6 +7,7 @@ import { frameZh } from "./frameTexts";
 import { networksZh, policyZh } from "./networkTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
+import { servicesZh } from "./serviceTexts";
 import { shutdownZh } from "./shutdownTexts";
 import { tasksZh } from "./taskTexts";
 import { vmCardZh } from "./vmCardTexts";
@@ -32,6 +33,7 @@ export const zh: Texts = {
     networks: "网络",
     policy: "故障策略",
     drills: "故障演练",
+    services: "服务",
     balance: "负载均衡",
     accounts: "账号",
     audit: "审计",
@@ -422,6 +424,7 @@ export const zh: Texts = {
       stall: "数据库停顿",
     },
   },
+  services: servicesZh,
   ...readinessZh,
   events: {
     details: "技术细节",

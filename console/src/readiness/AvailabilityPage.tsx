@@ -11,6 +11,7 @@ import { LoadFailure } from "../common/LoadFailure";
 import { ReportButtons } from "../common/ReportButtons";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { MonthOfServices } from "../services/Outages";
 import { Forecast } from "./Forecast";
 import { PageOfCluster } from "./PageOfCluster";
 
@@ -95,6 +96,7 @@ export function AvailabilityView({ report }: { report: Schemas["Availability"] }
         </Space>
         <p className="muted">{words.t("availability.unmeasured")}</p>
       </section>
+      <MonthOfServices services={report.services} />
       <section className="ready-card">
         <h2>
           {words.t("page.vms")}

@@ -3,6 +3,7 @@ import { Table } from "antd";
 import type { Schemas } from "../api/client";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { Outages } from "../services/Outages";
 
 /** One drill for the auditor: what was expected, what happened, and the differences. */
 export function DrillReport({ drill }: { drill: Schemas["Drill"] }) {
@@ -22,6 +23,7 @@ export function DrillReport({ drill }: { drill: Schemas["Drill"] }) {
         {t("drill.longest")} · {t("drill.expected")} {span(drill.expectedMillis)} · {t("drill.actual")}{" "}
         {span(drill.actualMillis)}
       </p>
+      <Outages services={drill.services} />
       {drill.differences.map(({ text }) => (
         <p key={text.en}>
           <strong>{formats.text(text)}</strong>

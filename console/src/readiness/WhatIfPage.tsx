@@ -144,14 +144,15 @@ export function PredictionView({ prediction }: { prediction: Schemas["Prediction
         <strong>{down > 0 ? words.t("whatIf.down", { count: down }) : well}</strong>
         <span>{words.t(prediction.complete ? "whatIf.estimate" : "whatIf.unfinished")}</span>
       </p>
-      {prediction.reserve ? (
+      {[...(prediction.reserve ? [prediction.reserve] : []), ...(prediction.services ?? [])].map(({ state, text }) => (
         <Alert
+          key={text.en}
           showIcon
           style={{ marginBottom: 16 }}
-          type={prediction.reserve.state === "ok" ? "success" : "warning"}
-          message={formats.text(prediction.reserve.text)}
+          type={state === "ok" ? "success" : "warning"}
+          message={formats.text(text)}
         />
-      ) : null}
+      ))}
       <div className="ready-subjects">
         <section className="ready-card">
           <h2>{words.t("page.vms")}</h2>

@@ -123,7 +123,9 @@ function Restart({ vm, may }: Props) {
         ...rest,
         hungAfterMillis: millis(hung),
         ...(rest.nextWhen === "delay" ? { delayMillis: millis(delay) } : {}),
-        ...(rest.nextWhen === "guest-heartbeat" ? { heartbeatWaitMillis: millis(wait) } : {}),
+        ...(rest.nextWhen === "guest-heartbeat" || rest.nextWhen === "probe"
+          ? { heartbeatWaitMillis: millis(wait) }
+          : {}),
       })}
     >
       <Form.Item name="priority" label={words.t("vmHa.priority")}>
@@ -131,7 +133,7 @@ function Restart({ vm, may }: Props) {
       </Form.Item>
       <div className="form-row">
         <Form.Item name="nextWhen" label={words.t("vmHa.nextWhen")}>
-          <Select options={options("next", ["started", "guest-heartbeat", "delay"])} />
+          <Select options={options("next", ["started", "guest-heartbeat", "probe", "delay"])} />
         </Form.Item>
         <Wait />
       </div>
@@ -147,7 +149,7 @@ function Restart({ vm, may }: Props) {
 
 function Wait() {
   const words = useWords();
-  const name = { delay: "delay", "guest-heartbeat": "wait" }[String(Form.useWatch("nextWhen"))];
+  const name = { delay: "delay", "guest-heartbeat": "wait", probe: "wait" }[String(Form.useWatch("nextWhen"))];
   return name ? <Seconds key={name} name={name} label={words.t(`vmHa.${name}`)} min={0} /> : null;
 }
 

@@ -10,7 +10,7 @@ import type { VmDetail } from "./useVmDetail";
 export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
   const words = useWords();
   const formats = useFormats();
-  const { shutdown, move, recovery, desired, heartbeat } = detail;
+  const { shutdown, move, recovery, desired, heartbeat, fence } = detail;
   const host = move?.target?.name ?? words.t("vmMove.anotherHost");
   const failover = recovery?.failover ? (
     <Link to="/failovers/$failoverId" params={{ failoverId: recovery.failover }}>
@@ -27,6 +27,15 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
   return (
     <div className="stack vm-notices">
       <Unverified vm={detail} />
+      {fence ? (
+        <Alert
+          type="warning"
+          showIcon
+          title={words.t(`services.${fence.held ? "held" : fence.kill ? "doomed" : "willBeHeld"}`, {
+            actor: fence.actor,
+          })}
+        />
+      ) : null}
       {vm.reason ? <Alert type="warning" showIcon title={formats.text(vm.reason)} action={failover} /> : null}
       {detail.withoutHugePages ? <Alert type="warning" showIcon title={words.t("tuning.withoutHugePages")} /> : null}
       {heartbeat === "hung" ? <Alert type="warning" showIcon title={words.t("vmPage.hung")} /> : null}

@@ -10,8 +10,10 @@ import {
   PlayCircleOutlined,
   PoweroffOutlined,
   ReloadOutlined,
+  StopOutlined,
   SwapOutlined,
   ThunderboltOutlined,
+  UnlockOutlined,
 } from "@ant-design/icons";
 import { lazy } from "react";
 import { currentIdentity, may } from "../access/identity";
@@ -123,6 +125,26 @@ export const backUp: Action<Vm> = {
 /** All that can be done with a VM, wherever one is shown. */
 export const vmActions: Action<Vm>[] = [
   ...powerActions,
+  {
+    ...named("fence"),
+    icon: <StopOutlined />,
+    group: "power",
+    isDanger: true,
+    role: "fencer",
+    whyNot: needs(hasGuest, "notRunning"),
+    ask: asks("fence"),
+    run: async (vm) => unwrap("fence", await client.POST("/vms/{vm}/actions/fence", at(vm))),
+  },
+  {
+    ...named("release"),
+    icon: <UnlockOutlined />,
+    group: "power",
+    isPrimary: isOff,
+    role: "fencer",
+    isShown: (vm) => !!vm.hasFenceOrder,
+    ask: asks("release"),
+    run: async (vm) => unwrap("release", await client.POST("/vms/{vm}/actions/release", at(vm))),
+  },
   {
     ...named("screen"),
     icon: <DesktopOutlined />,
