@@ -7,6 +7,7 @@
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-cli</artifactId></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version><scope>runtime</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <!-- For its templates of the pair's configuration; the supervisor itself is started as a process. -->
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-supervisor</artifactId><version>${project.version}</version></dependency>
     <!-- Started as processes, never called: these only say that they are built first. -->
@@ -22,7 +23,7 @@
           <excludes>
             <exclude>**/Pair*Test.java</exclude><exclude>**/Installation*Test.java</exclude><exclude>**/ButtonsTest.java</exclude>
             <exclude>**/AgentServiceTest.java</exclude><exclude>**/HaEnableTest.java</exclude><exclude>**/InstalledPairTest.java</exclude>
-            <exclude>**/DailyTasksTest.java</exclude>
+            <exclude>**/DailyTasksTest.java</exclude><exclude>**/GuestProofsTest.java</exclude>
           </excludes>
           <!-- The real java, inside a lab's own namespaces. -->
           <jvm>${project.basedir}/src/test/lab-jvm/bin/java</jvm>
@@ -64,7 +65,7 @@
             <id>installation</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <includes><include>**/Installation*Test.java</include><include>**/DailyTasksTest.java</include></includes>
+              <includes><include>**/Installation*Test.java</include><include>**/DailyTasksTest.java</include><include>**/GuestProofsTest.java</include></includes>
               <excludes combine.self="override"/>
               <jvm>${java.home}/bin/java</jvm>
               <systemPropertyVariables><holdfast.home>${maven.multiModuleProjectDirectory}</holdfast.home></systemPropertyVariables>

@@ -70,6 +70,8 @@ lab_packages() {
   [ "${2:-}" != cloud-image ] || echo installation
   case ${2:-} in peers | daily-tasks) echo "$2" ;; esac
   case ${2:-} in
+    service) echo service ;;
+    guest-fence) echo peers ;;
     planes) echo planes ;;
     storage) printf 'storage\nceph\n' ;;
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;

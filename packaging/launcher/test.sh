@@ -13,7 +13,7 @@ WITH_LONG=''
 test_usage() {
   cat <<'HELP'
 ./holdfast test [--all] [--only MODULE] [--fast]
-  --all           also the long stories (JUnit tag "long"), such as the installation on Debian 12
+  --all           also the long stories (JUnit tag "long"), such as the installation on Debian
   --only MODULE   this module's tests and those of the modules it needs; "console" for the web console
   --fast          without the lab's end-to-end tests (which take most of the time)
 Runs formatting, scripts, console, the tests of every module, then the lab's end-to-end tests, and closes with a line
@@ -63,7 +63,7 @@ run_stages() {
     '') begin_stage build one_check maven -T2 -DskipTests verify ;;
     *) begin_stage build one_check maven -T2 -DskipTests verify -am -pl "$only" ;;
   esac
-  require_packages agent manager management lab installation console test ${WITH_LONG:+long outlets}
+  require_packages agent manager management lab installation console test ${WITH_LONG:+long outlets service peers}
   [ "$only" = console ] || end_stage build
   if [ "$TOTAL_FAILED" -eq 0 ]; then test_stages "$only" "$fast"; else printf '\nNothing else is run before it builds.\n'; fi
   print_failures
@@ -250,8 +250,11 @@ module_tests() {
 
 # What the tests of installed servers need. Made here, it takes processor time that would lie idle.
 prepare_installation() {
-  (run_java lab io.holdfast.lab.LabLauncher -- installation --prepare --release trixie) || return
-  [ -z "$WITH_LONG" ] ||
+  if [ -z "$WITH_LONG" ]; then
+    "$HOLDFAST_HOME/packaging/distribution.sh" --no-archive "$HOLDFAST_HOME/target"
+    return
+  fi
+  (run_java lab io.holdfast.lab.LabLauncher -- installation --prepare --release trixie) &&
     (run_java lab io.holdfast.lab.LabLauncher -- installation --prepare --release bookworm --packages "$HOLDFAST_HOME/target/packages")
 }
 

@@ -39,10 +39,11 @@ public final class Main {
               How many VMs the planner places on 20 hard instances, beside what the constraint solver CP-SAT (OR-Tools) finds in N seconds of
               computing each (60: 20 minutes in all). Exit code 1 when the planner places over 0.5 % fewer.
 
-            ./holdfast bench live [--json] [--hosts N] [--vms N] [--seconds N] [--console]
+            ./holdfast bench live [--json] [--hosts N] [--vms N] [--seconds N] [--console] [--no-records]
               Plays N hosts (50; 4 to 2000) with N VMs each (20; 1 to 32) against a real manager, over the real protocol. Measures
               N quiet seconds (20), the death of a host, a restart of the manager, and the death of a rack.
               --console  times the console in Chromium too: its first paint, a search, and a jump in the tree
+              --no-records  the manager keeps no records of failovers
 
             ./holdfast bench flood
               Writes to a real manager beside 150 unfinished requests, 600 unread event streams and 20 bodies of 50 MB.

@@ -19,6 +19,8 @@ import picocli.CommandLine.Option;
             BenchCommand.Failover.class,
             PausesBench.class,
             PeersBench.class,
+            ServiceBench.class,
+            GuestFenceBench.class,
             BenchCommand.Migration.class,
             PlanesBench.class,
             BackupBench.class,

@@ -1,5 +1,6 @@
 package io.holdfast.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,6 +50,7 @@ final class CephFailoverTest {
     }
 
     @Test
+    @Tag("long")
     void vmOfAHostThatLostPowerAndBmcComesBackAfterALockOut() throws IOException {
         done(
                 "datastore",

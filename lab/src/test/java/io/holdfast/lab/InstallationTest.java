@@ -37,6 +37,7 @@ final class InstallationTest {
     private Path folder = Path.of("");
 
     @Test
+    @Tag("long")
     void theInstallationPageLeadsToAProtectedVm() throws Exception {
         typePages("trixie", List.of());
     }

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 final class LabCommand {
     private LabCommand() {}
 
-    /** Prints what it says. @throws LabException unless it ends with code 0 */
-    static void run(Path home, Stream<String> arguments) {
+    /** Prints what it says, and returns it. @throws LabException unless it ends with code 0 */
+    static String run(Path home, Stream<String> arguments) {
         Stream<String> launcher = Stream.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dholdfast.home=" + home,
@@ -16,6 +16,8 @@ final class LabCommand {
                 "-cp",
                 System.getProperty("java.class.path"),
                 LabLauncher.class.getName());
-        System.out.println(Shell.patiently(Stream.concat(launcher, arguments).toList()));
+        String said = Shell.patiently(Stream.concat(launcher, arguments).toList());
+        System.out.println(said);
+        return said;
     }
 }

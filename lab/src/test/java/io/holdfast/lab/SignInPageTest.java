@@ -1,5 +1,6 @@
 package io.holdfast.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class SignInPageTest {
     Path folder;
 
     @Test
+    @Tag("long")
     void aPersonComesInByALinkAndThenWithAPassword() throws Exception {
         Path state = folder.resolve("state");
         List<String> command = new ArrayList<>(Programs.here().manager(folder));

@@ -1,5 +1,6 @@
 package io.holdfast.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -80,6 +81,7 @@ final class VmBackupTest {
     }
 
     @Test
+    @Tag("long")
     void vmMovesAndFailsOverDuringBackupsAndIsRestoredAfterItsDeletion() throws IOException {
         Path store = Files.createDirectories(LabPaths.INSIDE.root().resolve("vault"));
         done("datastore add vault --path " + store);

@@ -47,7 +47,7 @@ public final class FloodBenchmark {
     /** The time of each write, sorted. */
     private static List<Double> measure(Path home, Path directory) throws IOException, InterruptedException {
         List<Socket> open = new ArrayList<>();
-        try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory)) {
+        try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, true)) {
             PlayedFleet.await("the manager leads", manager::leads);
             String headers = " HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + manager.authorization() + "\r\n";
             String post = "POST /api/v1/hosts" + headers + "Content-Type: application/json\r\nContent-Length: ";

@@ -41,6 +41,7 @@ public final class LiveBenchmark {
         int vms = option(words, "--vms", 20, 1, 32);
         int seconds = option(words, "--seconds", 20, 1, 86_400);
         boolean console = words.remove("--console");
+        boolean records = !words.remove("--no-records");
         if (!words.isEmpty()) {
             System.err.println("holdfast: cannot use '" + String.join(" ", words) + "'. See ./holdfast bench --help");
             return 2;
@@ -53,7 +54,7 @@ public final class LiveBenchmark {
         try {
             Files.createDirectories(directory);
             List<Figure> figures =
-                    measure(home, directory, hosts, vms, seconds, console ? ConsoleBenchmark.built(home) : null);
+                    measure(home, directory, hosts, vms, seconds, console ? ConsoleBenchmark.built(home) : null, records);
             if (json) {
                 System.out.println(new JsonMapper().writeValueAsString(Map.of("results", figures)));
             } else {
@@ -90,9 +91,9 @@ public final class LiveBenchmark {
     }
 
     /** @param console its folder; null: it is not timed */
-    static List<Figure> measure(Path home, Path directory, int hosts, int vmsEach, int seconds, @Nullable Path console)
+    static List<Figure> measure(Path home, Path directory, int hosts, int vmsEach, int seconds, @Nullable Path console, boolean records)
             throws IOException, InterruptedException {
-        try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory);
+        try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, records);
                 PlayedFleet fleet = new PlayedFleet(manager)) {
             PlayedFleet.await("the manager leads", manager::leads);
             fleet.build(hosts, vmsEach);

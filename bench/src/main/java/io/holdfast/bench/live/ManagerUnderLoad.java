@@ -31,12 +31,15 @@ final class ManagerUnderLoad implements AutoCloseable {
     final int restPort;
     private final Path home;
     private final Path directory;
+    private final boolean records;
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private volatile Process process;
     private final Thread atExit = new Thread(this::kill);
 
-    ManagerUnderLoad(Path home, Path directory) throws IOException {
+    /** @param records it keeps the records of failovers */
+    ManagerUnderLoad(Path home, Path directory, boolean records) throws IOException {
+        this.records = records;
         this.home = home;
         this.directory = directory;
         try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -67,6 +70,8 @@ final class ManagerUnderLoad implements AutoCloseable {
                 "127.0.0.1:" + agentPort,
                 "--https",
                 "off",
+                "--failover-records",
+                records ? "on" : "off",
                 "--ipmitool",
                 directory.resolve("ipmitool").toString());
         Path console = home.resolve("console/dist");

@@ -13,7 +13,7 @@ class LiveBenchmarkTest {
     /** The rack dies under a new leader, which knows the host that died before only from its witnesses. */
     @Test
     void aRealManagerRestartsVmsOnSmallReports(@TempDir Path directory) throws Exception {
-        Map<String, Double> figures = LiveBenchmark.measure(Path.of(".."), directory, 16, 2, 1, null).stream()
+        Map<String, Double> figures = LiveBenchmark.measure(Path.of(".."), directory, 16, 2, 1, null, true).stream()
                 .collect(Collectors.toMap(LiveBenchmark.Figure::benchmark, LiveBenchmark.Figure::value));
         assertThat(figures)
                 .containsKeys("host", "rack")

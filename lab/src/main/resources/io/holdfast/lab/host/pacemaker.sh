@@ -2,6 +2,7 @@
 # pacemaker.sh: starts Corosync and Pacemaker on one of three lab hosts, for "lab bench peers". They keep a VM named "peer"
 # running, on host3 if they can, and fence through the same BMCs as Holdfast. All of it ends with the host's power.
 # The timings are the tightest of the recipe: a token of 1 s, nothing added for more nodes, no wait after a power-off.
+# pacemaker.sh AGENT URL TOKEN_FILE CA: they fence through that fence_holdfast instead, where the node host3 stands for the guest vm1.
 set -eu
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin PCMK_logfacility=none
 log=/run/lab/hosts/$(hostname)/pacemaker.log
@@ -16,6 +17,17 @@ for n in 1 2 3; do
   done
   fences+='</instance_attributes></primitive>'
 done
+if [ $# -gt 0 ]; then
+  # Pacemaker looks for agents only there, and this host shares the folder with the machine.
+  cp -a /usr/sbin /run/sbin
+  install "$1" /run/sbin/fence_holdfast
+  mount --bind /run/sbin /usr/sbin
+  fences="<primitive id='holdfast' class='stonith' type='fence_holdfast'><instance_attributes id='holdfast-options'>"
+  for option in "url=$2" "token_file=$3" "ca_file=$4" pcmk_host_map=host3:vm1; do
+    fences+="<nvpair id='holdfast-${option%%=*}' name='${option%%=*}' value='${option#*=}'/>"
+  done
+  fences+='</instance_attributes></primitive>'
+fi
 cat >/etc/corosync/corosync.conf <<X
 totem {
   version: 2

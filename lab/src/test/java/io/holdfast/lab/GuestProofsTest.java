@@ -1,0 +1,33 @@
+package io.holdfast.lab;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** These commands build their own labs, so this test begins outside of one. */
+@Tag("long")
+final class GuestProofsTest {
+    private final Path home = Programs.here().home();
+
+    @Test
+    void aStandbyWithTheProofCommitsAndNothingIsLost(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("service.json");
+
+        LabCommand.run(home, Stream.of("bench", "service", "--trials", "1", "--json", file.toString()));
+
+        assertThat(new ObjectMapper().readTree(file.toFile())).hasSize(2).allSatisfy(result -> {
+            assertThat(result.path("millis")).hasSize(1);
+            assertThat(result.path("lostCommits").asInt(-1)).isZero();
+            assertThat(result.path("twoPrimaries").asInt(-1)).isZero();
+        });
+    }
+
+    @Test
+    void pacemakerFencesAGuestOfADeadHost() throws Exception {
+        assertThat(LabCommand.run(home, Stream.of("bench", "guest-fence"))).contains("Pacemaker has fenced vm1");
+    }
+}
