@@ -15,6 +15,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <jackson.version>2.22.4</jackson.version>
     <angus.version>2.0.5</angus.version>
+    <snmp4j.version>3.13.2</snmp4j.version>
     <greenmail.version>2.1.13</greenmail.version>
     <openid.provider.version>3.0.1</openid.provider.version>
     <openid.version>11.39</openid.version>
@@ -42,6 +43,7 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
     <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus.version}</version></dependency>
+    <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId><version>${snmp4j.version}</version></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${openid.version}</version></dependency>
     <dependency><groupId>com.teragrep</groupId><artifactId>rlo_14</artifactId><version>${syslog.version}</version></dependency>
     <dependency><groupId>com.webauthn4j</groupId><artifactId>webauthn4j-core</artifactId><version>${webauthn.version}</version></dependency>

@@ -155,7 +155,7 @@ export const clusterEn = {
     backups: "Plan backups",
     backupsHelp: "A repository and a policy.",
     notifications: "Get alarms",
-    notificationsHelp: "By mail or webhook.",
+    notificationsHelp: "By mail, webhook or SNMP.",
   },
 };
 
@@ -312,6 +312,6 @@ export const clusterZh: typeof clusterEn = {
     backups: "设置备份",
     backupsHelp: "一个备份仓库和一条策略。",
     notifications: "接收告警",
-    notificationsHelp: "通过邮件或 Webhook。",
+    notificationsHelp: "通过邮件、Webhook 或 SNMP。",
   },
 };

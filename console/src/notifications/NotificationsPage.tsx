@@ -20,7 +20,7 @@ const light: Record<Receiver["delivery"]["state"], Light> = {
 };
 const refreshMillis = 5000;
 
-/** Who gets alarms by mail or webhook, and whether alarms reach them. */
+/** Who gets alarms by mail, webhook or SNMP, and whether alarms reach them. */
 export function NotificationsPage() {
   const words = useWords();
   const [edited, setEdited] = useState<Receiver | "new" | null>(null);
@@ -64,7 +64,7 @@ export function ReceiverTable({ receivers, isLoading, onEdit }: TableProps) {
       title: words.t("notifications.to"),
       key: "to",
       className: "wrap",
-      render: (_, receiver) => receiver.mail?.to.join(", ") ?? receiver.webhook?.url,
+      render: (_, receiver) => receiver.mail?.to.join(", ") ?? receiver.webhook?.url ?? `snmp://${receiver.snmp?.server}`,
     },
     {
       title: words.t("notifications.severity"),

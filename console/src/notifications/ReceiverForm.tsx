@@ -1,5 +1,5 @@
 import { useMutation } from "@tanstack/react-query";
-import { Form, Input, Modal, Radio, Select } from "antd";
+import { Checkbox, Form, Input, Modal, Radio, Select } from "antd";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
@@ -9,7 +9,7 @@ import type { Receiver } from "./NotificationsPage";
 /** What the form holds; the manager checks it. */
 interface Fields {
   name: string;
-  kind: "mail" | "webhook";
+  kind: "mail" | "webhook" | "snmp";
   severity: Receiver["severity"];
   language: Receiver["language"];
   server?: string;
@@ -20,11 +20,16 @@ interface Fields {
   to?: string[];
   url?: string;
   proxy?: string;
+  acknowledged?: boolean;
 }
 
 /** Empty secrets are left out: the manager keeps the one that it has. */
 export function change(fields: Fields): Schemas["ReceiverChange"] {
   const { severity, language, secret } = fields;
+  if (fields.kind === "snmp") {
+    const { server = "", username, acknowledged } = fields;
+    return { severity, language, snmp: { server, username, acknowledged, password: secret || undefined } };
+  }
   if (fields.kind === "webhook") {
     return {
       severity,
@@ -51,7 +56,8 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
   const formats = useFormats();
   const outcome = useOutcome();
   const [form] = Form.useForm<Fields>();
-  const kind = Form.useWatch("kind", form) ?? (receiver?.webhook ? "webhook" : "mail");
+  const stored = receiver?.snmp ? "snmp" : receiver?.webhook ? "webhook" : "mail";
+  const kind = Form.useWatch("kind", form) ?? stored;
   const store = useMutation({
     mutationFn: async (fields: Fields) =>
       unwrap(
@@ -68,12 +74,14 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
   });
   const first: Partial<Fields> = {
     name: receiver?.name,
-    kind: receiver?.webhook ? "webhook" : "mail",
+    kind: stored,
     severity: receiver?.severity ?? "warning",
     language: receiver?.language ?? formats.locale,
     security: "starttls",
     ...receiver?.mail,
     ...receiver?.webhook,
+    acknowledged: true,
+    ...receiver?.snmp,
   };
   const needed = [{ required: true, message: words.t("notifications.needed") }];
   const option = (value: string) => ({ value, label: words.t(`notifications.${value}` as "notifications.error") });
@@ -91,7 +99,7 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
           <Input disabled={receiver !== null} maxLength={40} />
         </Form.Item>
         <Form.Item name="kind">
-          <Radio.Group options={[option("mail"), option("webhook")]} disabled={receiver !== null} />
+          <Radio.Group options={[option("mail"), option("webhook"), option("snmp")]} disabled={receiver !== null} />
         </Form.Item>
         {kind === "mail" ? (
           <>
@@ -111,6 +119,18 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
               <Input autoComplete="off" />
             </Form.Item>
           </>
+        ) : kind === "snmp" ? (
+          <>
+            <Form.Item name="server" label={words.t("notifications.snmpServer")} rules={needed}>
+              <Input placeholder="nms.example.com:162" />
+            </Form.Item>
+            <Form.Item name="username" label={words.t("notifications.snmpUser")}>
+              <Input autoComplete="off" />
+            </Form.Item>
+            <Form.Item name="acknowledged" valuePropName="checked">
+              <Checkbox>{words.t("notifications.acknowledged")}</Checkbox>
+            </Form.Item>
+          </>
         ) : (
           <>
             <Form.Item name="url" label={words.t("notifications.url")} rules={needed}>
@@ -123,7 +143,7 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
         )}
         <Form.Item
           name="secret"
-          label={words.t(kind === "mail" ? "notifications.password" : "notifications.token")}
+          label={words.t(`notifications.${{ mail: "password", webhook: "token", snmp: "community" }[kind]}`)}
           extra={receiver ? words.t("notifications.secretStays") : undefined}
         >
           <Input.Password autoComplete="new-password" />

@@ -105,6 +105,15 @@ export async function notifications({ person, manager, scene }) {
   const remove = person.confirmed(person.button("notifications.remove"));
   await person.press("NotificationsPage DELETE /receivers/{receiver}", remove);
   assert.deepEqual((await manager.get("/receivers")).items, []);
+
+  await person.button("notifications.add").click();
+  await person.tick("notifications.snmp", person.dialog());
+  await person.fill({ "table.name": "noc", "notifications.snmpServer": scene.address, "notifications.community": "noc-only" });
+  await person.tick("notifications.acknowledged", person.dialog());
+  await person.submit("ReceiverForm PUT /receivers/{receiver}");
+  await person.sees(`snmp://${scene.address}:162`);
+  assert.equal((await manager.get("/receivers/noc")).snmp.acknowledged, false);
+  await manager.delete("/receivers/noc");
 }
 
 export async function wholeCluster({ person, manager }) {

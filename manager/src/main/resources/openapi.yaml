@@ -2720,7 +2720,7 @@ paths:
     get:
       operationId: listReceivers
       x-role: viewer
-      summary: Who gets alarms by mail or webhook
+      summary: Who gets alarms by mail, webhook or SNMP
       responses:
         '200': {description: Receivers, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Receiver'}}}}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -5595,13 +5595,14 @@ components:
     Receiver:
       type: object
       required: [name, severity, language, delivery]
-      description: Has `mail` or `webhook`. Password and token are never shown, and the path of a webhook only to administrators.
+      description: Has `mail`, `webhook` or `snmp`. Password and token are never shown, and the path of a webhook only to administrators.
       properties:
         name: {type: string}
         severity: {type: string, enum: [warning, error], description: Only alarms of at least this severity}
         language: {type: string, enum: [en, zh]}
         mail: {$ref: '#/components/schemas/MailReceiver'}
         webhook: {type: object, required: [url], properties: {url: {type: string}, proxy: {type: string}}}
+        snmp: {type: object, required: [server, username, acknowledged], properties: {server: {type: string}, username: {type: string}, acknowledged: {type: boolean}}}
         delivery:
           type: object
           required: [state, lastDelivered, waiting, failures, problem, problemSince, nextAttempt]
@@ -5624,7 +5625,7 @@ components:
         to: {type: array, items: {type: string}}
     ReceiverChange:
       type: object
-      description: Needs `mail` or `webhook`
+      description: Needs one of `mail`, `webhook` and `snmp`
       properties:
         severity: {type: string, enum: [warning, error], default: warning}
         language: {type: string, enum: [en, zh], default: en}
@@ -5645,6 +5646,14 @@ components:
             url: {type: string, description: Gets a POST with JSON}
             token: {type: string, description: 'Sent as `Authorization: Bearer …`. For DingTalk and Feishu: the secret with which messages are signed'}
             proxy: {type: string, description: 'An HTTP proxy, as `http://HOST:PORT`. Empty: none. Left out: as before'}
+        snmp:
+          type: object
+          required: [server]
+          properties:
+            server: {type: string, description: 'host or host:port; without a port 162'}
+            username: {type: string, default: '', description: 'Empty: version 2c; else version 3 with SHA-256 and AES-128'}
+            password: {type: string, description: 'The community, or the pass phrase of the user. Left out: as before'}
+            acknowledged: {type: boolean, default: true, description: 'Informs. False: traps, whose loss nobody notices; only with version 2c'}
     Removed:
       type: object
       required: [kind, id]

@@ -60,6 +60,9 @@ final class AccessTrials {
     private static void receivers(Trials trials) {
         trials.type("notify webhook chat --url $web/hook", "chat");
         trials.type("notify test chat", "chat");
+        trials.type("notify snmp noc --to 127.0.0.1:16200 --community the-community --traps", "noc");
+        trials.type("notify list", "snmp://127.0.0.1:16200");
+        trials.type("notify remove noc", "noc");
         trials.type(
                 "notify mail admins --smtp $smtp --security none --from holdfast@example.com --to anna@example.com",
                 "admins");

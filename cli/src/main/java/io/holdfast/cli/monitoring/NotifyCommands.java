@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast notify …}. */
-@Command(name = "notify", description = "Who gets alarms by mail or webhook")
+@Command(name = "notify", description = "Who gets alarms by mail, webhook or SNMP")
 public final class NotifyCommands implements Runnable {
 
     private final Holdfast root;
@@ -30,7 +30,7 @@ public final class NotifyCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with receivers: list, mail, webhook, test or remove");
+        throw root.wrong("say what to do with receivers: list, mail, webhook, snmp, test or remove");
     }
 
     /** What all receivers have. */
@@ -70,6 +70,9 @@ public final class NotifyCommands implements Runnable {
     }
 
     private static String to(Api.Receiver receiver) {
+        if (receiver.snmp().exists()) {
+            return "snmp://" + receiver.snmp().server();
+        }
         List<String> addresses = receiver.mail().to();
         return addresses.isEmpty() ? receiver.webhook().url() : String.join(" ", addresses);
     }
@@ -138,6 +141,36 @@ public final class NotifyCommands implements Runnable {
                 .token(secret(token, "HOLDFAST_WEBHOOK_TOKEN"))
                 .proxy(proxy);
         return put(name, body(wanted).webhook(webhook));
+    }
+
+    @Command(
+            name = "snmp",
+            description = "Adds a receiver of SNMP notifications, or changes it",
+            footer = {"", "Example: HOLDFAST_SNMP_PASSWORD=… notify snmp noc --to nms.example.com --username holdfast"})
+    int snmp(
+            @Parameters(paramLabel = "NAME", description = "Your name for the receiver") String name,
+            @Option(names = "--to", required = true, paramLabel = "HOST[:PORT]", description = "The port is 162")
+                    String server,
+            @Option(
+                            names = "--username",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Version 3 with SHA-256 and AES, instead of 2c")
+                    String username,
+            @Option(
+                            names = {"--community", "--password"},
+                            paramLabel = "SECRET",
+                            description = "Better set HOLDFAST_SNMP_PASSWORD instead")
+                    @Nullable
+                    String password,
+            @Option(names = "--traps", description = "Traps instead of informs; nobody notices their loss") boolean traps,
+            @Mixin Wanted wanted) {
+        Api.ReceiverChange.Snmp snmp = new Api.ReceiverChange.Snmp()
+                .server(server)
+                .username(username)
+                .acknowledged(!traps)
+                .password(secret(password, "HOLDFAST_SNMP_PASSWORD"));
+        return put(name, body(wanted).snmp(snmp));
     }
 
     private Api.ReceiverChange body(Wanted wanted) {

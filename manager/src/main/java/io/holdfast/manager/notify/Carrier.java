@@ -79,6 +79,7 @@ final class Carrier {
         return switch (receiver.channel()) {
             case Mail mail -> send(mail, password, letter);
             case Webhook webhook -> post(webhook, password, letter);
+            case Receiver.Snmp snmp -> Traps.send(snmp, password, letter, receiver.language());
         };
     }
 

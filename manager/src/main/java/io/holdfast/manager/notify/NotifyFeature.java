@@ -5,7 +5,7 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.history.StoryRoutes;
 import java.util.function.Supplier;
 
-/** Alarms by mail and webhook. */
+/** Alarms by mail, webhook and SNMP. */
 public final class NotifyFeature {
     private NotifyFeature() {}
 

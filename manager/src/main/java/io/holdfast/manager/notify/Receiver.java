@@ -29,7 +29,8 @@ public record Receiver(String name, Severity severity, String language, Channel 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
     @JsonSubTypes({
         @JsonSubTypes.Type(value = Mail.class, name = "mail"),
-        @JsonSubTypes.Type(value = Webhook.class, name = "webhook")
+        @JsonSubTypes.Type(value = Webhook.class, name = "webhook"),
+        @JsonSubTypes.Type(value = Snmp.class, name = "snmp")
     })
     public sealed interface Channel {
         /** Who gets the password or token: one that was given for another server is not shown to this one. */
@@ -84,6 +85,14 @@ public record Receiver(String name, Severity severity, String language, Channel 
             return URI.create(url).resolve("/").toString();
         }
     }
+
+    /**
+     * A notification of SNMP for each alarm. Its password is the community, or the user's pass phrase.
+     *
+     * @param username empty: version 2c; else version 3 with SHA-256 and AES-128
+     * @param acknowledged informs instead of traps
+     */
+    public record Snmp(String server, int port, String username, boolean acknowledged) implements Channel {}
 
     /** Under which its password is kept. */
     public String secret() {

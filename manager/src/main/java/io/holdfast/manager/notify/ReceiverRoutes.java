@@ -1,5 +1,8 @@
 package io.holdfast.manager.notify;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.net.InetSocketAddress;
 import io.holdfast.api.Api;
 import io.holdfast.manager.access.Role;
 import io.holdfast.manager.http.Answers;
@@ -24,7 +27,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Who gets alarms, by mail or by webhook. */
+/** Who gets alarms, by mail, by webhook or by SNMP. */
 public final class ReceiverRoutes {
     private static final Pattern NAME =
             Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0," + (Receiver.LONGEST_NAME - 1) + "}");
@@ -33,6 +36,7 @@ public final class ReceiverRoutes {
     private static final int STARTTLS_PORT = 587;
     private static final int TLS_PORT = 465;
     private static final int PLAIN_PORT = 25;
+    private static final int SNMP_PORT = 162;
     private static final int HIGHEST_PORT = 65_535;
 
     private final Notifier notifier;
@@ -85,17 +89,18 @@ public final class ReceiverRoutes {
         Language language = fields.has("language") ? fields.constant("language", Language.values()) : Language.EN;
         Fields mail = fields.object("mail");
         Fields webhook = fields.object("webhook");
+        Fields snmp = fields.object("snmp");
         fields.end();
-        if ((mail == null) == (webhook == null)) {
+        List<Fields> ways = Stream.of(mail, webhook, snmp).filter(Objects::nonNull).toList();
+        if (ways.size() != 1) {
             throw ProblemException.of(ProblemText.RECEIVER_KIND);
         }
-        Receiver.Channel channel = mail != null ? mail(mail) : webhook(name, webhook);
-        String password = mail != null ? secret(mail, "password") : token(webhook);
-        if (mail != null) {
-            mail.end();
-        } else if (webhook != null) {
-            webhook.end();
+        Receiver.Channel channel = mail != null ? mail(mail) : snmp != null ? snmp(snmp) : webhook(name, webhook);
+        String password = webhook != null ? token(webhook) : secret(ways.getFirst(), "password");
+        if (channel instanceof Receiver.Snmp to) {
+            requirePassword(name, to, password);
         }
+        ways.getFirst().end();
         try {
             notifier.put(new Receiver(name, severity, Texts.code(language), channel), password);
         } catch (DeposedException lost) {
@@ -110,30 +115,66 @@ public final class ReceiverRoutes {
 
     private static Mail mail(Fields fields) {
         Security security = fields.has("security") ? fields.constant("security", Security.values()) : Security.STARTTLS;
-        String server = Addresses.host(fields.path("server"), fields.text("server"));
-        int colon = server.endsWith("]") ? -1 : server.lastIndexOf(':');
-        int port = colon >= 0
-                ? Integer.parseInt(server.substring(colon + 1))
-                : switch (security) {
-                    case STARTTLS -> STARTTLS_PORT;
-                    case TLS -> TLS_PORT;
-                    case NONE -> PLAIN_PORT;
-                };
-        if (port < 1 || port > HIGHEST_PORT) {
-            throw ProblemException.about(fields.path("server"), ProblemText.ADDRESS, fields.path("server"), server);
-        }
+        InetSocketAddress server = server(fields, switch (security) {
+            case STARTTLS -> STARTTLS_PORT;
+            case TLS -> TLS_PORT;
+            case NONE -> PLAIN_PORT;
+        });
         List<String> to = fields.texts("to");
         if (to.isEmpty()) {
             throw ProblemException.about(fields.path("to"), ProblemText.FIELD_REQUIRED, fields.path("to"));
         }
         to.forEach(address -> mailAddress(fields.path("to"), address));
         return new Mail(
-                colon >= 0 ? server.substring(0, colon) : server,
-                port,
+                server.getHostString(),
+                server.getPort(),
                 security,
                 fields.text("username", ""),
                 mailAddress(fields.path("from"), fields.text("from")),
                 to);
+    }
+
+    private static InetSocketAddress server(Fields fields, int usualPort) {
+        String server = Addresses.host(fields.path("server"), fields.text("server"));
+        int colon = server.endsWith("]") ? -1 : server.lastIndexOf(':');
+        int port = colon >= 0 ? Integer.parseInt(server.substring(colon + 1)) : usualPort;
+        if (port < 1 || port > HIGHEST_PORT) {
+            throw ProblemException.about(fields.path("server"), ProblemText.ADDRESS, fields.path("server"), server);
+        }
+        return InetSocketAddress.createUnresolved(colon >= 0 ? server.substring(0, colon) : server, port);
+    }
+
+    private static Receiver.Snmp snmp(Fields fields) {
+        InetSocketAddress server = server(fields, SNMP_PORT);
+        String username = fields.text("username", "").strip();
+        boolean acknowledged = fields.flag("acknowledged", true);
+        if (!username.matches("[!-~]{0,32}") || !(username.isEmpty() || acknowledged)) {
+            throw ProblemException.said(
+                    400,
+                    "field-form",
+                    "snmp.username",
+                    "A user of SNMP has up to 32 ASCII characters, and gets informs only. For traps, leave the user out.",
+                    "SNMP 用户名最多 32 个 ASCII 字符，且只支持 inform。如需 trap，请不要填写用户。");
+        }
+        return new Receiver.Snmp(server.getHostString(), server.getPort(), username, acknowledged);
+    }
+
+    /** The stored one serves only the same server and user. */
+    private void requirePassword(String name, Receiver.Snmp to, @Nullable String password) {
+        boolean kept = notifier.receivers().stream()
+                .map(Notifier.Sight::receiver)
+                .anyMatch(known -> known.name().equals(name)
+                        && known.channel() instanceof Receiver.Snmp before
+                        && before.server().equals(to.server())
+                        && before.username().equals(to.username()));
+        if (password == null ? !kept : !password.matches(to.username().isEmpty() ? ".{1,64}" : ".{8,64}")) {
+            throw ProblemException.said(
+                    400,
+                    "field-form",
+                    "snmp.password",
+                    "Give the community, or the user's pass phrase of at least 8 characters. 64 are the most.",
+                    "请填写团体名，或至少 8 个字符的用户口令。最多 64 个字符。");
+        }
     }
 
     private static String mailAddress(String field, String value) {
@@ -241,6 +282,11 @@ public final class ReceiverRoutes {
                         .username(mail.username())
                         .from(mail.from())
                         .to(mail.to()));
+            case Receiver.Snmp snmp ->
+                result.snmp(new Api.Receiver.Snmp()
+                        .server(snmp.server() + ":" + snmp.port())
+                        .username(snmp.username())
+                        .acknowledged(snmp.acknowledged()));
             case Webhook webhook ->
                 result.webhook(new Api.Receiver.Webhook()
                         .url(all ? webhook.url() : webhook.server() + "…")

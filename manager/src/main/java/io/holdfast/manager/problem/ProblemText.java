@@ -163,8 +163,8 @@ public enum ProblemText implements ProblemKind {
             "{0} 不能用作接收者名称。请使用最多 {1} 个字母、数字、点、短横线或下划线，并以字母或数字开头。"),
     RECEIVER_KIND(
             400,
-            "A receiver needs exactly one of mail and webhook. Send one of them.",
-            "接收者必须在 mail 和 webhook 中二选一。请只发送其中一个。"),
+            "A receiver needs exactly one of mail, webhook and snmp. Send one of them.",
+            "接收者必须在 mail、webhook 和 snmp 中三选一。请只发送其中一个。"),
     MAIL_ADDRESS(
             422,
             "{0} is {1}, which is no mail address. Write it as name@example.com.",
