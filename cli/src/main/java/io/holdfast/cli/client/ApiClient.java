@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -26,6 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +60,10 @@ public final class ApiClient implements AutoCloseable {
     private volatile @Nullable RootSocket rootSocket;
     private volatile boolean atVirtualIp;
     private volatile String emergency = "";
+    private volatile @Nullable List<Path> authorities;
     private final String language;
     private final String key;
-    private final Transport transport = new Transport(CONNECT_TIMEOUT, ANSWER_TIMEOUT, this::http);
+    private final Transport transport = new Transport(CONNECT_TIMEOUT, ANSWER_TIMEOUT, this::http, this::trust);
     private @Nullable HttpClient http;
 
     /**
@@ -100,6 +103,21 @@ public final class ApiClient implements AutoCloseable {
         return this;
     }
 
+    /**
+     * Checks the server's certificate on the loopback too.
+     *
+     * @param authority PEM with the only authorities that are believed; null: those of this machine
+     */
+    public ApiClient verifying(@Nullable Path authority) {
+        authorities = authority == null ? Trust.AUTHORITIES : List.of(authority);
+        return this;
+    }
+
+    private SSLContext trust(URI address) throws IOException {
+        List<Path> named = authorities;
+        return named == null ? Trust.context(address) : Trust.context(named);
+    }
+
     /** The path with the reason why root acts alone; without one, the path itself. */
     public static String withEmergency(String path, String reason) {
         return reason.isEmpty() ? path : path + (path.contains("?") ? "&" : "?") + "breakGlass=" + encode(reason);
@@ -110,7 +128,7 @@ public final class ApiClient implements AutoCloseable {
             HttpClient.Builder builder =
                     HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).version(HttpClient.Version.HTTP_1_1);
             try {
-                builder.sslContext("https".equals(server.getScheme()) ? Trust.context(server) : NoTls.context());
+                builder.sslContext("https".equals(server.getScheme()) ? trust(server) : NoTls.context());
             } catch (IOException unusable) {
                 throw new UncheckedIOException(unusable);
             }
@@ -276,6 +294,11 @@ public final class ApiClient implements AutoCloseable {
         if (http != null) {
             http.shutdownNow();
         }
+    }
+
+    /** One try of a request that its caller repeats, with the same key, while the outcome is unknown. */
+    public String attempt(String method, String path, @Nullable JsonNode body, String idempotencyKey) {
+        return sentOnce(method, path, body, idempotencyKey).body();
     }
 
     private String send(String method, String path, @Nullable JsonNode body) {

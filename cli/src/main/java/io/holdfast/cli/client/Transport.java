@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +32,21 @@ final class Transport {
     private final Duration connectTimeout;
     private final Duration answerTimeout;
     private final Supplier<HttpClient> other;
+    private final Trusted trusted;
     /** By host. The JDK keeps a connection open only for the factory that has made it. */
     private final Map<String, SSLSocketFactory> factories = new HashMap<>();
 
     /** @param other the newer client, made when it is needed */
-    Transport(Duration connectTimeout, Duration answerTimeout, Supplier<HttpClient> other) {
+    Transport(Duration connectTimeout, Duration answerTimeout, Supplier<HttpClient> other, Trusted trusted) {
+        this.trusted = trusted;
         this.connectTimeout = connectTimeout;
         this.answerTimeout = answerTimeout;
         this.other = other;
+    }
+
+    /** Whom to believe over HTTPS. */
+    interface Trusted {
+        SSLContext at(URI address) throws IOException;
     }
 
     /** @param header gives the first value of a header by its name */
@@ -88,7 +96,7 @@ final class Transport {
     private synchronized SSLSocketFactory factory(URI address) throws IOException {
         SSLSocketFactory factory = factories.get(address.getHost());
         if (factory == null) {
-            factory = Trust.context(address).getSocketFactory();
+            factory = trusted.at(address).getSocketFactory();
             factories.put(address.getHost(), factory);
         }
         return factory;

@@ -19,7 +19,7 @@ import javax.net.ssl.TrustManagerFactory;
  * has a list of its own, and misses a company's), and on a management node the cluster's own.
  */
 final class Trust {
-    private static final List<Path> AUTHORITIES =
+    static final List<Path> AUTHORITIES =
             List.of(Path.of("/etc/ssl/certs/ca-certificates.crt"), Path.of("/var/lib/holdfast-manager/pki/ca.pem"));
 
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "[::1]", "localhost");
