@@ -21,6 +21,7 @@
     <module>manager</module>
     <module>supervisor</module>
     <module>cli</module>
+    <module>provider</module>
     <module>simulator</module>
     <module>bench</module>
     <module>lab</module>

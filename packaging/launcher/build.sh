@@ -3,7 +3,7 @@
 
 MAVEN_VERSION=3.9.16
 MAVEN=$TOOLS/apache-maven-$MAVEN_VERSION/bin/mvn
-ALL_MODULES="core replay protocol api agent manager supervisor cli simulator bench lab"
+ALL_MODULES="core replay protocol api agent manager supervisor cli provider simulator bench lab"
 # The module api is generated from it.
 API_DOCUMENT=manager/src/main/resources/openapi.yaml
 

@@ -42,18 +42,19 @@ class RepositoryTest {
     private static final Pattern MODULE = Pattern.compile("<module>([a-z]+)</module>");
     private static final Pattern MODULE_DEPENDENCY =
             Pattern.compile("<dependency>\\s*<groupId>io\\.holdfast</groupId>\\s*<artifactId>holdfast-([a-z]+)<");
-    private static final Map<String, Set<String>> MAY_DEPEND_ON = Map.of(
-            "core", Set.of(),
-            "protocol", Set.of(),
-            "api", Set.of(),
-            "agent", Set.of("protocol"),
-            "manager", Set.of("core", "replay", "protocol", "api", "cli"),
-            "supervisor", Set.of("protocol"),
-            "replay", Set.of("core"),
-            "cli", Set.of("protocol", "api", "replay"),
-            "simulator", Set.of("core", "replay", "protocol", "agent"),
-            "bench", Set.of("core", "agent", "manager"),
-            "lab", Set.of("api", "cli", "supervisor", "agent", "manager"));
+    private static final Map<String, Set<String>> MAY_DEPEND_ON = Map.ofEntries(
+            Map.entry("core", Set.of()),
+            Map.entry("replay", Set.of("core")),
+            Map.entry("protocol", Set.of()),
+            Map.entry("api", Set.of()),
+            Map.entry("agent", Set.of("protocol")),
+            Map.entry("manager", Set.of("core", "replay", "protocol", "api", "cli", "provider")),
+            Map.entry("supervisor", Set.of("protocol")),
+            Map.entry("cli", Set.of("protocol", "api", "replay")),
+            Map.entry("provider", Set.of("api", "cli")),
+            Map.entry("simulator", Set.of("core", "replay", "protocol", "agent")),
+            Map.entry("bench", Set.of("core", "agent", "manager")),
+            Map.entry("lab", Set.of("api", "cli", "supervisor", "agent", "manager")));
 
     @Test
     void everyTestClassEndsInTestSoThatNoneIsSkipped() {
@@ -84,7 +85,7 @@ class RepositoryTest {
 
     @Test
     void noSourceFileIsLongerThanTheLimit() {
-        List<String> tooLong = files("java", "ts", "tsx", "sh", "proto", "sql")
+        List<String> tooLong = files("java", "ts", "tsx", "sh", "proto", "sql", "py")
                 // A table of texts. It is one enum because stored alarms and events name its constants.
                 .filter(file -> !file.endsWith("core/text/Message.java"))
                 .filter(file -> text(file).lines().count() > LONGEST_FILE)

@@ -1,0 +1,116 @@
+package io.holdfast.provider.resources;
+
+import static io.holdfast.provider.schema.Attribute.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.api.Api;
+import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.ApiException;
+import io.holdfast.provider.schema.Block;
+import io.holdfast.provider.schema.Change;
+import io.holdfast.provider.schema.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The network cards of a VM. A card is known by its MAC address, which it keeps wherever that is possible. */
+final class VmNics {
+    static final Block NIC = Block.many(
+            "nic",
+            "A network card.",
+            text("network", "The name of its network.").required().at("/network"),
+            text("mac", "Made up where it is left out.")
+                    .matching("\\p{XDigit}{2}(:\\p{XDigit}{2}){5}", "like 52:54:00:12:34:56")
+                    .kept()
+                    .at("/mac"));
+
+    private VmNics() {}
+
+    /** A card without a written address is the prior one in its network, or else a prior one that changes network. */
+    static void plan(Change change) {
+        List<ObjectNode> cards = Values.blocks(change.planned(), "nic");
+        if (cards.stream().anyMatch(card -> Values.unknown(card.path("network")))) {
+            return;
+        }
+        List<ObjectNode> free = new ArrayList<>(Values.blocks(change.prior(), "nic"));
+        free.removeIf(prior -> cards.stream().anyMatch(card -> mac(card).equals(mac(prior))));
+        for (boolean sameNetwork : List.of(true, false)) {
+            for (ObjectNode card : cards) {
+                if (Values.unknown(card.path("mac")) && change.leftOut("nic", card, "mac")) {
+                    free.stream()
+                            .filter(prior ->
+                                    !sameNetwork || prior.path("network").equals(card.path("network")))
+                            .findFirst()
+                            .ifPresent(prior -> {
+                                card.set("mac", prior.path("mac"));
+                                free.remove(prior);
+                            });
+                }
+            }
+        }
+    }
+
+    /** In the order that is known, and others after them. */
+    static ArrayNode state(Api.Vm vm, JsonNode known) {
+        List<Api.Nic> left = new ArrayList<>(vm.nics());
+        ArrayNode cards = JsonNodeFactory.instance.arrayNode();
+        for (ObjectNode card : Values.blocks(known, "nic")) {
+            left.stream().filter(nic -> nic.mac().equals(mac(card))).findFirst().ifPresent(nic -> {
+                cards.add(card.deepCopy().put("network", nic.network()));
+                left.remove(nic);
+            });
+        }
+        left.forEach(nic -> cards.add(NIC.state(nic.json(), Values.object())));
+        return cards;
+    }
+
+    static void apply(Connection manager, Change change) {
+        String path = VmResource.path(change.prior());
+        List<ObjectNode> before = Values.blocks(change.prior(), "nic");
+        List<ObjectNode> after = Values.blocks(change.planned(), "nic");
+        List<ObjectNode> gone =
+                before.stream().filter(card -> !among(after, card)).toList();
+        for (ObjectNode card : after) {
+            if (among(before, card)) {
+                continue;
+            }
+            ObjectNode former = gone.stream()
+                    .filter(old -> mac(old).equals(mac(card)))
+                    .findFirst()
+                    .orElse(null);
+            if (former != null) {
+                manager.send("DELETE", path + ApiClient.path("nics", mac(card)), null);
+            }
+            try {
+                Api.Vm vm = new Api.Vm(manager.send("POST", path + "/nics", NIC.request(card)));
+                if (Values.unknown(card.path("mac"))) {
+                    card.put("mac", vm.nics().getLast().mac());
+                }
+            } catch (ApiException refused) {
+                // A mistyped network must not leave the guest without its card.
+                if (former != null && !refused.leaderAway()) {
+                    manager.send("POST", path + "/nics", NIC.request(former));
+                }
+                throw refused;
+            }
+        }
+        for (ObjectNode card : gone) {
+            if (after.stream().noneMatch(next -> mac(next).equals(mac(card)))) {
+                manager.delete(path + ApiClient.path("nics", mac(card)));
+            }
+        }
+    }
+
+    private static boolean among(List<ObjectNode> cards, JsonNode card) {
+        return cards.stream()
+                .anyMatch(other ->
+                        mac(other).equals(mac(card)) && other.path("network").equals(card.path("network")));
+    }
+
+    private static String mac(JsonNode card) {
+        return Values.text(card, "mac").toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,298 @@
+package io.holdfast.provider.resources;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.api.Api;
+import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.ApiException;
+import io.holdfast.provider.schema.Block;
+import io.holdfast.provider.schema.Change;
+import io.holdfast.provider.schema.Refusal;
+import io.holdfast.provider.schema.Values;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code holdfast_vm}. It stops a guest only for {@code power}, {@code allow_restart}, or when it is destroyed. */
+record VmResource(Connection manager) implements Resource {
+    private static final List<String> SENT_LATER = List.of("tags", "notes", "contact");
+
+    @Override
+    public Block schema() {
+        return VmSchema.VM;
+    }
+
+    @Override
+    public void check(JsonNode written) {
+        VmDisks.check(written);
+    }
+
+    @Override
+    public void plan(Change change) {
+        change.guard("cluster", "firmware", "machine");
+        change.guardOrigin(
+                "cloud_init",
+                change.prior().path("cloud_init"),
+                change.planned().path("cloud_init"));
+        if (change.prior().path("tpm").asBoolean()
+                && change.planned().path("tpm").equals(BooleanNode.FALSE)) {
+            change.requireConsent("Without its TPM, " + change.name() + " can't open the disks that it has encrypted.");
+        }
+        VmDisks.plan(change);
+        VmNics.plan(change);
+    }
+
+    @Override
+    public void create(Change change) {
+        ObjectNode planned = change.planned();
+        ObjectNode fields = VmSchema.VM.request(planned);
+        ObjectNode later = fields.deepCopy().retain(SENT_LATER);
+        fields.remove(SENT_LATER);
+        List<ObjectNode> disks = Values.blocks(planned, "disk");
+        List<ObjectNode> nics = Values.blocks(planned, "nic");
+        Api.NewVm request = new Api.NewVm(fields)
+                .cluster(planned.path("cluster").textValue())
+                .disks(disks.stream().map(VmDisks::request).toList())
+                .nics(nics.stream()
+                        .map(nic -> new Api.Nic(VmNics.NIC.request(nic)))
+                        .toList());
+        if (Values.given(planned.path("cloud_init"))) {
+            fields.set("cloudInit", VmSchema.CLOUD_INIT.request(planned.path("cloud_init")));
+        }
+        if (disc(planned) instanceof Api.NewDisc disc) {
+            fields.withObjectProperty("hardware").set("disc", disc.json());
+        }
+        JsonNode answer = manager.send("POST", "/vms", request.json());
+        Api.Vm vm = new Api.Vm(answer);
+        change.made(vm.id());
+        for (int at = 0; at < disks.size(); at++) {
+            disks.get(at).put("id", vm.disks().get(at).id());
+        }
+        for (int at = 0; at < nics.size(); at++) {
+            if (Values.unknown(nics.get(at).path("mac"))) {
+                nics.get(at).put("mac", vm.nics().get(at).mac());
+            }
+        }
+        if (!later.isEmpty()) {
+            manager.send("PATCH", path(planned), later);
+        }
+        manager.finish(answer);
+        if (wantsToRun(planned)) {
+            start(change);
+        }
+    }
+
+    @Override
+    public void update(Change change) {
+        ObjectNode planned = change.planned();
+        String path = path(planned);
+        ObjectNode settings = VmSchema.VM.changes(planned, change.prior());
+        if (!settings.isEmpty()) {
+            warn(change, new Api.Vm(manager.send("PATCH", path, settings)));
+        }
+        if (change.differs("power") && !wantsToRun(planned)) {
+            stop(planned);
+        }
+        if (change.differs("cdrom")) {
+            manager.send(
+                    "POST",
+                    path + "/actions/disc",
+                    new Api.ChangeDiscRequest().disc(disc(planned)).json());
+        }
+        VmDisks.add(manager, change);
+        VmNics.apply(manager, change);
+        VmDisks.remove(manager, change);
+        if (!wantsToRun(planned)) {
+            return;
+        }
+        // What somebody else has left for the next start is no reason for a restart.
+        boolean resized = Stream.of("cpuCores", "memoryBytes", "hardware").anyMatch(settings::has);
+        if (resized && new Api.Vm(manager.get(path)).next().exists()) {
+            if (planned.path("allow_restart").asBoolean()) {
+                stop(planned);
+                start(change);
+                return;
+            }
+            change.warn(
+                    "The change waits for the next start",
+                    change.name()
+                            + " runs on as it was. Stop and start it. With allow_restart = true the provider does so.");
+        }
+        if (change.differs("power")) {
+            start(change);
+        }
+    }
+
+    private static boolean wantsToRun(JsonNode values) {
+        return Values.text(values, "power").equals("started");
+    }
+
+    private void start(Change change) {
+        JsonNode answer = manager.send("POST", path(change.planned()) + "/actions/start", Values.object());
+        warn(change, new Api.Vm(answer));
+        manager.finish(answer);
+    }
+
+    private void stop(JsonNode values) {
+        boolean kill = values.path("force_power_off").asBoolean();
+        JsonNode answer = manager.send(
+                "POST",
+                path(values) + "/actions/stop",
+                new Api.StopVmRequest().kill(kill).json());
+        try {
+            manager.finish(answer);
+        } catch (Refusal ignored) {
+            throw kill
+                    ? ignored
+                    : new Refusal(
+                            "The guest has not shut down",
+                            ignored.getMessage()
+                                    + "\nIts power was not cut. force_power_off = true allows that, once it is applied.");
+        }
+    }
+
+    private static void warn(Change change, Api.Vm answer) {
+        Stream.of(answer.reserveWarning(), answer.tuningWarning())
+                .filter(Api.Text::exists)
+                .forEach(warning ->
+                        change.warn("The manager warns", warning.text().en()));
+    }
+
+    private Api.@Nullable NewDisc disc(JsonNode planned) {
+        String name = Values.text(planned, "cdrom");
+        if (name.isEmpty()) {
+            return null;
+        }
+        Api.Volume image = new Api.Volume(manager.get(ApiClient.path("volumes", name)));
+        return new Api.NewDisc().datastore(image.datastore().id()).volume(image.id());
+    }
+
+    @Override
+    public void delete(Change change) {
+        JsonNode answer = manager.find(path(change.prior()));
+        if (answer == null) {
+            return;
+        }
+        Api.Vm vm = new Api.Vm(answer);
+        List<Api.Volume> volumes = volumes(vm);
+        boolean keep = change.prior().path("keep_disks").asBoolean();
+        List<Api.Volume> own = keep ? List.of() : VmDisks.own(vm, volumes, change.prior());
+        // The manager's way is one request, but takes every volume that the VM writes to.
+        boolean atOnce = !keep
+                && vm.disks().stream()
+                        .filter(disk -> !disk.readOnly())
+                        .map(disk -> VmDisks.volume(volumes, disk.datastore(), disk.volume()))
+                        .allMatch(volume -> volume == null || own.contains(volume));
+        remove(vm, path(change.prior()) + (atOnce ? "?disks=true" : ""), change);
+        List<String> left = new ArrayList<>();
+        for (Api.Volume volume : atOnce ? List.<Api.Volume>of() : own) {
+            try {
+                manager.delete(ApiClient.path("volumes", volume.id()));
+            } catch (ApiException failure) {
+                left.add(volume.name() + ": " + failure.problem().detail());
+            }
+        }
+        if (!left.isEmpty()) {
+            throw new Refusal(
+                    "Volumes are left",
+                    vm.name() + " has gone, but not these. Delete them with \"holdfast volume delete\".\n"
+                            + String.join("\n", left));
+        }
+    }
+
+    /**
+     * Asks first, and clears away only what the manager names. So no guest stops for a deletion that is not allowed.
+     */
+    private void remove(Api.Vm vm, String path, Change change) {
+        Set<String> cleared = new HashSet<>();
+        while (true) {
+            try {
+                manager.delete(path);
+                return;
+            } catch (ApiException refused) {
+                String code = refused.problem().code();
+                if (code.equals("reject-vm-runs") && cleared.add(code)) {
+                    stop(change.prior());
+                } else if (code.equals("reject-vm-in-rule") && cleared.add(code)) {
+                    RuleResource.release(manager, vm, change);
+                } else {
+                    throw refused;
+                }
+            }
+        }
+    }
+
+    @Override
+    public @Nullable JsonNode read(JsonNode known) {
+        if (!(manager.find(path(known)) instanceof ObjectNode answer)) {
+            return null;
+        }
+        Api.Vm vm = new Api.Vm(answer);
+        // What waits for the next start has been applied.
+        ObjectNode next = answer.deepCopy();
+        if (vm.next().json() instanceof ObjectNode later) {
+            next.setAll(later);
+        }
+        List<Api.Volume> volumes = volumes(vm);
+        boolean lingers = vm.desired().equals("stopped")
+                && List.of(Api.Vm.STATE_RUNNING, Api.Vm.STATE_STOPPING).contains(vm.state());
+        ObjectNode state = VmSchema.VM
+                .state(next, known)
+                .put("id", vm.id())
+                .put(
+                        "cluster",
+                        Values.spelled(
+                                Values.text(known, "cluster"),
+                                vm.cluster().name(),
+                                vm.cluster().id()))
+                .put("folder", folder(vm, known))
+                .put("cdrom", cdrom(vm, volumes, known))
+                .put("power", lingers ? "stopping" : vm.desired());
+        if (Values.text(known, "cpu_model").equals("auto")) {
+            state.put("cpu_model", "auto");
+        }
+        state.set("disk", VmDisks.state(vm, volumes, known, !known.has("disk")));
+        state.set("nic", VmNics.state(vm, known));
+        return withEmptyDisplayName(state, known);
+    }
+
+    /** The manager answers with the name where there is no display name. */
+    static ObjectNode withEmptyDisplayName(ObjectNode state, JsonNode known) {
+        boolean none = "".equals(known.path("display_name").textValue())
+                && state.path("display_name").equals(state.path("name"));
+        return none ? state.put("display_name", "") : state;
+    }
+
+    private static String folder(Api.Vm vm, JsonNode known) {
+        String path = vm.folder().exists() ? vm.folder().path() : "/";
+        String written = known.path("folder").textValue();
+        boolean same = written != null
+                && (written.equals(vm.folder().id()) || ("/" + written.replaceAll("^/|/$", "")).equals(path));
+        return same ? Values.text(known, "folder") : path;
+    }
+
+    private static String cdrom(Api.Vm vm, List<Api.Volume> volumes, JsonNode known) {
+        var disc = vm.hardware().disc();
+        return VmDisks.volume(volumes, disc.datastore(), disc.volume()) instanceof Api.Volume image
+                ? Values.spelled(Values.text(known, "cdrom"), image.name(), image.id())
+                : disc.volume();
+    }
+
+    private List<Api.Volume> volumes(Api.Vm vm) {
+        return new Api.ListVolumesAnswer(manager.get(ApiClient.query("/volumes", Map.of("vm", vm.id())))).items();
+    }
+
+    @Override
+    public JsonNode imported(String id) {
+        return Values.object().put("id", id);
+    }
+
+    static String path(JsonNode values) {
+        return ApiClient.path("vms", Values.text(values, "id"));
+    }
+}

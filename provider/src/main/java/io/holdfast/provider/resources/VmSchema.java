@@ -1,0 +1,135 @@
+package io.holdfast.provider.resources;
+
+import static io.holdfast.provider.schema.Attribute.MIB;
+import static io.holdfast.provider.schema.Attribute.flag;
+import static io.holdfast.provider.schema.Attribute.list;
+import static io.holdfast.provider.schema.Attribute.number;
+import static io.holdfast.provider.schema.Attribute.set;
+import static io.holdfast.provider.schema.Attribute.text;
+
+import io.holdfast.provider.schema.Block;
+import io.holdfast.provider.schema.Change;
+
+/** The attributes of {@code holdfast_vm}. None tells where it runs, so a failover or a move is no drift. */
+final class VmSchema {
+    static final Block CLOUD_INIT = Block.of(
+            "cloud_init",
+            "What cloud-init in a new guest is told.",
+            text("host_name", "Default: the VM's name.").at("/hostName"),
+            text("user", "Signs in by key, and may use sudo.").at("/user"),
+            list("ssh_keys", "Public keys.").at("/sshKeys"),
+            text("user_data", "A whole #cloud-config, instead of user and keys. It is kept in the state.")
+                    .secret()
+                    .at("/userData"),
+            text("address", "Of the first card, such as 192.0.2.10/24. Default: DHCP.")
+                    .at("/network/address"),
+            text("gateway", "With address.").at("/network/gateway"),
+            list("name_servers", "With address.").at("/network/nameServers"));
+
+    static final Block VM = Block.of(
+                    "holdfast_vm",
+                    "A virtual machine. A setting without a default stays as the manager has it, where it is left out.",
+                    text("id", "Its id.").computed(),
+                    text("name", "Its name.").required().at("/name"),
+                    text("display_name", "As people write it.").kept().at("/displayName"),
+                    text("cluster", "The name of its cluster.").kept(),
+                    text("folder", "The path or id of its folder; /: none.")
+                            .kept()
+                            .at("/folder"),
+                    text("power", "What is wanted of it.")
+                            .oneOf("started", "stopped")
+                            .orElse("started"),
+                    number("cpu_cores", "A template brings its own.").kept().at("/cpuCores"),
+                    number("memory_mib", "A template brings its own.")
+                            .kept()
+                            .at("/memoryBytes")
+                            .in(MIB),
+                    number("max_cpu_cores", "It can grow to so many while it runs.")
+                            .kept()
+                            .at("/hardware/tuning/maxCpuCores"),
+                    number("max_memory_mib", "It can grow to so much while it runs.")
+                            .kept()
+                            .at("/hardware/tuning/maxMemoryBytes")
+                            .in(MIB),
+                    // These three are sent after the VM is made. So they are checked here.
+                    set("tags", "Words that group VMs.")
+                            .matching(
+                                    "[\\p{L}\\p{N}][\\p{L}\\p{N}._:=-]{0,62}",
+                                    "made of up to 63 letters, digits and ._:=- each")
+                            .kept()
+                            .at("/tags"),
+                    text("notes", "Any text.")
+                            .matching(".{0,4000}", "at most 4000 characters long")
+                            .kept()
+                            .at("/notes"),
+                    text("contact", "Whom to ask about it.")
+                            .matching(".{0,200}", "at most 200 characters long")
+                            .kept()
+                            .at("/contact"),
+                    text("firmware", "Set when it is made.")
+                            .oneOf("bios", "uefi", "secure-boot")
+                            .kept()
+                            .at("/hardware/firmware"),
+                    text("machine", "Set when it is made.")
+                            .oneOf("q35", "pc")
+                            .kept()
+                            .at("/hardware/machine"),
+                    flag("tpm", "It has a TPM 2.0.").kept().at("/hardware/tpm"),
+                    flag("windows", "Its hardware suits Windows.").kept().at("/hardware/windows"),
+                    list("boot_order", "What the firmware tries.")
+                            .oneOf("disk", "cdrom", "network")
+                            .kept()
+                            .at("/hardware/bootOrder"),
+                    text("cpu_model", "auto, host-model, or a model of libvirt.")
+                            .kept()
+                            .at("/hardware/cpuModel"),
+                    text("disk_bus", "Of all disks.")
+                            .oneOf("virtio-scsi", "virtio-blk", "sata")
+                            .kept()
+                            .at("/hardware/diskBus"),
+                    text("nic_model", "Of all cards.")
+                            .oneOf("virtio", "e1000e")
+                            .kept()
+                            .at("/hardware/nicModel"),
+                    text("cdrom", "The name or id of the image in its drive; empty: none.")
+                            .kept(),
+                    number("disk_iops", "Limit for each disk; 0: none.").kept().at("/limits/diskIops"),
+                    number("disk_bytes_per_second", "Limit for each disk; 0: none.")
+                            .kept()
+                            .at("/limits/diskBytesPerSecond"),
+                    number("network_bytes_per_second", "Limit for each card; 0: none.")
+                            .kept()
+                            .at("/limits/networkBytesPerSecond"),
+                    text("priority", "Order of restart after a failure.")
+                            .oneOf("highest", "high", "medium", "low", "lowest", "never")
+                            .kept()
+                            .at("/priority"),
+                    text("next_when", "When those after it may start.")
+                            .oneOf("started", "guest-heartbeat", "delay")
+                            .kept()
+                            .at("/nextWhen"),
+                    number("delay_millis", "For next_when = delay.").kept().at("/delayMillis"),
+                    flag("live_migration", "It can be moved while it runs.")
+                            .kept()
+                            .at("/liveMigration"),
+                    flag("failback", "It goes back to a preferred host that returns.")
+                            .kept()
+                            .at("/failback"),
+                    text("hung_action", "When its guest hangs.")
+                            .oneOf("alarm", "reset")
+                            .kept()
+                            .at("/hungAction"),
+                    number("shutdown_grace_millis", "How long its guest may take to shut down.")
+                            .kept()
+                            .at("/shutdownGraceMillis"),
+                    flag("allow_restart", "It is shut down and started when a change needs that.")
+                            .orElse(false),
+                    flag("force_power_off", "Its power is cut when its guest has not shut down after the grace.")
+                            .orElse(false),
+                    flag("keep_disks", "Its disks stay when it is destroyed.").orElse(false),
+                    flag(Change.ALLOW_DATA_LOSS, "A change may remove a disk, or delete the VM and make it anew.")
+                            .orElse(false))
+            .with(VmDisks.DISK, VmNics.NIC, CLOUD_INIT);
+
+    private VmSchema() {}
+}
