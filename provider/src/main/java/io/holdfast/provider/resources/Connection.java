@@ -214,7 +214,8 @@ public final class Connection {
         throw new Refusal(
                 "Not finished after " + limit.toSeconds() + " s",
                 what
-                        + "\nThe work goes on; \"holdfast task list\" shows it. timeout_seconds lets the provider wait longer.");
+                        + "\nThe work goes on; \"holdfast task list\" shows it."
+                        + " timeout_seconds lets the provider wait longer.");
     }
 
     public static Refusal explained(ApiException failure) {

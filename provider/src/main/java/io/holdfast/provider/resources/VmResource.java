@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code holdfast_vm}. It stops a guest only for {@code power}, {@code allow_restart}, or when it is destroyed. */
 record VmResource(Connection manager) implements Resource {
+    private static final int MOST_TAGS = 50;
     private static final List<String> SENT_LATER = List.of("tags", "notes", "contact");
 
     @Override
@@ -29,6 +30,9 @@ record VmResource(Connection manager) implements Resource {
 
     @Override
     public void check(JsonNode written) {
+        if (written.path("tags").size() > MOST_TAGS) {
+            throw new Refusal("Wrong value", "A VM has at most " + MOST_TAGS + " tags. Take some out.");
+        }
         VmDisks.check(written);
     }
 
@@ -152,7 +156,8 @@ record VmResource(Connection manager) implements Resource {
                     : new Refusal(
                             "The guest has not shut down",
                             ignored.getMessage()
-                                    + "\nIts power was not cut. force_power_off = true allows that, once it is applied.");
+                                    + "\nIts power was not cut."
+                                    + " force_power_off = true allows that, once it is applied.");
         }
     }
 

@@ -112,7 +112,7 @@ public final class Change {
     public void guardOrigin(String attribute, JsonNode before, JsonNode after) {
         if (!Values.absent(before) && !Values.absent(after)) {
             guard(attribute, before, after);
-        } else if (!isNew() && !Values.absent(after)) {
+        } else if (!isNew() && replacing.isEmpty() && !Values.absent(after)) {
             warn("Only noted", name() + " exists, so what " + attribute + " says of its origin changes nothing in it.");
         }
     }

@@ -21,16 +21,19 @@ class PlansTest {
     private static final String DISKS = "'disk': [" + SYSTEM + ", 'image': 'debian'}, " + DATA + "}]";
     private static final String PRIOR = "{'id': 'v', 'name': 'db', 'firmware': 'uefi', 'tpm': true, 'notes': 'theirs',"
             + " 'cloud_init': {'user': 'admin'}, 'disk': ["
-            + SYSTEM + ", 'image': 'debian', 'id': 'disk0', 'volume_id': 'a', 'volume_name': 'db-disk0', 'owned': true}, "
+            + SYSTEM
+            + ", 'image': 'debian', 'id': 'disk0', 'volume_id': 'a', 'volume_name': 'db-disk0', 'owned': true}, "
             + DATA + ", 'id': 'disk1', 'volume_id': 'b', 'volume_name': 'db-disk1', 'owned': true}],"
-            + " 'nic': [{'network': 'front', 'mac': '52:54:00:00:00:01'}, {'network': 'back', 'mac': '52:54:00:00:00:02'}]}";
+            + " 'nic': [{'network': 'front', 'mac': '52:54:00:00:00:01'},"
+            + " {'network': 'back', 'mac': '52:54:00:00:00:02'}]}";
 
     private static Change plan(String type, String prior, String written) {
         Resource resource = Resource.all(new Connection(_ -> "")).stream()
                 .filter(each -> each.schema().name().equals("holdfast_" + type))
                 .findFirst()
                 .orElseThrow();
-        JsonNode before = prior.isEmpty() ? MissingNode.getInstance() : resource.schema().whole(parse(prior));
+        JsonNode before =
+                prior.isEmpty() ? MissingNode.getInstance() : resource.schema().whole(parse(prior));
         JsonNode values = parse("{'name': 'db', " + written + "}");
         resource.schema().check(values);
         resource.check(values);
@@ -73,7 +76,9 @@ class PlansTest {
     @Test
     void aVmIsReplacedOnlyWithConsent() {
         for (String written : List.of(
-                DISKS + ", 'firmware': 'bios'", DISKS + ", 'cloud_init': {'user': 'other'}", DISKS.replace("debian", "ubuntu"))) {
+                DISKS + ", 'firmware': 'bios'",
+                DISKS + ", 'cloud_init': {'user': 'other'}",
+                DISKS.replace("debian", "ubuntu"))) {
             refused(written, "would delete db with all its data");
             assertThat(vm(written + ", 'allow_data_loss': true").replacing()).hasSize(1);
         }
@@ -90,13 +95,17 @@ class PlansTest {
         String written = "'disk': [" + DATA + "}]";
 
         refused(written, "would lose its disk db-disk0");
-        assertThat(vm(written + ", 'allow_data_loss': true").planned().at("/disk/0/id").asText()).isEqualTo("disk1");
+        assertThat(vm(written + ", 'allow_data_loss': true")
+                        .planned()
+                        .at("/disk/0/id")
+                        .asText())
+                .isEqualTo("disk1");
     }
 
     @Test
     void noChangeOfADiskLosesData() {
         refused(DISKS.replace("20", "19"), "has 20 GiB");
-        refused(DISKS.replace("store", "fast"), "holdfast volume move");
+        refused(DISKS.replace("'store'", "'fast'"), "holdfast volume move");
         refused(DISKS.replace("20}", "20, 'volume': 'another'}"), "another label");
         refused(DISKS + ", 'tpm': false", "can't open the disks");
         assertThatThrownBy(() -> plan("vm", PRIOR.replace("'id': 'disk1'", "'id': 'disk1', 'volume': 'b'"), DISKS))
@@ -106,8 +115,10 @@ class PlansTest {
     @Test
     void aCardKeepsItsAddress() {
         assertThat(macs("{'network': 'back'}")).containsExactly("52:54:00:00:00:02");
-        assertThat(macs("{'network': 'new'}, {'network': 'front'}")).containsExactly("52:54:00:00:00:02", "52:54:00:00:00:01");
-        assertThat(macs("{'network': 'front', 'mac': '?'}, {'network': 'back', 'mac': '?'}")).containsOnly("");
+        assertThat(macs("{'network': 'new'}, {'network': 'front'}"))
+                .containsExactly("52:54:00:00:00:02", "52:54:00:00:00:01");
+        assertThat(macs("{'network': 'front', 'mac': '?'}, {'network': 'back', 'mac': '?'}"))
+                .containsOnly("");
     }
 
     private static List<String> macs(String cards) {
@@ -124,8 +135,10 @@ class PlansTest {
         refused(DISKS + ", 'power': 'on'", "one of started, stopped");
         refused(DISKS.replace("'data'", "'system'"), "Two disks have the label system");
         refused(DISKS.replace("}]", "}, {'label': 'more', 'datastore': 'store'}]"), "needs size_gib, image or volume");
-        assertThatThrownBy(() -> plan("rule", "", "'kind': 'vm-host', 'vms': ['a'], 'host': []")).hasMessageContaining("blocks host");
-        assertThatThrownBy(() -> plan("volume", "", "'datastore': 'store', 'image': true")).hasMessageContaining("needs a content");
+        assertThatThrownBy(() -> plan("rule", "", "'kind': 'vm-host', 'vms': ['a'], 'host': []"))
+                .hasMessageContaining("blocks host");
+        assertThatThrownBy(() -> plan("volume", "", "'datastore': 'store', 'image': true"))
+                .hasMessageContaining("needs a content");
     }
 
     @Test
@@ -133,7 +146,10 @@ class PlansTest {
         String prior = "{'id': 'a', 'name': 'db', 'datastore': 'store', 'size_gib': 5}";
 
         assertThatThrownBy(() -> plan("volume", prior, "'datastore': 'fast'")).hasMessageContaining("allow_data_loss");
-        assertThat(plan("volume", prior, "'datastore': 'fast', 'allow_data_loss': true").replacing()).containsExactly("datastore");
-        assertThat(plan("volume", prior, "'datastore': 'store', 'copy_of': 'x'").warnings()).containsKey("Only noted");
+        assertThat(plan("volume", prior, "'datastore': 'fast', 'allow_data_loss': true")
+                        .replacing())
+                .containsExactly("datastore");
+        assertThat(plan("volume", prior, "'datastore': 'store', 'copy_of': 'x'").warnings())
+                .containsKey("Only noted");
     }
 }
