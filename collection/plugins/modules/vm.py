@@ -1,0 +1,232 @@
+"""Make, change, start, stop and delete a virtual machine."""
+
+from __future__ import annotations
+
+from ..module_utils import new_vm, vm_settings
+from ..module_utils.manager import Json, Missing, Refusal, path
+from ..module_utils.task import Task, given, run
+
+DOCUMENTATION = r"""
+module: vm
+short_description: Make, change, start, stop and delete a virtual machine
+author: The Holdfast authors
+extends_documentation_fragment: holdfast.cluster.manager
+description:
+  - What is left out stays as it is. The host on which the VM runs is never a difference.
+  - A guest is shut down, and its power is not cut, unless I(force_power_off) allows that.
+options:
+  name: {description: Its name or id., type: str, required: true}
+  state:
+    description:
+      - C(present) leaves the power as it is. A new VM is stopped then.
+      - C(restarted) shuts the guest down and starts it, at every run.
+    type: str
+    choices: [present, started, stopped, restarted, absent]
+    default: present
+  display_name: {description: As people write it., type: str}
+  folder: {description: The path or id of its folder. C(/) is none., type: str}
+  cpu_cores: {description: A template or an original brings its own., type: int}
+  memory_mib: {description: A template or an original brings its own., type: int}
+  max_cpu_cores: {description: It can grow to so many while it runs., type: int}
+  max_memory_mib: {description: It can grow to so much while it runs., type: int}
+  tags: {description: All its tags., type: list, elements: str}
+  notes: {description: Any text., type: str}
+  contact: {description: Whom to ask about it., type: str}
+  firmware: {description: Set when it is made., type: str, choices: [bios, uefi, secure-boot]}
+  machine: {description: Set when it is made., type: str, choices: [q35, pc]}
+  tpm: {description: It has a TPM 2.0., type: bool}
+  windows: {description: Its hardware suits Windows., type: bool}
+  boot_order: {description: What the firmware tries., type: list, elements: str, choices: [disk, cdrom, network]}
+  priority:
+    description: Order of restart after a failure.
+    type: str
+    choices: [highest, high, medium, low, lowest, never]
+  live_migration: {description: It can be moved while it runs., type: bool}
+  hung_action: {description: When its guest hangs., type: str, choices: [alarm, reset]}
+  shutdown_grace_millis: {description: How long its guest may take to shut down., type: int}
+  cdrom: {description: The image in its drive. An empty text takes the disc out., type: str}
+  clone_of: {description: A new VM is a copy of this one., type: str}
+  disks:
+    description: Of a new VM. M(holdfast.cluster.vm_disk) changes them later.
+    type: list
+    elements: dict
+    suboptions:
+      datastore: {description: Where it lies., type: str, required: true}
+      size_gib: {description: An image or a volume brings its own., type: int}
+      image: {description: It begins as a copy of this image or template., type: str}
+      volume: {description: 'A volume, file or LUN that exists.', type: str}
+  nics:
+    description: Of a new VM. M(holdfast.cluster.vm_nic) changes them later.
+    type: list
+    elements: dict
+    suboptions:
+      network: {description: The name of its network., type: str, required: true}
+      mac: {description: Made up where it is left out., type: str}
+  cloud_init:
+    description: What cloud-init in a new guest is told.
+    type: dict
+    suboptions:
+      host_name: {description: Default is the VM's name., type: str}
+      user: {description: 'Signs in by key, and may use sudo.', type: str}
+      ssh_keys: {description: Public keys., type: list, elements: str}
+      user_data: {description: A whole cloud-config instead of user and keys., type: str}
+      address: {description: Of the first card with its prefix. Default is DHCP., type: str}
+      gateway: {description: With I(address)., type: str}
+      name_servers: {description: With I(address)., type: list, elements: str}
+  allow_restart:
+    description: The guest is shut down and started when a change needs that. Else the change waits for a start.
+    type: bool
+    default: false
+  allow_shutdown: {description: C(absent) may shut down a guest that runs., type: bool, default: false}
+  force_power_off:
+    description: The power is cut when the guest has not shut down after its grace.
+    type: bool
+    default: false
+  delete_disks: {description: C(absent) also deletes every volume that the VM writes to., type: bool, default: false}
+"""
+
+EXAMPLES = r"""
+- holdfast.cluster.vm:
+    name: web1
+    state: started
+    cpu_cores: 2
+    memory_mib: 4096
+    disks: [{datastore: store, image: debian-13, size_gib: 20}]
+    nics: [{network: business}]
+"""
+
+RETURN = r"""
+vm:
+  description: The VM, as the REST API shows it.
+  type: dict
+  returned: while it exists
+"""
+
+FLAG = {"type": "bool", "default": False}
+STATES = ["present", "started", "stopped", "restarted", "absent"]
+OPTIONS: Json = {
+    "name": {"type": "str", "required": True},
+    "state": {"type": "str", "choices": STATES, "default": "present"},
+    "cdrom": {"type": "str"},
+    "allow_restart": FLAG,
+    "allow_shutdown": FLAG,
+    "force_power_off": FLAG,
+    "delete_disks": FLAG,
+    **new_vm.OPTIONS,
+    **{name: setting.option() for name, setting in vm_settings.SETTINGS.items()},
+}
+
+
+def work(task: Task) -> Json:
+    vm = task.manager.named("vms", task.options["name"])
+    if task.options["state"] == "absent":
+        if vm is not None:
+            remove(task, vm)
+        return {}
+    vm_settings.check(task.options)
+    image = disc_image(task)
+    disc = image and {"datastore": image["datastore"]["id"], "volume": image["id"]}
+    if vm is None:
+        vm = create(task, disc)
+        if task.check_mode:
+            return {}
+    else:
+        new_vm.warn_of_unmet(task, vm)
+    where = path("vms", vm["id"])
+    changes = vm_settings.changes(task, vm)
+    if changes:
+        task.write("PATCH", where, changes)
+    present = vm["hardware"]["disc"]
+    if task.options["cdrom"] is not None:
+        if task.differs("cdrom", present and present["volume"], image and image["file"]):
+            task.write("POST", where + "/actions/disc", given(disc=disc))
+    power(task, vm, resized=bool(changes.keys() & {"cpuCores", "memoryBytes", "hardware"}))
+    return {"vm": task.manager.get(where)}
+
+
+def create(task: Task, disc: Json | None) -> Json:
+    options = task.options
+    if not options["disks"] and not options["clone_of"]:
+        raise Missing("virtual machine", options["name"] + " (a new one needs disks or clone_of)")
+    if options["clone_of"]:
+        original = task.manager.vm(options["clone_of"])
+        for name in vm_settings.FIXED:
+            if options[name] not in (None, original["hardware"][name]):
+                raise Refusal(f"A clone has the {name} of its original. Take the option out.")
+    request = new_vm.request(options)
+    if disc and not options["clone_of"]:
+        request.setdefault("hardware", {})["disc"] = disc
+    task.differs("state", "absent", options["state"])
+    if task.check_mode:
+        task.manager.send("POST", "/vms/preview", request)
+    return task.write("POST", "/vms", request)
+
+
+def disc_image(task: Task) -> Json | None:
+    name = task.options["cdrom"]
+    image = task.manager.named("volumes", name) if name else None
+    if name and image is None:
+        raise Missing("image", name)
+    return image
+
+
+def power(task: Task, vm: Json, resized: bool) -> None:
+    state = task.options["state"]
+    off = vm["state"] == "stopped" and vm["desired"] != "started"
+    restart = state == "restarted"
+    if resized and state in ("present", "started") and task.manager.get(path("vms", vm["id"])).get("next"):
+        restart = task.options["allow_restart"] and vm["desired"] == "started"
+        if not restart:
+            task.warn(f"{vm['name']} gets the change at its next start. With allow_restart, the task restarts it.")
+    if (restart or state == "stopped") and not off:
+        task.differs("state", vm["state"], "restarted" if restart else "stopped")
+        stop(task, vm)
+    if restart or (state == "started" and vm["desired"] != "started"):
+        task.differs("state", task.before.get("state", vm["state"]), "restarted" if restart else "started")
+        task.write("POST", path("vms", vm["id"], "actions", "start"), {})
+    elif state == "started" and not task.check_mode:
+        task.manager.until(lambda: not_running(task.manager.get(path("vms", vm["id"]))))
+
+
+def not_running(vm: Json) -> str | None:
+    """A VM that is to run may be in a failover, or wait for room."""
+    return None if vm["state"] == "running" else f"{vm['name']} is {vm['state']}."
+
+
+def stop(task: Task, vm: Json) -> None:
+    kill = task.options["force_power_off"]
+    try:
+        task.write("POST", path("vms", vm["id"], "actions", "stop"), {"kill": kill})
+    except Refusal as refusal:
+        if kill or refusal.status:
+            raise
+        raise Refusal(f"{refusal} Its power was not cut. force_power_off allows that.") from None
+
+
+def remove(task: Task, vm: Json) -> None:
+    runs = vm["state"] != "stopped"
+    if runs and not task.options["allow_shutdown"]:
+        raise Refusal(f"{vm['name']} is {vm['state']}. Stop it first, or set allow_shutdown.")
+    for rule in task.manager.get(path("clusters", vm["cluster"]["id"], "rules"))["items"]:
+        members = rule.get("vms", []) + rule.get("dependsOn", []) + [rule.get("vm") or {}]
+        # In check mode, an earlier task may be about to remove the rule.
+        if not task.check_mode and any(member.get("id") == vm["id"] for member in members):
+            raise Refusal(f"The rule {rule['name']} names {vm['name']}. Change or remove the rule first.")
+    task.differs("state", vm["state"], "absent")
+    where = path("vms", vm["id"]) + ("?disks=true" if task.options["delete_disks"] else "")
+    # Asked first, so that no guest stops for a deletion that lacks a role or a second person.
+    try:
+        task.write("DELETE", where)
+    except Refusal as refusal:
+        if refusal.code != "reject-vm-runs" or not runs:
+            raise
+        stop(task, vm)
+        task.write("DELETE", where)
+
+
+def main() -> None:
+    run(work, OPTIONS)
+
+
+if __name__ == "__main__":
+    main()
