@@ -156,6 +156,23 @@ command_package() {
   [ "${1:-}" != --archive-only ] || return 0
   watched "Debian packages" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/debian.sh" "$out" "$BUILD_VERSION" || exit "$EXIT_FAILED"
   say "$out/packages: take this folder to your servers (docs/guides/installing.md)"
+  package_automation
+}
+
+# For the machines of people who automate. The provider takes the Java runtime of the distribution that was just made.
+package_automation() {
+  local out=$HOLDFAST_HOME/target/automation
+  require_packages ansible
+  build provider
+  rm -rf "$out"
+  watched "provider for OpenTofu" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/provider.sh" \
+    "$out/mirror" "$HOLDFAST_HOME/target/holdfast-$BUILD_VERSION/java" || exit "$EXIT_FAILED"
+  tar -C "$out/mirror" --owner=0 --group=0 --sort=name -c holdfast.internal |
+    gzip -1 >"$out/terraform-provider-holdfast-$(product_version).tar.gz"
+  rm -r "$out/mirror"
+  watched "collection for Ansible" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/collection.sh" "$out" ||
+    exit "$EXIT_FAILED"
+  say "$out: the provider and the collection (docs/guides/opentofu.md, docs/guides/ansible.md)"
 }
 
 # This machine, as any other one would be installed from the distribution.
@@ -192,8 +209,9 @@ Holdfast: virtual machines that survive any single failure and never have two wr
 
   ./holdfast manager …         starts a manager                    ./holdfast agent …   starts a host's agent
   ./holdfast build [MODULE…]   builds what has changed             ./holdfast version
-  ./holdfast package           makes target/packages, Debian packages for your servers (docs/guides/installing.md)
-  ./holdfast install           the same on this machine: /opt/holdfast, systemd units; starts nothing (root)
+  ./holdfast package           makes target/packages, Debian packages for your servers (docs/guides/installing.md);
+                               also the provider for OpenTofu and the collection for Ansible
+  ./holdfast install           the programs on this machine: /opt/holdfast, systemd units; starts nothing (root)
 
 A JDK 25 is looked for in JAVA_HOME, on the PATH and in /usr/lib/jvm. Missing Debian packages are named, then installed
 (root). Nothing else is written outside this folder (but by install) than Maven's and npm's own caches and those packages.

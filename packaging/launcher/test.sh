@@ -63,7 +63,8 @@ run_stages() {
     '') begin_stage build one_check maven -T2 -DskipTests verify ;;
     *) begin_stage build one_check maven -T2 -DskipTests verify -am -pl "$only" ;;
   esac
-  require_packages agent manager management lab installation console test ${WITH_LONG:+long outlets service peers}
+  require_packages agent manager management lab installation console test ansible python ${WITH_LONG:+long outlets service peers}
+  case $only in '' | manager) find_opentofu ;; esac
   [ "$only" = console ] || end_stage build
   if [ "$TOTAL_FAILED" -eq 0 ]; then test_stages "$only" "$fast"; else printf '\nNothing else is run before it builds.\n'; fi
   print_failures
@@ -206,7 +207,18 @@ check_scripts() {
     if head -c 64 "$script" | grep -aq '^#!.*sh$\|^# shellcheck shell'; then scripts+=("$script"); fi
   done < <(find . \( -name target -o -name .tools -o -name .git -o -name node_modules -o -path ./console/dist \) -prune -o -type f \( -name '*.sh' -o -path ./holdfast -o -path ./.ci/run -o -path './*/src/main/dist/*' -o -path './packaging/debian/*' \) -print)
   for script in "${scripts[@]}"; do bash -n "$script" || return; done
-  shellcheck -x -S warning "${scripts[@]}"
+  shellcheck -x -S warning "${scripts[@]}" || return
+  (cd collection && flake8 && mypy --cache-dir "$TOOLS/mypy" -p plugins)
+}
+
+# Debian has no OpenTofu. Without it only the tests that need it fail.
+find_opentofu() {
+  if command -v tofu >/dev/null || [ -x "${HOLDFAST_TOFU:-$TOOLS/opentofu/bin/tofu}" ]; then return 0; fi
+  if command -v micromamba >/dev/null && watched "fetching OpenTofu" "$TOOLS/log/opentofu.log" last_line \
+    micromamba create -y -r "$TOOLS/micromamba" -p "$TOOLS/opentofu" --override-channels -c conda-forge opentofu; then
+    return 0
+  fi
+  say "OpenTofu is missing, so the provider's tests will fail. Put tofu on the PATH, or micromamba, which fetches it."
 }
 
 console_tests() {

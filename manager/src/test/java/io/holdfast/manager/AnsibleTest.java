@@ -1,0 +1,28 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The guide's example, with the real Ansible. {@link AnsibleStoriesTest} has the rest. */
+class AnsibleTest {
+    @Test
+    void aSecondRunOfAPlaybookChangesNothing(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            Ansible ansible = new Ansible(rig);
+            String playbook = AutomationRig.example("ansible", "yaml", 0);
+
+            assertThat(ansible.playbook(playbook).succeeds()).contains("ok=4 changed=4 ");
+            assertThat(rig.names("/vms?state=running&tag=db")).containsExactlyInAnyOrder("db1", "db2");
+            assertThat(rig.names("/volumes?vm=db1")).containsExactlyInAnyOrder("db1-disk0", "db1-data");
+            assertThat(rig.names("/vms/db1/snapshots")).containsExactly("installed");
+            assertThat(rig.names("/clusters/default/rules")).containsExactly("db-apart");
+            long written = ansible.writes();
+
+            assertThat(ansible.playbook(playbook).succeeds()).contains("ok=4 changed=0 ");
+            assertThat(ansible.writes()).isPositive().isEqualTo(written);
+        }
+    }
+}

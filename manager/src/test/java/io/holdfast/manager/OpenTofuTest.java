@@ -1,0 +1,34 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The guide's example, with the real OpenTofu. {@link OpenTofuStoriesTest} has the rest. */
+class OpenTofuTest {
+    @Test
+    void threeVmsWithARuleAreMadeOutlastAFailoverAndLeaveNothing(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            Set<String> files = Set.copyOf(rig.agents.files);
+            Tofu tofu = new Tofu(rig).write(AutomationRig.example("opentofu", "hcl", 0));
+
+            assertThat(tofu.apply().succeeds()).contains("4 added");
+            assertThat(rig.names("/vms?state=running&tag=web")).containsExactlyInAnyOrder("web1", "web2", "web3");
+            assertThat(rig.get("/clusters/default/rules/web-apart").path("vms")).hasSize(3);
+            assertThat(tofu.state()).doesNotContain(rig.environment.get("HOLDFAST_TOKEN"));
+
+            rig.awaitApart("web1", "web2", "web3");
+            rig.failOver("web1");
+            tofu.plansNothing();
+
+            assertThat(tofu.destroy().succeeds()).contains("4 destroyed");
+            assertThat(rig.names("/vms")).isEmpty();
+            assertThat(rig.names("/clusters/default/rules")).isEmpty();
+            assertThat(rig.names("/volumes")).containsExactlyInAnyOrder("golden", "debian-13");
+            assertThat(rig.agents.files).isEqualTo(files);
+        }
+    }
+}
