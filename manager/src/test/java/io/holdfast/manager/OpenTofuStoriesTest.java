@@ -326,8 +326,9 @@ class OpenTofuStoriesTest {
             rig.cluster.host("host2").switches.failsAt = null;
 
             assertThat(tofu.apply().succeeds()).contains("\"failed\" -> \"done\"");
-            assertThat(rig.cluster.host("host2").switches.confirmed.get("main").getMtu())
-                    .isEqualTo(9000);
+            assertThat(rig.cluster.host("host2").switches.confirmed.values())
+                    .allMatch(config -> config.getMtu() == 9000)
+                    .hasSize(1);
         }
     }
 }

@@ -16,6 +16,9 @@ final class VirtualAddress implements AutoCloseable {
     private final IntSupplier managerPort;
     private final AtomicReference<@Nullable Loss> loss = new AtomicReference<>();
 
+    /** Nothing gets through. Else the JDK would repeat a request by itself, and at the former manager. */
+    private volatile boolean vacant;
+
     private record Loss(String request, Runnable meanwhile) {}
 
     VirtualAddress(IntSupplier managerPort) throws IOException {
@@ -54,14 +57,20 @@ final class VirtualAddress implements AutoCloseable {
                                 && loss.compareAndSet(next, null)) {
                             struck.set(next);
                         }
-                        return true;
+                        return !vacant;
                     }));
-            copy(manager, client, _ -> struck.get() == null);
+            copy(manager, client, _ -> {
+                if (struck.get() != null) {
+                    vacant = true;
+                }
+                return !vacant;
+            });
         } catch (IOException noManager) {
             // The client sees its connection end.
         }
         if (struck.get() instanceof Loss lost) {
             lost.meanwhile().run();
+            vacant = false;
         }
     }
 
