@@ -162,7 +162,6 @@ command_package() {
 # For the machines of people who automate. The provider takes the Java runtime of the distribution that was just made.
 package_automation() {
   local out=$HOLDFAST_HOME/target/automation
-  require_packages ansible
   build provider
   rm -rf "$out"
   watched "provider for OpenTofu" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/provider.sh" \
@@ -170,6 +169,11 @@ package_automation() {
   tar -C "$out/mirror" --owner=0 --group=0 --sort=name -c holdfast.internal |
     gzip -1 >"$out/terraform-provider-holdfast-$(product_version).tar.gz"
   rm -r "$out/mirror"
+  if [ "$(id -u)" -ne 0 ] && ! command -v ansible-galaxy >/dev/null; then
+    say "$out: the provider. For the collection, install ansible-core and type this again."
+    return
+  fi
+  require_packages ansible
   watched "collection for Ansible" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/collection.sh" "$out" ||
     exit "$EXIT_FAILED"
   say "$out: the provider and the collection (docs/guides/opentofu.md, docs/guides/ansible.md)"

@@ -208,7 +208,8 @@ check_scripts() {
   done < <(find . \( -name target -o -name .tools -o -name .git -o -name node_modules -o -path ./console/dist \) -prune -o -type f \( -name '*.sh' -o -path ./holdfast -o -path ./.ci/run -o -path './*/src/main/dist/*' -o -path './packaging/debian/*' \) -print)
   for script in "${scripts[@]}"; do bash -n "$script" || return; done
   shellcheck -x -S warning "${scripts[@]}" || return
-  (cd collection && flake8 && mypy --cache-dir "$TOOLS/mypy" -p plugins)
+  (cd collection && flake8 . ../packaging/guest && mypy --cache-dir "$TOOLS/mypy" -p plugins) || return
+  mypy --strict --cache-dir "$TOOLS/mypy" packaging/guest
 }
 
 # Debian has no OpenTofu. Without it only the tests that need it fail.

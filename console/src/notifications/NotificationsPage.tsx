@@ -64,7 +64,8 @@ export function ReceiverTable({ receivers, isLoading, onEdit }: TableProps) {
       title: words.t("notifications.to"),
       key: "to",
       className: "wrap",
-      render: (_, receiver) => receiver.mail?.to.join(", ") ?? receiver.webhook?.url ?? `snmp://${receiver.snmp?.server}`,
+      render: (_, receiver) =>
+        receiver.mail?.to.join(", ") ?? receiver.webhook?.url ?? `snmp://${receiver.snmp?.server}`,
     },
     {
       title: words.t("notifications.severity"),

@@ -22,7 +22,7 @@ import { tell } from "../actions/notices";
 import { client, unwrap } from "../api/client";
 import type { Words } from "../common/Words";
 import { moveToFolder } from "../folders/moveToFolder";
-import { currentLocale } from "../i18n";
+import { currentLocale, i18next } from "../i18n";
 import { formats } from "../i18n/format";
 import type { Vm } from "../model/types";
 import { mayChange, mayPlace, mayUse } from "./rights";
@@ -63,6 +63,13 @@ export async function start({ id: vm }: { id: string }) {
 
 async function stop(vm: Vm, body: { force: true } | { force: false; kill: false }) {
   return unwrap("stop", await client.POST("/vms/{vm}/actions/stop", { ...at(vm), body }));
+}
+
+/** Only the proof is a success. */
+async function fence(vm: Vm) {
+  const body = { waitMillis: 20_000 };
+  const { ended } = unwrap("fence", await client.POST("/vms/{vm}/actions/fence", { ...at(vm), body }));
+  if (!ended) throw new Error(i18next.t("services.unproven"));
 }
 
 export const powerActions: Action<Vm>[] = [
@@ -133,7 +140,7 @@ export const vmActions: Action<Vm>[] = [
     role: "fencer",
     whyNot: needs(hasGuest, "notRunning"),
     ask: asks("fence"),
-    run: async (vm) => unwrap("fence", await client.POST("/vms/{vm}/actions/fence", at(vm))),
+    run: fence,
   },
   {
     ...named("release"),

@@ -108,7 +108,11 @@ export async function notifications({ person, manager, scene }) {
 
   await person.button("notifications.add").click();
   await person.tick("notifications.snmp", person.dialog());
-  await person.fill({ "table.name": "noc", "notifications.snmpServer": scene.address, "notifications.community": "noc-only" });
+  await person.fill({
+    "table.name": "noc",
+    "notifications.snmpServer": scene.address,
+    "notifications.community": "noc-only",
+  });
   await person.tick("notifications.acknowledged", person.dialog());
   await person.submit("ReceiverForm PUT /receivers/{receiver}");
   await person.sees(`snmp://${scene.address}:162`);

@@ -1,16 +1,17 @@
 package io.holdfast.lab;
 
-import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.atomic.AtomicLong;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.sql.Connection;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
 /** Commits all the time, to both guests of a {@link DatabasePair}. So a second primary would show at once. */
 final class CommitClient implements AutoCloseable {
     private static final long PAUSE_MILLIS = 50;
@@ -33,8 +34,7 @@ final class CommitClient implements AutoCloseable {
     private void keepCommitting(String vm) {
         for (; !over; Waiting.pause(PAUSE_MILLIS)) {
             try (Connection connection = DatabasePair.connect(vm, PATIENCE_SECONDS);
-                    PreparedStatement insert = connection.prepareStatement(
-                            "INSERT INTO commits VALUES (?)")) {
+                    PreparedStatement insert = connection.prepareStatement("INSERT INTO commits VALUES (?)")) {
                 for (; !over; Waiting.pause(PAUSE_MILLIS)) {
                     commit(vm, insert);
                 }
@@ -78,13 +78,18 @@ final class CommitClient implements AutoCloseable {
     long lostIn(String vm) {
         List<Commit> acknowledged = List.copyOf(commits);
         Set<Long> kept = DatabasePair.numbers(vm, "SELECT number FROM commits");
-        return acknowledged.stream().filter(each -> !kept.contains(each.number())).count();
+        return acknowledged.stream()
+                .filter(each -> !kept.contains(each.number()))
+                .count();
     }
 
     @Override
     public void close() {
         over = true;
         Waiting.until(
-                () -> threads.stream().noneMatch(Thread::isAlive), PAUSE_MILLIS, 60_000, () -> "the client does not end");
+                () -> threads.stream().noneMatch(Thread::isAlive),
+                PAUSE_MILLIS,
+                60_000,
+                () -> "the client does not end");
     }
 }

@@ -1,20 +1,21 @@
 package io.holdfast.lab;
 
-import java.nio.file.Path;
 import java.io.IOException;
-import java.nio.channels.ServerSocketChannel;
-import java.sql.ResultSet;
-import java.sql.DriverManager;
 import java.net.InetSocketAddress;
-import java.sql.Statement;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.sql.SQLException;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Set;
-import java.util.HashSet;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /** Two guests with PostgreSQL on different hosts: a primary, and its synchronous standby. */
 final class DatabasePair {
     static final String PRIMARY = "primary";
@@ -43,7 +44,14 @@ final class DatabasePair {
                 FencerToken.authority(lab).toString(),
                 folder(images.resolve("database")).toString()));
         relay();
-        lab.client().post("/datastores", Map.of("name", "store", "sharedPath", Map.of("path", folder(store).toString())));
+        lab.client()
+                .post(
+                        "/datastores",
+                        Map.of(
+                                "name",
+                                "store",
+                                "sharedPath",
+                                Map.of("path", folder(store).toString())));
         BOTH.forEach(this::add);
         lab.client().put("/clusters/default/rules/apart", Map.of("kind", "apart", "strict", true, "vms", BOTH));
         token = FencerToken.of(lab, BOTH);
@@ -73,17 +81,28 @@ final class DatabasePair {
         Map<String, Object> boot = new HashMap<>(session.cluster().boot(vm, " address=" + address(vm)));
         boot.put("initrd", images.resolve("database/initrd").toString());
         Map<String, ?> disk = Map.of(
-                "datastore", "store", "volume", vm + ".img", "sizeBytes", store.resolve(vm + ".img").toFile().length());
+                "datastore",
+                "store",
+                "volume",
+                vm + ".img",
+                "sizeBytes",
+                store.resolve(vm + ".img").toFile().length());
         lab.client()
                 .post(
                         "/vms",
                         Map.of(
-                                "name", vm,
-                                "cpuCores", 1,
-                                "memoryBytes", 256L << 20,
-                                "disks", List.of(disk),
-                                "nics", List.of(Map.of("network", "business")),
-                                "boot", boot));
+                                "name",
+                                vm,
+                                "cpuCores",
+                                1,
+                                "memoryBytes",
+                                256L << 20,
+                                "disks",
+                                List.of(disk),
+                                "nics",
+                                List.of(Map.of("network", "business")),
+                                "boot",
+                                boot));
     }
 
     private void freshDisk(String vm) {
@@ -109,21 +128,24 @@ final class DatabasePair {
         Waiting.until(
                 () -> {
                     try {
-                        return !numbers(PRIMARY, "SELECT 1 FROM pg_stat_replication WHERE sync_state = 'sync'").isEmpty();
+                        return !numbers(PRIMARY, "SELECT 1 FROM pg_stat_replication WHERE sync_state = 'sync'")
+                                .isEmpty();
                     } catch (LabException notYet) {
                         return false;
                     }
                 },
                 500,
                 LIMIT_MILLIS,
-                () -> "the standby is not in step; the primary is " + session.cluster().describe(PRIMARY)
-                        + "; see *-console.log in the lab's folder");
+                () -> "the standby is not in step; the primary is "
+                        + session.cluster().describe(PRIMARY) + "; see *-console.log in the lab's folder");
     }
 
     /** Starts the worked example in the standby's guest, and waits until it has asked for the hold. */
     void watchPrimary() {
-        inGuest(STANDBY, "echo " + token.secret() + " >/tmp/token; setsid promote-standby " + token.url()
-                + " /tmp/token " + PRIMARY + " /data >&2 </dev/null &");
+        inGuest(
+                STANDBY,
+                "echo " + token.secret() + " >/tmp/token; setsid promote-standby " + token.url() + " /tmp/token "
+                        + PRIMARY + " /data >&2 </dev/null &");
         Waiting.until(
                 () -> lab.client().get("/vms/" + PRIMARY).has("fence"),
                 200,

@@ -1,9 +1,10 @@
 package io.holdfast.lab;
 
-import java.nio.file.Path;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+
 /** What a guest is given to ask for proofs: a token for some VMs, and the certificate to trust. */
 record FencerToken(String url, String secret, Path authority) {
     private static final String TAG = "fenced";

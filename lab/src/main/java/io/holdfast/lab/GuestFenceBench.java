@@ -1,12 +1,13 @@
 package io.holdfast.lab;
 
-import java.nio.file.Path;
 import io.holdfast.api.Api;
-import picocli.CommandLine.Command;
-import java.util.concurrent.Callable;
-import java.util.List;
-import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.output.Progress;
+import io.holdfast.cli.output.Terminal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
 /** Real Pacemaker loses a node with its host, and fences that node's guest through {@code fence_holdfast}. */
 @Command(
         name = "guest-fence",
@@ -45,12 +46,17 @@ final class GuestFenceBench implements Callable<Integer> {
         for (LabHost host : lab.hosts()) {
             host.run(
                     lab.paths().bin().resolve("pacemaker.sh").toString(),
-                    lab.programs().home().resolve("packaging/guest/fence_holdfast.py").toString(),
+                    lab.programs()
+                            .home()
+                            .resolve("packaging/guest/fence_holdfast.py")
+                            .toString(),
                     token.url(),
                     file.toString(),
                     token.authority().toString());
         }
-        await(lab, "crm_mon -1 | grep -q 'Online:.*host1 host2 host3' && crm_mon -1 | grep -q 'fence_holdfast.*Started'");
+        await(
+                lab,
+                "crm_mon -1 | grep -q 'Online:.*host1 host2 host3' && crm_mon -1 | grep -q 'fence_holdfast.*Started'");
         lab.host("host1").run("crm_resource", "--wait", "--timeout=60s");
         return "three nodes; fence_holdfast passes its monitor";
     }
@@ -76,7 +82,8 @@ final class GuestFenceBench implements Callable<Integer> {
     private static void await(Lab lab, String condition) {
         LabHost first = lab.host("host1");
         Waiting.until(
-                () -> first.run("sh", "-c", "if " + condition + "; then echo holds; fi").contains("holds"),
+                () -> first.run("sh", "-c", "if " + condition + "; then echo holds; fi")
+                        .contains("holds"),
                 200,
                 LIMIT_MILLIS,
                 () -> "Pacemaker says: " + first.run("sh", "-c", "crm_mon -1 -m3; true") + "; see " + first.folder());

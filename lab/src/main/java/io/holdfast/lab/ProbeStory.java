@@ -1,12 +1,13 @@
 package io.holdfast.lab;
 
-import java.nio.file.Path;
-import java.util.function.Predicate;
 import io.holdfast.api.Api;
+import io.holdfast.cli.output.Progress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import io.holdfast.cli.output.Progress;
+
 /** Probes of each kind at a real guest, through a failover, and that failover's record. Each failure ends it. */
 record ProbeStory(Session session) {
     private static final String VM = DatabasePair.PRIMARY;
@@ -50,7 +51,9 @@ record ProbeStory(Session session) {
         Lab lab = session.lab();
         lab.host(lab.hostOf(VM).orElseThrow()).powerCut();
         await("port", service -> service.state().equals("down"));
-        PROBES.keySet().forEach(name -> await(name, service -> service.vms().getFirst().bootMillis().isPresent()));
+        PROBES.keySet()
+                .forEach(name -> await(
+                        name, service -> service.vms().getFirst().bootMillis().isPresent()));
         List<Api.ServiceOutage> outages = new Api.Failover(client().get("/failovers/latest")).services();
         if (outages.stream().filter(outage -> outage.downMillis().isPresent()).count() != PROBES.size()) {
             throw new LabException("the failover does not tell each service's outage: " + outages);
@@ -60,7 +63,8 @@ record ProbeStory(Session session) {
         return outages.stream()
                         .map(outage -> outage.name() + " " + outage.downMillis().orElseThrow() + " ms")
                         .collect(Collectors.joining(", "))
-                + "; predicted for a loss with the BMC: " + new Api.Service(client().get(path("port"))).predictedMillis().orElseThrow()
+                + "; predicted for a loss with the BMC: "
+                + new Api.Service(client().get(path("port"))).predictedMillis().orElseThrow()
                 + " ms";
     }
 

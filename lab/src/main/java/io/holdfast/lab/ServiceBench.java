@@ -1,23 +1,27 @@
 package io.holdfast.lab;
 
-import java.nio.file.Path;
-import picocli.CommandLine.Command;
-import java.util.concurrent.Callable;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import io.holdfast.cli.output.Terminal;
-import io.holdfast.cli.output.Progress;
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
-import picocli.CommandLine.Option;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.holdfast.cli.output.Progress;
+import io.holdfast.cli.output.Terminal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-/** How long a database commits nothing after its host is switched off: with plain HA, and with a proof for its standby. */
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * How long a database commits nothing after its host is switched off: with plain HA, and with a proof for its standby.
+ */
 @Command(
         name = "service",
         mixinStandardHelpOptions = true,
-        description = "From a power cut to PostgreSQL's next commit: by a restart, and by a standby that is given the proof.")
+        description =
+                "From a power cut to PostgreSQL's next commit: by a restart, and by a standby that is given the proof.")
 final class ServiceBench implements Callable<Integer> {
     @Option(names = "--trials", defaultValue = "5", description = "trials of each case (default 5)")
     int trials;
@@ -99,7 +103,8 @@ final class ServiceBench implements Callable<Integer> {
             session.cluster().mend(step);
             boolean returned = heir.equals(DatabasePair.STANDBY)
                     && !lab.qemus().startsAfter(DatabasePair.PRIMARY, cut).isEmpty();
-            result.twoPrimaries += returned || client.rivalled(next) || !next.vm().equals(heir) ? 1 : 0;
+            result.twoPrimaries +=
+                    returned || client.rivalled(next) || !next.vm().equals(heir) ? 1 : 0;
             result.lostCommits += client.lostIn(heir);
             return result.millis.getLast() + " ms";
         }

@@ -1,18 +1,19 @@
 package io.holdfast.manager;
 
-import io.holdfast.core.health.PowerState;
-import org.junit.jupiter.api.Test;
-import java.io.Writer;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.function.Predicate;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.time.Duration;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.core.health.PowerState;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Proofs for guests at a whole manager, asked for by REST and by the programs for guests. */
 class FenceRoutesTest {
@@ -62,7 +63,8 @@ class FenceRoutesTest {
             assertThat(guest.post("/vms/vm2/actions/fence", "").status()).isIn(403, 404);
             assertThat(guest.post("/vms/vm1/actions/stop", "").status()).isEqualTo(403);
             assertThat(guest.get("/vms/vm1/fence?run=99").status()).isEqualTo(422);
-            assertThat(guest.post("/vms/vm1/actions/fence", "{\"kill\": false}").status()).isEqualTo(202);
+            assertThat(guest.post("/vms/vm1/actions/fence", "{\"kill\": false}").status())
+                    .isEqualTo(202);
 
             switchOffHostOf("vm1");
 
@@ -96,7 +98,9 @@ class FenceRoutesTest {
         String host = cluster.hostOf("vm1");
         panel.set(cluster.bmc(host), PowerState.UNREACHABLE);
         cluster.host(host).powerOff();
-        assertThat(agent("action=reboot", "plug=vm1", "power_timeout=1")).startsWith("1 ").contains("not proven");
+        assertThat(agent("action=reboot", "plug=vm1", "power_timeout=1"))
+                .startsWith("1 ")
+                .contains("not proven");
     }
 
     /** Its exit code, and what it has printed. */

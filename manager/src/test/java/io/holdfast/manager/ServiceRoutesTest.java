@@ -1,21 +1,22 @@
 package io.holdfast.manager;
 
-import io.holdfast.replay.RecordFile;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import io.holdfast.replay.Verification;
-import java.time.Duration;
-import java.util.List;
-import java.nio.file.Files;
-import java.util.ArrayList;
-import org.junit.jupiter.api.io.TempDir;
-import io.holdfast.core.health.PowerState;
-import org.junit.jupiter.api.AfterEach;
-import java.util.function.Predicate;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.core.health.PowerState;
+import io.holdfast.replay.RecordFile;
+import io.holdfast.replay.Verification;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A service through a failover of a whole manager, and the record of that failover. */
 class ServiceRoutesTest {
@@ -56,7 +57,8 @@ class ServiceRoutesTest {
     void aFailoverLastsUntilTheServiceAnswersAndItsRecordHolds() throws Exception {
         String service = """
                 {"vms": [{"vm": "vm1"}], "probe": {"kind": "tcp", "port": 5432}, "recoveryMillis": 600000}""";
-        assertThat(manager.send("PUT", PAY, service.replace("5432", "0")).status()).isEqualTo(422);
+        assertThat(manager.send("PUT", PAY, service.replace("5432", "0")).status())
+                .isEqualTo(422);
         assertThat(manager.send("PUT", PAY, service).status()).isEqualTo(200);
         until(PAY, pay -> pay.path("state").asText().equals("up"));
 
@@ -67,7 +69,8 @@ class ServiceRoutesTest {
         assertThat(running.at("/services/0").toString()).contains("pay").doesNotContain("downMillis");
 
         agents.probesFail = false;
-        JsonNode story = until("/failovers/latest", each -> each.at("/services/0").has("downMillis"));
+        JsonNode story =
+                until("/failovers/latest", each -> each.at("/services/0").has("downMillis"));
         JsonNode month = manager.get("/clusters/default/availability").body();
         assertThat(month.at("/services/0/downMillis")).isEqualTo(story.at("/services/0/downMillis"));
         List<String> wrong = new ArrayList<>();
@@ -75,10 +78,15 @@ class ServiceRoutesTest {
         assertThat(wrong).isEmpty();
         assertThat(manager.get("/readiness").body().findValuesAsText("topic")).contains("service");
 
-        String id = until("/failover-records", records -> !records.path("items").isEmpty()).at("/items/0/id").asText();
+        String id = until("/failover-records", records -> !records.path("items").isEmpty())
+                .at("/items/0/id")
+                .asText();
         byte[] record = Files.readAllBytes(directory.resolve("failover-records/" + id + RecordFile.SUFFIX));
         assertThat(Verification.of(record).result()).isEqualTo(Verification.Result.SOUND);
-        assertThat(Verification.of(record).starts()).extracting(start -> start.vm()).contains("vm1");
-        assertThat(SupportBundleTest.bundle(manager, directory).keySet()).anyMatch(name -> name.endsWith(id + RecordFile.SUFFIX));
+        assertThat(Verification.of(record).starts())
+                .extracting(start -> start.vm())
+                .contains("vm1");
+        assertThat(SupportBundleTest.bundle(manager, directory).keySet())
+                .anyMatch(name -> name.endsWith(id + RecordFile.SUFFIX));
     }
 }

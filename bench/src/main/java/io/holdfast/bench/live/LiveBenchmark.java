@@ -53,8 +53,8 @@ public final class LiveBenchmark {
         Path directory = home.resolve("bench/target/live-" + System.currentTimeMillis());
         try {
             Files.createDirectories(directory);
-            List<Figure> figures =
-                    measure(home, directory, hosts, vms, seconds, console ? ConsoleBenchmark.built(home) : null, records);
+            List<Figure> figures = measure(
+                    home, directory, hosts, vms, seconds, console ? ConsoleBenchmark.built(home) : null, records);
             if (json) {
                 System.out.println(new JsonMapper().writeValueAsString(Map.of("results", figures)));
             } else {
@@ -91,7 +91,8 @@ public final class LiveBenchmark {
     }
 
     /** @param console its folder; null: it is not timed */
-    static List<Figure> measure(Path home, Path directory, int hosts, int vmsEach, int seconds, @Nullable Path console, boolean records)
+    static List<Figure> measure(
+            Path home, Path directory, int hosts, int vmsEach, int seconds, @Nullable Path console, boolean records)
             throws IOException, InterruptedException {
         try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, records);
                 PlayedFleet fleet = new PlayedFleet(manager)) {

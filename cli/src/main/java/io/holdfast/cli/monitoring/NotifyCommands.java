@@ -163,7 +163,8 @@ public final class NotifyCommands implements Runnable {
                             description = "Better set HOLDFAST_SNMP_PASSWORD instead")
                     @Nullable
                     String password,
-            @Option(names = "--traps", description = "Traps instead of informs; nobody notices their loss") boolean traps,
+            @Option(names = "--traps", description = "Traps instead of informs; nobody notices their loss")
+                    boolean traps,
             @Mixin Wanted wanted) {
         Api.ReceiverChange.Snmp snmp = new Api.ReceiverChange.Snmp()
                 .server(server)

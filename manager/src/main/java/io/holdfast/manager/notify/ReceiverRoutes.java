@@ -1,8 +1,5 @@
 package io.holdfast.manager.notify;
 
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.net.InetSocketAddress;
 import io.holdfast.api.Api;
 import io.holdfast.manager.access.Role;
 import io.holdfast.manager.http.Answers;
@@ -20,11 +17,14 @@ import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.text.SavedText;
 import io.javalin.http.Context;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Who gets alarms, by mail, by webhook or by SNMP. */
@@ -91,7 +91,8 @@ public final class ReceiverRoutes {
         Fields webhook = fields.object("webhook");
         Fields snmp = fields.object("snmp");
         fields.end();
-        List<Fields> ways = Stream.of(mail, webhook, snmp).filter(Objects::nonNull).toList();
+        List<Fields> ways =
+                Stream.of(mail, webhook, snmp).filter(Objects::nonNull).toList();
         if (ways.size() != 1) {
             throw ProblemException.of(ProblemText.RECEIVER_KIND);
         }
@@ -115,11 +116,13 @@ public final class ReceiverRoutes {
 
     private static Mail mail(Fields fields) {
         Security security = fields.has("security") ? fields.constant("security", Security.values()) : Security.STARTTLS;
-        InetSocketAddress server = server(fields, switch (security) {
-            case STARTTLS -> STARTTLS_PORT;
-            case TLS -> TLS_PORT;
-            case NONE -> PLAIN_PORT;
-        });
+        InetSocketAddress server = server(
+                fields,
+                switch (security) {
+                    case STARTTLS -> STARTTLS_PORT;
+                    case TLS -> TLS_PORT;
+                    case NONE -> PLAIN_PORT;
+                });
         List<String> to = fields.texts("to");
         if (to.isEmpty()) {
             throw ProblemException.about(fields.path("to"), ProblemText.FIELD_REQUIRED, fields.path("to"));

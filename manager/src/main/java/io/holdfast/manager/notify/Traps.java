@@ -1,11 +1,14 @@
 package io.holdfast.manager.notify;
 
-import java.nio.ByteBuffer;
-import java.net.UnknownHostException;
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.snmp4j.CommunityTarget;
 import org.snmp4j.MessageDispatcher;
@@ -32,9 +35,6 @@ import org.snmp4j.smi.TimeTicks;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.smi.VariableBinding;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.lang.management.ManagementFactory;
-import java.nio.CharBuffer;
 
 /** Sends the alarms of a letter as the notifications of {@code packaging/monitoring/HOLDFAST-MIB.txt}. */
 final class Traps {
@@ -52,7 +52,8 @@ final class Traps {
     private Traps() {}
 
     /** @return nothing, as {@link Carrier#deliver} does when all got it */
-    static String send(Receiver.Snmp to, String secret, Letter letter, String language) throws Carrier.UndeliveredException {
+    static String send(Receiver.Snmp to, String secret, Letter letter, String language)
+            throws Carrier.UndeliveredException {
         try {
             UdpAddress address = new UdpAddress(InetAddress.getByName(to.server()), to.port());
             try (Snmp session = session(to, secret, address)) {
@@ -80,10 +81,12 @@ final class Traps {
         } else {
             SecurityProtocols protocols = new SecurityProtocols(SecurityProtocols.SecurityProtocolSet.defaultSecurity);
             USM users = new USM(protocols, new OctetString(MPv3.createLocalEngineID()), 0);
-            users.addUser(new UsmUser(text(to.username()), AuthHMAC192SHA256.ID, text(secret), PrivAES128.ID, text(secret)));
+            users.addUser(
+                    new UsmUser(text(to.username()), AuthHMAC192SHA256.ID, text(secret), PrivAES128.ID, text(secret)));
             dispatcher.addMessageProcessingModel(new MPv3(users));
         }
-        InetAddress any = InetAddress.getByAddress(new byte[address.getInetAddress().getAddress().length]);
+        InetAddress any =
+                InetAddress.getByAddress(new byte[address.getInetAddress().getAddress().length]);
         Snmp session = new Snmp(dispatcher, new DefaultUdpTransportMapping(new UdpAddress(any, 0)));
         session.listen();
         return session;

@@ -1,20 +1,20 @@
 package io.holdfast.manager.notify;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import java.net.DatagramSocket;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
-import java.net.InetAddress;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real snmptrapd takes the notifications, and names their parts by the MIB. */
 class TrapsTest {
@@ -24,8 +24,7 @@ class TrapsTest {
              "raised": [{"id": "c/ALARM_HOST/1", "code": "alarm-host", "severity": "error",
                          "since": "2026-01-02T03:04:05Z", "text": {"en": "host1 is dead", "zh": "主机宕机%s"}}],
              "ended": [{"id": "c/ALARM_DRILL/2", "code": "alarm-drill", "severity": "warning",
-                        "since": "2026-01-02T03:04:05Z", "text": {"en": "no drill", "zh": "演练"}}]}"""
-            .formatted("长".repeat(400));
+                        "since": "2026-01-02T03:04:05Z", "text": {"en": "no drill", "zh": "演练"}}]}""".formatted("长".repeat(400));
 
     @TempDir
     Path folder;
@@ -44,8 +43,17 @@ class TrapsTest {
                 authUser log holdfast priv
                 """.formatted(PHRASE));
         ProcessBuilder builder = new ProcessBuilder(
-                        "/usr/sbin/snmptrapd", "-f", "-C", "-n", "-X", "-Lo", "-c", settings.toString(),
-                        "-m", "../packaging/monitoring/HOLDFAST-MIB.txt", "udp:127.0.0.1:" + port)
+                        "/usr/sbin/snmptrapd",
+                        "-f",
+                        "-C",
+                        "-n",
+                        "-X",
+                        "-Lo",
+                        "-c",
+                        settings.toString(),
+                        "-m",
+                        "../packaging/monitoring/HOLDFAST-MIB.txt",
+                        "udp:127.0.0.1:" + port)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile());
         builder.environment().put("SNMP_PERSISTENT_DIR", folder.toString());
@@ -60,13 +68,15 @@ class TrapsTest {
 
     private void awaitLog(String... words) {
         await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(Files.readString(folder.resolve("log"))).contains(words));
+                .untilAsserted(() ->
+                        assertThat(Files.readString(folder.resolve("log"))).contains(words));
     }
 
     private String send(String user, String secret, boolean acknowledged, String language) throws Exception {
         Letter letter = new Letter("id", "", "", (ObjectNode) new JsonMapper().readTree(ALARMS));
         Receiver.Snmp to = new Receiver.Snmp("127.0.0.1", port, user, acknowledged);
-        return new Carrier(folder, () -> 0).deliver(new Receiver("noc", Receiver.Severity.WARNING, language, to), secret, letter);
+        return new Carrier(folder, () -> 0)
+                .deliver(new Receiver("noc", Receiver.Severity.WARNING, language, to), secret, letter);
     }
 
     @Test

@@ -1,17 +1,18 @@
 package io.holdfast.protocol.probe;
 
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.Future;
-import java.util.concurrent.CompletableFuture;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.ServerSocket;
-import io.holdfast.protocol.agent.Outcome;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import io.holdfast.protocol.agent.ProbeGuest;
-import io.holdfast.protocol.agent.CommandResult;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.ProbeGuest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
 
 class NetworkProbeTest {
     private static ServerSocket listen() throws IOException {

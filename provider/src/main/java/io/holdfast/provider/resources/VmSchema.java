@@ -105,7 +105,7 @@ final class VmSchema {
                             .kept()
                             .at("/priority"),
                     text("next_when", "When those after it may start.")
-                            .oneOf("started", "guest-heartbeat", "delay")
+                            .oneOf("started", "guest-heartbeat", "probe", "delay")
                             .kept()
                             .at("/nextWhen"),
                     number("delay_millis", "For next_when = delay.").kept().at("/delayMillis"),
