@@ -110,4 +110,5 @@ export const dialogs = {
   "/datastores": { "new-datastore": "main .ant-btn-primary" },
   "/networks": { "new-switch": "main .ant-btn-primary" },
   "/notifications": { "new-receiver": "main .ant-btn-primary" },
+  "/services": { "new-service": "main .ant-btn-primary" },
 };
