@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -44,6 +45,14 @@ public final class RecordFile {
 
     /** Who writes. */
     public record Author(String version, String node, SigningKey key) {}
+
+    /** The processor is scarcer than the disk just after a failover. */
+    private static final class QuickGzip extends GZIPOutputStream {
+        QuickGzip(OutputStream file) throws IOException {
+            super(file, 1 << 16);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
 
     private RecordFile() {}
 
@@ -112,7 +121,7 @@ public final class RecordFile {
 
     private static void writeSteps(OutputStream file, State state, List<Recording.Decision> steps) throws IOException {
         Values values = new Values();
-        try (JsonGenerator out = JSON.createGenerator(new GZIPOutputStream(file))) {
+        try (JsonGenerator out = JSON.createGenerator(new QuickGzip(file))) {
             StoredState stored = state.stored();
             values.write(out, new Beginning(stored.cluster(), stored.gaps(), stored.asChanges(), state.memory()));
             for (Recording.Decision step : steps) {

@@ -22,8 +22,11 @@ public final class Recorder {
     /** Kept while a host is suspect. */
     private static final int SUSPECT_STRETCHES = 30;
 
-    private static final int MOST_STEPS_BEFORE = 10_000;
-    private static final int MOST_STEPS = 50_000;
+    /** Reports that are held for seconds reach the heap's old part, which a large manager can't afford. */
+    private static final int CALM_STEPS = 400;
+
+    private static final int SUSPECT_STEPS = 3000;
+    private static final int MOST_STEPS = 20_000;
     /** A failover that waits for hours goes on in another record. */
     private static final long QUIET_NANOS = 60_000_000_000L;
 
@@ -52,7 +55,8 @@ public final class Recorder {
         long nanos = event.now().monotonicNanos();
         if (stretches.isEmpty() || (!recording && nanos - stretches.getLast().beganNanos() >= STRETCH_NANOS)) {
             stretches.add(new Stretch(before, nanos, new ArrayList<>()));
-            forget(before.working.suspects().isEmpty() ? CALM_STRETCHES : SUSPECT_STRETCHES);
+            boolean calm = before.working.suspects().isEmpty();
+            forget(calm ? CALM_STRETCHES : SUSPECT_STRETCHES, calm ? CALM_STEPS : SUSPECT_STEPS);
         }
         stretches.getLast().steps().add(new Recording.Decision(event, step.changes(), step.commands()));
         steps++;
@@ -65,8 +69,8 @@ public final class Recorder {
         }
     }
 
-    private void forget(int kept) {
-        while (stretches.size() > 1 && (stretches.size() > kept || steps > MOST_STEPS_BEFORE)) {
+    private void forget(int kept, int mostSteps) {
+        while (stretches.size() > 1 && (stretches.size() > kept || steps > mostSteps)) {
             steps -= stretches.removeFirst().steps().size();
         }
     }

@@ -84,12 +84,13 @@ final class Values {
             }
             case Collection<?> all -> {
                 out.writeStartArray();
+                Type element = argument(type, 0);
                 for (Object each : all) {
-                    write(out, each, argument(type, 0), secret);
+                    write(out, each, element, secret);
                 }
                 out.writeEndArray();
             }
-            default -> writeRecord(out, value, raw(type).isSealed());
+            default -> writeRecord(out, value, raw(type).isInterface());
         }
     }
 
@@ -179,7 +180,7 @@ final class Values {
 
     private static Object readRecord(JsonParser in, Class<?> declared) throws IOException {
         Class<?> type = declared;
-        if (declared.isSealed()) {
+        if (declared.isInterface()) {
             String name = in.nextTextValue();
             type = kinds(declared)
                     .filter(kind -> kind.getSimpleName().equals(name))

@@ -3,6 +3,7 @@ package io.holdfast.bench.live;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,8 +59,7 @@ public final class LiveBenchmark {
             if (json) {
                 System.out.println(new JsonMapper().writeValueAsString(Map.of("results", figures)));
             } else {
-                figures.forEach(each ->
-                        System.out.printf(Locale.ROOT, "%-66s %10.2f %s%n", each.what(), each.value(), each.unit()));
+                print(figures, System.out);
             }
             delete(directory);
             return 0;
@@ -67,6 +67,10 @@ public final class LiveBenchmark {
             System.err.println("holdfast: " + failure.getMessage() + ". See " + directory.resolve("manager.log"));
             return 1;
         }
+    }
+
+    private static void print(List<Figure> figures, PrintStream out) {
+        figures.forEach(each -> out.printf(Locale.ROOT, "%-66s %10.2f %s%n", each.what(), each.value(), each.unit()));
     }
 
     static void delete(Path directory) throws IOException {
@@ -185,7 +189,12 @@ public final class LiveBenchmark {
         fleet.cut(victims);
         String what = (victims.size() == 1 ? "1 host" : victims.size() + " hosts") + " with "
                 + victims.stream().mapToInt(host -> host.runs.size()).sum() + " VMs lost: ";
-        PlayedFleet.await("the VMs of the " + name + " run again", () -> fleet.running() >= all);
+        try {
+            PlayedFleet.await("the VMs of the " + name + " run again", () -> fleet.running() >= all);
+        } catch (RuntimeException late) {
+            print(figures, System.err);
+            throw late;
+        }
         add(name + "Cpu", what + "manager's processor time", (manager.cpuNanos() - cpu) / 1e9, "s");
         PlayedAgent last = victims.stream()
                 .max(Comparator.comparingLong(host -> host.reportedWallMillis))

@@ -1,22 +1,22 @@
 package io.holdfast.agent.vm.live;
 
-import org.junit.jupiter.api.Test;
-import java.net.InetAddress;
-import java.util.Set;
-import java.net.ServerSocket;
-import java.util.List;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
-import java.lang.reflect.Proxy;
-import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.ProbeGuest;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class GuestProbesTest {
     private final List<String> begun = new ArrayList<>();
@@ -29,7 +29,18 @@ class GuestProbesTest {
     private static LocalRuns running() {
         LocalRuns runs = new LocalRuns();
         runs.add(new LocalRun(
-                "vm", 7, "vm", "uuid", Set.of(), LocalRun.Phase.RUNNING, 1, 1, EndCause.END_CAUSE_NONE, "", 0, false,
+                "vm",
+                7,
+                "vm",
+                "uuid",
+                Set.of(),
+                LocalRun.Phase.RUNNING,
+                1,
+                1,
+                EndCause.END_CAUSE_NONE,
+                "",
+                0,
+                false,
                 LocalRun.Transfer.NONE));
         return runs;
     }
@@ -47,12 +58,15 @@ class GuestProbesTest {
     }
 
     private CommandResult probe(ProbeGuest.Builder probe) {
-        return probes.carryOut(Command.newBuilder().setProbeGuest(probe.setVmId("vm").setTimeoutMillis(100)).build());
+        return probes.carryOut(Command.newBuilder()
+                .setProbeGuest(probe.setVmId("vm").setTimeoutMillis(100))
+                .build());
     }
 
     @Test
     void aCommandThatHangsIsNotBegunAgainUntilItHasEnded() {
-        ProbeGuest.Builder command = ProbeGuest.newBuilder().setRun(7).addCommand("check").addCommand("a \"b\"");
+        ProbeGuest.Builder command =
+                ProbeGuest.newBuilder().setRun(7).addCommand("check").addCommand("a \"b\"");
         assertThat(probe(command).getOutcome()).isEqualTo(Outcome.FAILED);
         assertThat(probe(command).getMessage()).contains("still runs");
         assertThat(begun).singleElement().asString().contains("a \\u0022b\\u0022");
@@ -65,7 +79,8 @@ class GuestProbesTest {
 
     @Test
     void anotherRunIsNotAsked() {
-        assertThat(probe(ProbeGuest.newBuilder().setRun(6).addCommand("check")).getOutcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(probe(ProbeGuest.newBuilder().setRun(6).addCommand("check")).getOutcome())
+                .isEqualTo(Outcome.REFUSED);
         assertThat(begun).isEmpty();
     }
 
