@@ -204,6 +204,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
   ./holdfast status            the cluster in a few lines          (over REST: --server URL, or HOLDFAST_SERVER)
   ./holdfast COMMAND …         each with --help; --json for programs:
       health       check, alarm, task, event, failover, performance, availability, forecast, what-if, drill, balance
+      services     service, verify
       machines     vm, folder, snapshot, volume, image, import, rule, policy, search
       cluster      cluster, host, qualify, datastore, switch, port-group
       backups      repository, vm-backup, vm-backup-policy, site-backup, recovery-plan

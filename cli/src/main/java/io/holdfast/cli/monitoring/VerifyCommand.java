@@ -1,9 +1,7 @@
 package io.holdfast.cli.monitoring;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.cli.client.ExitCode;
-import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
@@ -48,6 +46,15 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "The cluster's key, as holdfast failover records shows it")
     private @Nullable String key;
 
+    /** What {@code --json} prints. */
+    record Report(
+            String result,
+            String key,
+            long repeatedSteps,
+            String detail,
+            @Nullable Header record,
+            List<Start> starts) {}
+
     public VerifyCommand(Holdfast root) {
         this.root = root;
     }
@@ -67,15 +74,8 @@ public final class VerifyCommand implements Callable<Integer> {
                 ? "other-key"
                 : found.result().name().toLowerCase(Locale.ROOT).replace('_', '-');
         if (session.json()) {
-            ObjectNode json = Json.object()
-                    .put("result", result)
-                    .put("key", signer)
-                    .put("repeatedSteps", found.repeated())
-                    .put("detail", found.detail());
-            JsonMapper mapper = new JsonMapper();
-            json.set("record", mapper.valueToTree(header));
-            json.set("starts", mapper.valueToTree(found.starts()));
-            session.terminal().line(json.toString());
+            Report report = new Report(result, signer, found.repeated(), found.detail(), header, found.starts());
+            session.terminal().line(new JsonMapper().valueToTree(report).toString());
         } else {
             print(session, found, result, signer);
         }

@@ -53,23 +53,31 @@ public final class RunEnds {
             return;
         }
         turn.put(placement.endedBy(proofs));
+        applyWaitingChanges(turn, vm);
+        for (Proof proof : proofs) {
+            turn.change(new Change.RecordProof(vm, placement.run(), proof));
+        }
+        turn.removeMove(vm);
+        stopWatching(turn, vm);
+        turn.planDue = true;
+        tellProven(turn, placement, proofs);
+        Services.ended(turn, vm);
+        follow(turn, placement, cause);
+    }
+
+    private static void applyWaitingChanges(StepDraft turn, VmId vm) {
         Vm changing = turn.vms().get(vm);
         // After a failure it comes back as it was: a larger one might find no host.
         if (changing != null && changing.next() != null && changing.requested() != RequestedState.STARTED) {
             turn.put(changing.atNextStart());
         }
-        for (Proof proof : proofs) {
-            turn.change(new Change.RecordProof(vm, placement.run(), proof));
-        }
-        turn.removeMove(vm);
+    }
+
+    private static void stopWatching(StepDraft turn, VmId vm) {
         GuestHeartbeats.ended(turn, vm);
         IoErrors.ended(turn, vm);
         turn.startsSent = turn.startsSent.minus(vm);
         turn.missing = turn.missing.minus(vm);
-        turn.planDue = true;
-        tellProven(turn, placement, proofs);
-        Services.ended(turn, vm);
-        follow(turn, placement, cause);
     }
 
     private static void tellProven(StepDraft turn, Placement placement, List<Proof> proofs) {
