@@ -22,9 +22,10 @@ PARAMETERS = {
     "ca_file": "Certificate that signs the manager's; default: the system's",
     "plug": "Name of the VM",
     "power_timeout": "Seconds to wait for the proof; default: 55",
-    "action": "One of " + ", ".join(ACTIONS) + "; default: reboot",
+    "action": "One of " + ", ".join(ACTIONS),
 }
 REQUIRED = ("url", "token_file")
+SHORT = {"-o": "action=", "-n": "plug="}
 EXIT_OFF = 2
 # A request to a management node that has died ends only by its time-out.
 WAIT_MILLIS = 2000
@@ -148,15 +149,16 @@ def metadata() -> str:
 
 
 def read(lines: Iterable[str]) -> Dict[str, str]:
-    """Pacemaker adds options of its own, so unknown ones are no error."""
+    """Pacemaker adds options of its own, so its unknown ones are no error."""
     pairs = (line.strip().lstrip("-").partition("=") for line in lines)
     return {name.replace("-", "_"): value for name, _, value in pairs}
 
 
 def act(options: Dict[str, str]) -> int:
-    action = options.get("action", "reboot")
+    # No default: a mistyped option must not cut a guest's power.
+    action = options.get("action")
     if action not in ACTIONS:
-        raise FenceError(f"the action {action} is unknown: {PARAMETERS['action']}")
+        raise FenceError(f"action is missing or unknown. {PARAMETERS['action']}")
     if action == "metadata":
         print(metadata())
         return 0
@@ -183,14 +185,15 @@ def act(options: Dict[str, str]) -> int:
 
 
 def main() -> int:
-    arguments = sys.argv[1:]
-    if arguments == ["-o", "metadata"]:
-        arguments = ["action=metadata"]
+    words = iter(sys.argv[1:])
+    arguments = [SHORT[word] + next(words, "") if word in SHORT else word for word in words]
     if "--help" in arguments or "-h" in arguments:
         print(__doc__)
         print("\n".join(f"  {name:14} {text}" for name, text in PARAMETERS.items()))
         return 0
     try:
+        for name in read(arguments).keys() - PARAMETERS.keys():
+            raise FenceError(f"the option {name} is unknown; see --help")
         return act(read(arguments or sys.stdin))
     except FenceError as error:
         print(f"fence_holdfast: {error}", file=sys.stderr)

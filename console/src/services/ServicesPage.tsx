@@ -149,10 +149,13 @@ function Members({ service }: { service: Service }) {
   const formats = useFormats();
   return service.vms.map(({ vm, state, why, bootMillis }) => (
     <div key={vm.id}>
-      <VmLink vm={vm} /> · {t(`services.state.${state}`, { defaultValue: state })}
-      {bootMillis === undefined ? null : (
-        <span className="cell-note">{t("services.boots", { time: formats.duration(bootMillis) })}</span>
-      )}
+      <div>
+        <VmLink vm={vm} />
+      </div>
+      <span className="cell-note">
+        {t(`services.state.${state}`, { defaultValue: state })}
+        {bootMillis === undefined ? null : ` · ${t("services.boots", { time: formats.duration(bootMillis) })}`}
+      </span>
       {why ? <span className="cell-note">{formats.text(why.text)}</span> : null}
     </div>
   ));

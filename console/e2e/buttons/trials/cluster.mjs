@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { webServer } from "../servers.mjs";
 
 const cluster = "/clusters/default";
@@ -48,6 +49,11 @@ export async function drills({ person, manager }) {
   await person.submit("DrillsPage POST /clusters/{cluster}/drills");
   const after = await manager.until(`${cluster}/drills`, (answer) => answer.drills[0].ended);
   assert.deepEqual([after.drills[0].result, after.schedules], ["passed", []]);
+
+  await person.open("/failovers/latest");
+  const record = person.page.locator('a[href*="/failover-records/"]').first();
+  const [download] = await Promise.all([person.page.waitForEvent("download"), record.click()]);
+  assert.match(readFileSync(await download.path(), "latin1"), /^holdfast-failover-record 1\n/);
 }
 
 export async function balancing({ person, manager }) {

@@ -130,6 +130,15 @@ class ServiceTest {
     }
 
     @Test
+    void aServiceThatHasNeverAnsweredHasNoAvailability() {
+        answers.put(World.vm(1), Probe.Result.FAILS);
+        put(service("pay", Service.Needs.ALL, 0, 0, 1));
+
+        assertThat(new ServiceMeter().between(List.of(stored()), 0, world.now().wallMillis()))
+                .isEmpty();
+    }
+
+    @Test
     void aStopOnPurposeIsNoOutage() {
         put(service("pay", Service.Needs.ALL, 5000, 0, 1));
         assertThat(world.request(new Request.StopVm(World.vm(1), true, 0))).isNull();

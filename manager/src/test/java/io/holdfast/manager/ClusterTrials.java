@@ -61,6 +61,7 @@ final class ClusterTrials {
         trials.type("service set pay vm1 vm2=10.0.5.12 --http 8080/health --recovery 60", "pay");
         trials.await("/clusters/default/services/pay", "/state", "up");
         trials.type("vm ended vm2", "vm2").exits(6);
+        trials.type("vm fence vm2 --after-its-end", "holdfast vm release vm2");
         trials.type("vm fence vm2", "vm2", "holdfast vm release vm2");
         trials.type("vm ended vm2", "vm2");
         trials.type("vm release vm2", "vm2");

@@ -86,6 +86,7 @@ class FenceRoutesTest {
     void theFenceAgentTellsSuccessOnlyWithTheProof() throws Exception {
         Files.writeString(directory.resolve("token"), "\ufeff" + token() + "\r\n");
         assertThat(agent("action=list")).isEqualTo("0 vm1,");
+        assertThat(agent("acton=status", "plug=vm1")).startsWith("1 ").contains("action is missing");
         assertThat(agent("action=status", "plug=vm1")).isEqualTo("0 Status: ON");
         assertThat(agent("action=off", "plug=vm2")).startsWith("1 fence_holdfast: ");
 

@@ -416,13 +416,20 @@ public final class VmCommands implements Runnable {
                     long run,
             @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "60", description = "For the proof (60)")
                     int seconds) {
+        if (restart && later) {
+            throw root.wrong("--restart and --after-its-end together ask for nothing; leave one out");
+        }
         Session session = root.session();
         Api.FenceVmRequest order =
                 new Api.FenceVmRequest().run(run).kill(!later).hold(!restart);
         Api.Fence fence = Json.parse(
                 session.api().post(ApiClient.path("vms", name) + "/actions/fence", order.json()), Api.Fence::new);
-        int code = GuestEnd.await(session, fence, later ? 0 : seconds);
-        return later ? ExitCode.OK : code;
+        if (later) {
+            String key = fence.held() ? "fence.held" : "fence.willBeHeld";
+            return session.done(
+                    fence.toString(), key, fence.vm().name(), fence.order().actor());
+        }
+        return GuestEnd.await(session, fence, seconds);
     }
 
     @Command(

@@ -44,10 +44,18 @@ public final class ServiceMeter {
     /** For each of these services that was defined within this period of wall-clock milliseconds. */
     public List<Sum> between(Collection<Service> services, long fromMillis, long toMillis) {
         return services.stream()
-                .map(service ->
-                        sum(service, Math.max(fromMillis, service.status().definedWallMillis()), toMillis))
+                .map(service -> sum(
+                        service,
+                        Math.max(fromMillis, service.status().definedWallMillis()),
+                        watchedUntil(service, toMillis)))
                 .filter(sum -> sum.watchedMillis() > 0)
                 .toList();
+    }
+
+    /** One that has yet to answer is not counted as available. */
+    private static long watchedUntil(Service service, long toMillis) {
+        Service.Status status = service.status();
+        return status.stage() == Service.Stage.STARTING ? Math.min(toMillis, status.sinceWallMillis()) : toMillis;
     }
 
     private Sum sum(Service service, long from, long to) {

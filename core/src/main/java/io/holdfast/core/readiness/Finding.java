@@ -34,7 +34,7 @@ public enum Finding {
     RESERVE_IN_USE("A failover is under way. The reserve is checked again afterwards.", "正在进行故障切换，结束后将重新验证预留。"),
     SERVICE_IN_TIME(
             "Service {0} is predicted to answer within its {3} s after the loss of any host or rack. The worst is {1}, with {2} s.",
-            "预计任一主机或机架故障后，服务 {0} 都能在 {3} 秒的目标内恢复应答。最慢的是{1}，需 {2} 秒。"),
+            "预计任一主机或机架故障后，服务 {0} 都能在 {3} 秒的目标内恢复应答。最慢的是{1}故障，需 {2} 秒。"),
     SERVICE_LATE(
             "After the loss of {1}, service {0} would need {2} s, but its recovery time is {3} s. Start it earlier, give it a standby, or allow more time.",
             "{1}故障后，服务 {0} 预计需要 {2} 秒，而恢复时间目标为 {3} 秒。请提高其启动优先级、增加备机或放宽目标。"),
@@ -45,8 +45,8 @@ public enum Finding {
             "Service {0} has no prediction for the loss of {1}: nobody has measured how soon {2} answers. Restart it once, or have it take over.",
             "无法预测{1}故障后服务 {0} 的恢复时间：尚未测得 {2} 需要多久才有应答。请重启它一次，或让它接管一次。"),
     SERVICE_SILENT(
-            "Service {0} does not answer now: {1}. Look at \"holdfast service list\".",
-            "服务 {0} 目前无应答：{1}。请查看 \"holdfast service list\"。"),
+            "Service {0} does not answer now: {1}. Look at \"holdfast service show {0}\".",
+            "服务 {0} 目前无应答：{1}。请查看 \"holdfast service show {0}\"。"),
     SERVICE_OFF("Service {0} is switched off.", "服务 {0} 已关闭。"),
     SERVICE_PENDING(
             "The recovery time of service {0} is being worked out. Look again in a minute.",

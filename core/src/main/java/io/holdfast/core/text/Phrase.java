@@ -33,6 +33,10 @@ public enum Phrase implements Wording {
     LOSS_OF_HOST("host {0}", "主机 {0} "),
     LOSS_OF_RACK("rack {0}", "机架 {0} "),
     PROBE_NO_HOST("its host does not answer", "其主机无应答"),
+    PROBE_NO_ADDRESS(
+            "no guest agent tells its address; install one, or name the address", "没有客户机代理报告其地址；请安装代理，或直接指定地址"),
+    PROBE_NO_COMMAND(
+            "no guest agent runs the command; install one, and allow guest-exec", "没有客户机代理执行该命令；请安装代理，并允许 guest-exec"),
 
     // What a peer found
     PEER_NOT_ASKED("the peer could not ask", "未能探测"),

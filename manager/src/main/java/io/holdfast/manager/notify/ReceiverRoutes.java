@@ -175,8 +175,8 @@ public final class ReceiverRoutes {
                     400,
                     "field-form",
                     "snmp.password",
-                    "Give the community, or the user's pass phrase of at least 8 characters. 64 are the most.",
-                    "请填写团体名，或至少 8 个字符的用户口令。最多 64 个字符。");
+                    "The password is the community, or the user's pass phrase of 8 to 64 characters. On the command line, set HOLDFAST_SNMP_PASSWORD.",
+                    "密码是团体名，或 8 到 64 个字符的用户口令。在命令行中请设置 HOLDFAST_SNMP_PASSWORD。");
         }
     }
 

@@ -110,6 +110,10 @@ final class Prober {
                 host,
                 Command.newBuilder().setProbeGuest(question),
                 HOST_SLACK.plusMillis(probe.timeoutMillis()));
+        if (answer != null && answer.getMessage().equals(NetworkProbe.NO_GUEST_AGENT)) {
+            Phrase why = probe.kind() == Probe.Kind.COMMAND ? Phrase.PROBE_NO_COMMAND : Phrase.PROBE_NO_ADDRESS;
+            return NetworkProbe.result(Outcome.REFUSED, why.asArgument());
+        }
         return answer != null ? answer : NetworkProbe.result(Outcome.REFUSED, Phrase.PROBE_NO_HOST.asArgument());
     }
 

@@ -162,7 +162,7 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                 .state(unseen ? "unknown" : Texts.code(status.stage()))
                 .since(Texts.instant(status.sinceWallMillis()));
         outlooks.stream()
-                .filter(outlook -> outlook.service().equals(service.name()))
+                .filter(outlook -> outlook.service().equals(service.name()) && status.stage() != Service.Stage.OFF)
                 .forEach(outlook -> view.prediction(ReadinessView.check(state, outlook.line()))
                         .predictedMillis(outlook.millis() < 0 ? null : outlook.millis()));
         return view;

@@ -23,6 +23,9 @@ import javax.net.ssl.X509TrustManager;
 
 /** Connects to a guest, and reads at most the status of an HTTP answer. */
 public final class NetworkProbe {
+    /** Why a host could not ask. The manager has longer words for it, in each language. */
+    public static final String NO_GUEST_AGENT = "no guest agent";
+
     private static final int STATUS_BYTES = "HTTP/1.1 200".length();
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3})");
 

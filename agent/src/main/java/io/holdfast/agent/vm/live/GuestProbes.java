@@ -68,7 +68,7 @@ public final class GuestProbes {
         Optional<String> address = probe.getAddress().isEmpty() ? address(run) : Optional.of(probe.getAddress());
         return address.map(found ->
                         NetworkProbe.ask(probe.toBuilder().setAddress(found).build()))
-                .orElseGet(() -> notAsked("no guest agent tells its address; install one, or name the address"));
+                .orElseGet(() -> notAsked(NetworkProbe.NO_GUEST_AGENT));
     }
 
     /** A guest may name any address, so none counts that leads to this host's loopback or to a link's own services. */
@@ -103,8 +103,7 @@ public final class GuestProbes {
         long limit = System.nanoTime() + probe.getTimeoutMillis() * 1_000_000L;
         Matcher process = PROCESS.matcher(ask(run, execution(probe.getCommandList())));
         if (!process.find()) {
-            return notAsked(
-                    "no guest agent runs " + probe.getCommand(0) + "; is it installed, and guest-exec allowed?");
+            return notAsked(NetworkProbe.NO_GUEST_AGENT);
         }
         unfinished.put(key, process.group(1));
         do {
