@@ -85,10 +85,10 @@ test_stages() {
       stage console console_tests
       stage modules with_caches module_tests "$(tr ' ' '\n' <<<"$ALL_MODULES" | grep -vx 'agent\|supervisor\|manager\|simulator\|lab' | xargs)" 1
       [ -n "$fast" ] || stage packages one_check prepare_installation
-      for name in manager hosts; do end_stage $name; done
       # These only compute, and the first lab mostly waits. The later labs need the processors for themselves.
       begin_stage formatting when_idle one_check maven spotless:check
       begin_stage simulator when_idle module_tests simulator
+      for name in manager hosts; do end_stage $name; done
       if [ -z "$fast" ]; then stage lab lab_tests; else printf '\n== lab: left out, as --fast asks\n'; fi
       for name in formatting simulator; do end_stage $name; done
       ;;

@@ -182,6 +182,8 @@ class ArchitectureTest {
                 "ALARM_RESERVE",
                 "ALARM_RECOVERY_TIME",
                 "PROBE_NO_HOST",
+                "PROBE_NO_ADDRESS",
+                "PROBE_NO_COMMAND",
                 "ALARM_DRILL",
                 "REJECT_DRILL_SCHEDULE",
                 "DRILL_ALARM",

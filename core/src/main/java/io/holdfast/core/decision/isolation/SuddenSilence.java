@@ -48,7 +48,8 @@ public final class SuddenSilence {
                 && peers.askedNanos() >= forgivenUntil(turn, host)
                 && peers.pending().isEmpty()
                 && !peers.answers().isEmpty()
-                && leases.stale(Math.max(FORGIVEN_MILLIS, lease.pausedMillis()))
+                // The storage may have gone later than the reports, just before the next renewal.
+                && leases.stale(Math.max(FORGIVEN_MILLIS + lease.renewMillis(), lease.pausedMillis()))
                 // A lease that outlived the reports stands still for a reason of its own, such as a path that fails
                 // over.
                 && leases.lastChangeNanos() - health.heardNanos() <= MILLI * lease.pausedMillis()
