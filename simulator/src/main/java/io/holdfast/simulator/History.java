@@ -98,8 +98,8 @@ public final class History {
     }
 
     /** Runs these faults and tells the watcher of everything that happens. */
-    static void watch(long seed, Options options, ProductRules rules, Schedule schedule, Invariant watcher) {
-        new History(seed, options, rules, schedule).run(false, List.of(watcher));
+    static Outcome watch(long seed, Options options, ProductRules rules, Schedule schedule, Invariant watcher) {
+        return new History(seed, options, rules, schedule).run(false, List.of(watcher));
     }
 
     private Outcome run(boolean traced, List<Invariant> watchers) {
