@@ -22,6 +22,7 @@ import io.holdfast.cli.drills.WhatIfCommand;
 import io.holdfast.cli.folders.FolderCommands;
 import io.holdfast.cli.hosts.HostCommands;
 import io.holdfast.cli.imports.ImportCommand;
+import io.holdfast.cli.imports.WaveCommands;
 import io.holdfast.cli.install.JoinCommand;
 import io.holdfast.cli.install.SetupCommand;
 import io.holdfast.cli.monitoring.AlarmCommands;
@@ -146,6 +147,7 @@ public final class Main {
         commands.put("volume", () -> new VolumeCommands(root));
         commands.put("image", () -> new ImageCommands(root));
         commands.put("import", () -> new ImportCommand(root));
+        commands.put("wave", () -> new WaveCommands(root));
         commands.put("cluster", () -> new ClusterCommands(root));
         commands.put("policy", () -> new PolicyCommands(root));
         commands.put("rule", () -> new RuleCommands(root));
@@ -218,7 +220,7 @@ public final class Main {
 
     /** A command; of a group of others, such as {@code vm}, those that are named. */
     private static Object named(Object command, List<String> arguments) {
-        Map<String, Method> members = new TreeMap<>();
+        Map<String, AnnotatedElement> members = new TreeMap<>();
         for (Method method : command.getClass().getDeclaredMethods()) {
             Command described = method.getAnnotation(Command.class);
             if (described != null) {
@@ -229,14 +231,17 @@ public final class Main {
         if (members.isEmpty() || command instanceof ImportCommand) {
             return command;
         }
+        for (Class<?> inner : described(command.getClass()).subcommands()) {
+            members.put(described(inner).name(), inner);
+        }
         CommandSpec group = CommandSpec.wrapWithoutInspection(command);
         describe(group, command.getClass());
         boolean any = arguments.stream().anyMatch(members::containsKey);
-        members.forEach((name, method) -> {
+        members.forEach((name, member) -> {
             if (arguments.contains(name)) {
-                group.addSubcommand(name, new CommandLine(method));
+                group.addSubcommand(name, new CommandLine(member));
             } else if (!any) {
-                group.addSubcommand(name, inBrief(method));
+                group.addSubcommand(name, inBrief(member));
             }
         });
         return group;
@@ -248,8 +253,12 @@ public final class Main {
         return brief;
     }
 
+    private static Command described(AnnotatedElement command) {
+        return Objects.requireNonNull(command.getAnnotation(Command.class), "every command has one");
+    }
+
     private static void describe(CommandSpec spec, AnnotatedElement command) {
-        Command described = Objects.requireNonNull(command.getAnnotation(Command.class), "every command has one");
+        Command described = described(command);
         spec.name(described.name())
                 .usageMessage()
                 .description(described.description())

@@ -8,10 +8,13 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,6 +32,7 @@ public final class RecordedServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, Queue<Answer>> earlier = new ConcurrentHashMap<>();
     private final List<Request> requests = new CopyOnWriteArrayList<>();
 
     public RecordedServer() {
@@ -60,6 +64,12 @@ public final class RecordedServer implements AutoCloseable {
     /** Answers with this text instead of a recorded payload. */
     public RecordedServer text(String what, int status, String body) {
         answers.put(what, new Answer(status, body));
+        return this;
+    }
+
+    /** Answers once so, before the standing answer. Several come in their order. */
+    public RecordedServer first(String what, int status, String body) {
+        earlier.computeIfAbsent(what, _ -> new ConcurrentLinkedQueue<>()).add(new Answer(status, body));
         return this;
     }
 
@@ -98,9 +108,14 @@ public final class RecordedServer implements AutoCloseable {
                 body,
                 header(exchange, "Accept-Language"),
                 header(exchange, "Idempotency-Key")));
-        Answer answer = answers.getOrDefault(
-                what,
-                new Answer(404, "{\"title\":\"Not found\",\"status\":404,\"detail\":\"There is no " + path + "\"}"));
+        Answer once = earlier.getOrDefault(what, new ArrayDeque<>()).poll();
+        Answer answer = once != null
+                ? once
+                : answers.getOrDefault(
+                        what,
+                        new Answer(
+                                404,
+                                "{\"title\":\"Not found\",\"status\":404,\"detail\":\"There is no " + path + "\"}"));
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(answer.status(), answer.status() == NO_CONTENT ? -1 : bytes.length);
         if (answer.status() != NO_CONTENT) {

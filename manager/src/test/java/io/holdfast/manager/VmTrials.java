@@ -7,6 +7,7 @@ import java.nio.file.Files;
 /** For {@link EveryCommandTest}: virtual machines, their disks, networks and backups. */
 final class VmTrials {
     private static final String NAS = "/backup-repositories/nas";
+    private static final String LOGIN = " --vcenter $vcenter --thumbprint $thumbprint --user reader";
 
     private VmTrials() {}
 
@@ -15,6 +16,7 @@ final class VmTrials {
         machines(trials);
         snapshots(trials);
         networks(trials);
+        diskExports(trials);
         backups(trials);
 
         copies(trials);
@@ -32,6 +34,8 @@ final class VmTrials {
         trials.type("image download $web/cloud.qcow2", "127.0.0.1").exits(4);
         trials.type("image list", "debian.iso", "cloud");
         trials.type("import $here/debian.iso --name imported --memory 64MiB --nic business", "imported");
+        trials.type("vm export imported $here/imported.ova", "imported.ova");
+        trials.then(typist -> assertThat(typist.folder.resolve("imported.ova")).isNotEmptyFile());
         trials.type("datastore add second --path /srv/second", "second");
         trials.type("datastore set second --in-flight-millis 500", "second");
         trials.type("datastore list", "shared", "second");
@@ -131,6 +135,20 @@ final class VmTrials {
         trials.type("vm delete desk", "desk");
         trials.type("port-group remove vms office", "vms");
         trials.type("switch remove vms", "vms");
+    }
+
+    private static void diskExports(Trials trials) {
+        String open = "vm-backup export open web --client nightly --certificates $here/tls";
+        trials.type(open, "nbds://", "/disk0?tls-certificates=$here/tls");
+        trials.then(typist -> assertThat(typist.folder.resolve("tls/client-key.pem"))
+                .content()
+                .contains("PRIVATE KEY"));
+        trials.keep("checkpoint", "/tasks?kind=disk-export", "/items/0/id");
+        trials.type("vm-backup export close web $checkpoint", "--since $checkpoint");
+        trials.type(open + " --since $checkpoint", "qemu:dirty-bitmap:");
+        trials.type("vm-backup export close web $checkpoint", "web").exits(4);
+        trials.keep("checkpoint", "/tasks?kind=disk-export", "/items/0/id");
+        trials.type("vm-backup export close web $checkpoint");
     }
 
     private static void backups(Trials trials) {
@@ -254,14 +272,14 @@ final class VmTrials {
         trials.type("folder delete /shop/test", "/shop/test");
     }
 
+    /** All typists share one vCenter. So they take only a VM that is off, of which nothing changes there. */
     static Trials fromVsphere() {
         Trials trials = new Trials();
         trials.then(typist -> typist.variables.put("HOLDFAST_VSPHERE_PASSWORD", VsphereSimulator.PASSWORD));
-        String login = " --vcenter $vcenter --thumbprint $thumbprint --user reader";
-        trials.type("import vsphere --map DC0_C0_RP0_VM0=vm1" + login, "priority=highest")
+        trials.type("import vsphere --map DC0_C0_RP0_VM0=vm1" + LOGIN, "priority=highest")
                 .untranslated();
-        trials.type("import vm" + login, "old shop");
-        trials.type("import vm 'old shop' --name shop --nic business" + login, "shop");
+        trials.type("import vm" + LOGIN, "old shop");
+        trials.type("import vm 'old shop' --name shop --nic business" + LOGIN, "shop");
         trials.await("/vms/shop", "/displayName", "old shop");
         trials.then(typist -> {
             typist.agents.transfers.unattended = false;
@@ -282,6 +300,55 @@ final class VmTrials {
         trials.type("import list", "shop", "late");
         trials.type("import cancel late", "late");
         trials.await("/imports/late", "/state", "cancelled");
+        startAtOnce(trials);
+        waves(trials);
         return trials;
+    }
+
+    private static void startAtOnce(Trials trials) {
+        trials.then(typist -> typist.agents.repository.slowCopy = true);
+        trials.type(
+                "import vm 'old shop' --name quick --nic business --start-at-once --disk-bus virtio-scsi"
+                        + " --nic-model virtio" + LOGIN,
+                "quick",
+                "import list");
+        trials.await("/vms/quick", "/hardware/diskBus", "virtio-scsi");
+        trials.await("/imports/quick", "/step", "copy-behind");
+        trials.type("import list", "quick", "%");
+        trials.type("import cancel quick", "quick").exits(4);
+        trials.type("import resume quick" + LOGIN, "quick");
+        trials.type("import resume quick --unchanged", "quick");
+        // The way back, as the manual has it.
+        trials.type("vm stop quick --force", "quick");
+        trials.awaitVm("quick", "stopped");
+        trials.type("vm delete quick --disks", "quick-disk0").untilTaken();
+        trials.await("/imports/quick", "/state", "cancelled");
+    }
+
+    private static void waves(Trials trials) {
+        String plan = "wave set move --vm 'old shop' --name 'old shop=store' --map DC0_DVPG0=business" + LOGIN;
+        trials.type(plan + " --vm nobody --after 'nobody=old shop'", "move");
+        trials.type("wave check move", "store", "nobody").exits(6);
+
+        // No host finishes this copy, so the cut-over is still under way.
+        trials.type(plan + " --full-copy", "move");
+        trials.then(typist -> assertThat(typist.manager()
+                        .send("POST", "/waves/move/actions/cut-over", null)
+                        .status())
+                .isEqualTo(202));
+        trials.await("/waves/move", "/vms/0/state", "copying");
+        trials.type("wave cancel move", "root");
+
+        trials.type(plan + " --pause 0", "move");
+        trials.type("wave check move", "store", "1 MiB");
+        trials.type("wave test move", "store-test", "wave end-test move");
+        trials.type("wave list", "move", "$vcenter");
+        trials.type("wave end-test move", "move");
+        trials.type("wave cut-over move --yes", "store", "wave show move");
+        trials.awaitVm("store", "running");
+        trials.then(typist -> typist.agents.repository.slowCopy = false);
+        trials.await("/waves/move", "/vms/0/state", "started");
+        trials.type("wave show move", "DC0_DVPG0=business", "store");
+        trials.type("wave delete move", "move");
     }
 }

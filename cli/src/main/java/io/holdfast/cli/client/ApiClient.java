@@ -217,7 +217,10 @@ public final class ApiClient implements AutoCloseable {
                 HttpRequest.Builder request =
                         HttpRequest.newBuilder(address(path)).timeout(UPLOAD_TIMEOUT);
                 if (content != null) {
-                    request.PUT(BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> sent), length));
+                    request.PUT(
+                            length == 0
+                                    ? BodyPublishers.noBody()
+                                    : BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> sent), length));
                 }
                 headers.putAll(headers(method, path, content == null ? RootSignature.hash("") : RootSignature.STREAM));
                 headers.forEach(request::header);

@@ -6,6 +6,7 @@ import java.net.URI;
 public final class ApiException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
+    private static final int UNAVAILABLE = 503;
 
     private final transient Problem problem;
     private final int exitCode;
@@ -70,6 +71,11 @@ public final class ApiException extends RuntimeException {
     /** As while the leader changes. */
     public boolean leaderAway() {
         return standsBy() || exitCode == ExitCode.UNREACHABLE;
+    }
+
+    /** The leader is away, or is stopping or too busy to take a request in. */
+    public boolean passes() {
+        return leaderAway() || problem().status() == UNAVAILABLE;
     }
 
     /** Nothing was done yet, and it will be when another person asks for the same. */

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * longer.
  */
 public final class Waiting {
+    /** Enough for a management node that reboots. */
+    public static final Duration LONG_ABSENCE = Duration.ofMinutes(5);
+
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     /** Between those two, a pause is this part of the time that has passed. */
@@ -63,6 +66,11 @@ public final class Waiting {
         passing = failures;
         silenceLimit = silence;
         return this;
+    }
+
+    /** For work of hours, which a short absence of the manager must not cost its watcher. */
+    public Waiting patiently() {
+        return bearing(ApiException::passes, LONG_ABSENCE);
     }
 
     /** The work has made progress: the limit counts from now. */

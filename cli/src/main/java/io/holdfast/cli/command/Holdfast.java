@@ -1,5 +1,6 @@
 package io.holdfast.cli.command;
 
+import io.holdfast.api.ApiObject;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Credentials;
 import io.holdfast.cli.client.Environment;
@@ -155,6 +156,11 @@ public final class Holdfast implements Runnable {
         if (!json()) {
             commandLine().getErr().println("holdfast: " + message);
         }
+    }
+
+    /** The same for a program: one line of JSON, beside the answer on standard output. */
+    public void warnProgram(ApiObject what) {
+        commandLine().getErr().println(what);
     }
 
     private CommandLine commandLine() {

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.ExitCode;
+import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Names;
@@ -16,7 +17,6 @@ import io.holdfast.cli.vms.VmHardware;
 import io.holdfast.cli.vms.VmStart;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -125,8 +126,12 @@ public final class ImportCommand implements Callable<Integer> {
     int list() {
         Session session = root.session();
         return session.show(session.api().get("/imports"), Api.ListImportsAnswer::new, answer -> {
-            Table table = session.table("name", "state");
-            answer.items().forEach(job -> table.row(View.value(job.name()), Cell.of(ImportJob.state(session, job))));
+            Table table = session.table("name", "state", "importNote");
+            answer.items()
+                    .forEach(job -> table.row(
+                            View.value(job.name()),
+                            Cell.of(ImportJob.state(session, job)),
+                            View.value(session.words().text(job.note()))));
             table.print(session.terminal(), session.words().of("import.none"));
         });
     }
@@ -135,10 +140,36 @@ public final class ImportCommand implements Callable<Integer> {
     int cancel(@Parameters(paramLabel = "NAME", description = "Of the new VM") String vm) {
         Session session = root.session();
         String answer = session.api().post(ApiClient.path("imports", vm, "actions", "cancel"), null);
-        return session.done(
-                answer,
-                Json.parse(answer, Api.Import::new).state().equals("running") ? "import.cancelling" : "import.over",
-                vm);
+        Api.Import job = Json.parse(answer, Api.Import::new);
+        if (ImportJob.copiesBehind(job)) {
+            session.done(answer, "import.tooLate", vm);
+            return ExitCode.REFUSED;
+        }
+        return session.done(answer, job.state().equals("running") ? "import.cancelling" : "import.over", vm);
+    }
+
+    @Command(
+            name = "resume",
+            description = "Has an import from vSphere go on: with another login, or although its original was started",
+            footer = {
+                "",
+                VsphereOptions.PASSWORD_HINT,
+                "Example: import resume web1 --vcenter vc.example.com --user mover@vsphere.local"
+            })
+    int resume(
+            @Parameters(paramLabel = "NAME", description = "Of the new VM") String vm,
+            @ArgGroup(exclusive = false) @Nullable VsphereOptions login,
+            @Option(
+                            names = "--unchanged",
+                            description =
+                                    "You vouch that the disks of the original are as they were. If they are not, the copy is corrupt")
+                    boolean unchanged)
+            throws IOException {
+        Session session = root.session();
+        String path = ApiClient.path("imports", vm, "actions", "resume");
+        Api.ResumeImportRequest body = new Api.ResumeImportRequest().unchanged(Given.flag(unchanged));
+        String answer = login == null ? session.api().post(path, body.json()) : login.post(root, session, path, body);
+        return session.done(answer, "import.resumed", vm);
     }
 
     /** A virtual machine that the manager would take, and the names for the volumes of its disks. */
@@ -216,6 +247,12 @@ public final class ImportCommand implements Callable<Integer> {
             vms.forEach(vm -> AppliancePreview.show(session, vm.source(), vm.body()));
         } else if (preview) {
             session.terminal().line(appliance.toString());
+        } else {
+            vms.stream()
+                    .filter(vm -> !vm.source().notes().isEmpty())
+                    .forEach(vm -> root.warnProgram(new Api.ApplianceVm()
+                            .name(vm.body().name())
+                            .notes(vm.source().notes())));
         }
     }
 
@@ -234,13 +271,11 @@ public final class ImportCommand implements Callable<Integer> {
                 long length = disk.pieces().stream()
                         .mapToLong(Api.FileStretch::length)
                         .sum();
-                try (InputStream bytes = files.open(disk.pieces())) {
-                    VolumeWork.Content content = new VolumeWork.Content(bytes, length, disk.query());
-                    Api.Volume sent = Json.parse(
-                            work.send(session, content, store, vm.volumes().get(index), false), Api.Volume::new);
-                    made.put(sent.id(), sent.name());
-                    disks.set(index, new Api.NewDisk().datastore(store).volume(sent.id()));
-                }
+                var content = new VolumeWork.Content(() -> files.open(disk.pieces()), length, disk.query());
+                Api.Volume sent = Json.parse(
+                        work.send(session, content, store, vm.volumes().get(index), false), Api.Volume::new);
+                made.put(sent.id(), sent.name());
+                disks.set(index, new Api.NewDisk().datastore(store).volume(sent.id()));
             }
             created = session.api()
                     .post(

@@ -14,7 +14,7 @@ final class JoinedFiles extends InputStream {
     record Piece(Path file, long offset, long length) {}
 
     private final Iterator<Piece> pieces;
-    private @Nullable FileChannel file;
+    private @Nullable FileChannel open;
     private long left;
 
     JoinedFiles(List<Piece> pieces) {
@@ -29,13 +29,8 @@ final class JoinedFiles extends InputStream {
 
     @Override
     public int read(byte[] into, int at, int most) throws IOException {
-        while (left == 0 && pieces.hasNext()) {
-            close();
-            Piece next = pieces.next();
-            file = FileChannel.open(next.file()).position(next.offset());
-            left = next.length();
-        }
-        if (file == null || left == 0) {
+        FileChannel file = present();
+        if (file == null) {
             return -1;
         }
         int read = file.read(ByteBuffer.wrap(into, at, (int) Math.min(most, left)));
@@ -43,10 +38,34 @@ final class JoinedFiles extends InputStream {
         return read;
     }
 
+    /** Without reading, so that an upload goes on at once. */
+    @Override
+    public long skip(long most) throws IOException {
+        FileChannel file = present();
+        if (file == null || most <= 0) {
+            return 0;
+        }
+        long skipped = Math.min(most, left);
+        file.position(file.position() + skipped);
+        left -= skipped;
+        return skipped;
+    }
+
+    /** The file with the next byte; null: all are read. */
+    private @Nullable FileChannel present() throws IOException {
+        while (left == 0 && pieces.hasNext()) {
+            close();
+            Piece next = pieces.next();
+            open = FileChannel.open(next.file()).position(next.offset());
+            left = next.length();
+        }
+        return left == 0 ? null : open;
+    }
+
     @Override
     public void close() throws IOException {
-        if (file != null) {
-            file.close();
+        if (open != null) {
+            open.close();
         }
     }
 }

@@ -11,7 +11,6 @@ import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Cell;
-import io.holdfast.cli.output.Dialogue;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Style;
 import io.holdfast.cli.output.Table;
@@ -22,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,7 +77,8 @@ final class VsphereImport implements Callable<Integer> {
                     line.write() == null ? new Cell(line.holdfast(), Style.WARNING) : Cell.of(line.holdfast())));
             table.print(session.terminal(), "");
         }
-        boolean apply = yes || (writes > 0 && agreed(session, writes));
+        boolean apply =
+                yes || (writes > 0 && Consent.given(session, session.words().of("vsphere.ask", writes)));
         Map<Line, String> refused = apply ? apply(session, lines) : Map.of();
         ObjectNode answer = Json.object().put("applied", apply);
         ArrayNode items = answer.putArray("items");
@@ -117,16 +116,6 @@ final class VsphereImport implements Callable<Integer> {
                     new Line(item.name(), item.vsphere(), item.holdfast(), item.hasRequest() ? item.request() : null));
         }
         return lines;
-    }
-
-    private static boolean agreed(Session session, long writes) throws IOException {
-        Optional<Dialogue> person = Dialogue.here(session.terminal());
-        return !session.json()
-                && session.terminal().interactive()
-                && person.isPresent()
-                && person.get()
-                        .ask(session.words().of("vsphere.ask", writes), "no")
-                        .matches("(?i)y|yes|是");
     }
 
     /** Gives what the manager refused, with its reasons. One rule that can't hold here keeps no other out. */

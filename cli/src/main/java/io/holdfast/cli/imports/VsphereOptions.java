@@ -1,5 +1,6 @@
 package io.holdfast.cli.imports;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.api.Api;
 import io.holdfast.api.ApiObject;
 import io.holdfast.cli.access.LoginCommand;
@@ -7,6 +8,7 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Progress;
 import java.io.IOException;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** How the manager reaches a vCenter. No option takes the password, because process lists would show it. */
@@ -27,6 +29,11 @@ final class VsphereOptions {
 
     /** Posts a body with the login added, and returns the answer. */
     String post(Holdfast root, Session session, String path, ApiObject body) throws IOException {
+        return send(root, session, body, whole -> session.api().post(path, whole));
+    }
+
+    /** Has a request made of a body with the login added, and returns the answer. */
+    String send(Holdfast root, Session session, ApiObject body, Function<JsonNode, String> request) throws IOException {
         String given = root.environment("HOLDFAST_VSPHERE_PASSWORD");
         String password = given.isEmpty() ? LoginCommand.ask(session.words().of("login.password", user), true) : given;
         body.setAll(new Api.ListVsphereVmsRequest()
@@ -36,7 +43,7 @@ final class VsphereOptions {
                 .password(password));
         try (Progress progress = session.progress()) {
             Progress.Step step = progress.begin(session.words().of("vsphere.reading", vcenter));
-            String answer = session.api().post(path, body.json());
+            String answer = request.apply(body.json());
             step.done();
             return answer;
         }

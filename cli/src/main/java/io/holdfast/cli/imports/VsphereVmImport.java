@@ -1,7 +1,7 @@
 package io.holdfast.cli.imports;
 
 import io.holdfast.api.Api;
-import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.Given;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
@@ -24,7 +24,7 @@ import picocli.CommandLine.ParentCommand;
 /** {@code holdfast import vm}. */
 @Command(
         name = "vm",
-        description = "Copies a powered-off VM from a vCenter or an ESXi host",
+        description = "Copies a powered-off VM from a vCenter or an ESXi host, or starts a running one here at once",
         footer = {
             "",
             VsphereOptions.PASSWORD_HINT,
@@ -57,6 +57,14 @@ final class VsphereVmImport implements Callable<Integer> {
             description = "One for each card; default: networks of the same names")
     List<String> nics = new ArrayList<>();
 
+    @Option(
+            names = "--start-at-once",
+            description = "Shut the original down, start the VM here, and copy its disks while it runs")
+    boolean atOnce;
+
+    @Mixin
+    ImportDevices devices = new ImportDevices();
+
     @Mixin
     ImportDrivers drivers = new ImportDrivers();
 
@@ -70,24 +78,26 @@ final class VsphereVmImport implements Callable<Integer> {
         if (vm.isEmpty()) {
             return list(root, session);
         }
-        Api.Datastore store = session.api()
-                .read(
-                        ApiClient.path(
-                                "datastores",
-                                datastore.isEmpty() ? new VolumeWork(root).onlyDirectory(session) : datastore),
-                        Api.Datastore::new);
+        if (atOnce && then.prefersHosts()) {
+            throw root.wrong("--on comes too late for a VM that starts at once; make a rule afterwards: rule hosts");
+        }
+        Api.Datastore store = new VolumeWork(root).datastore(session, datastore);
         Api.ImportVmRequest body = new Api.ImportVmRequest()
                 .vm(vm)
                 .name(name)
                 .cluster(store.cluster().name())
                 .datastore(store.id())
                 .folder(folder)
+                .startAtOnce(Given.flag(atOnce))
+                .diskBus(devices.diskBus)
+                .nicModel(devices.nicModel)
                 .networks(nics);
         if (drivers.wanted()) {
             body.virtioWin(drivers.disc()).installDrivers(true);
         }
 
-        return ImportJob.follow(session, login.post(root, session, "/imports", body), then);
+        String begun = login.post(root, session, "/imports", body);
+        return atOnce ? ImportJob.followToStart(session, begun) : ImportJob.follow(session, begun, then);
     }
 
     private int list(Holdfast root, Session session) throws IOException {

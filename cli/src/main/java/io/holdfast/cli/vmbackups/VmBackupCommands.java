@@ -28,7 +28,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast vm-backup …}. */
-@Command(name = "vm-backup", description = "Backups of VMs: make, list, restore and test them")
+@Command(
+        name = "vm-backup",
+        subcommands = DiskExportCommands.class,
+        description = "Backups of VMs: make, list, restore and test them")
 public final class VmBackupCommands implements Runnable {
     private final Holdfast root;
 
@@ -36,9 +39,14 @@ public final class VmBackupCommands implements Runnable {
         this.root = root;
     }
 
+    Holdfast root() {
+        return root;
+    }
+
     @Override
     public void run() {
-        throw root.wrong("say what to do: status, create, list, restore, files, test, delete, prune, jobs or cancel");
+        throw root.wrong(
+                "say what to do: status, create, list, restore, files, test, delete, prune, jobs, cancel or export");
     }
 
     @Command(name = "status", description = "The last backup and restore test of each VM, by its policies")

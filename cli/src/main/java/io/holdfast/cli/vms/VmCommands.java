@@ -14,6 +14,9 @@ import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.services.GuestEnd;
 import io.holdfast.cli.volumes.VolumeProgress;
+import io.holdfast.cli.volumes.VolumeWork;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +40,7 @@ public final class VmCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, start, stop, schedule, reset, fence, ended, release, console, guest, disc, move, accept or delete");
+                "say what to do with VMs: list, show, create, set, plug, unplug, start, stop, schedule, reset, fence, ended, release, console, guest, disc, move, export, accept or delete");
     }
 
     @Command(name = "list", description = "All VMs")
@@ -522,6 +525,17 @@ public final class VmCommands implements Runnable {
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Option(names = "--cold", description = "For a move that stops and starts it") boolean cold) {
         return MoveTargets.show(root.session(), name, !cold);
+    }
+
+    @Command(
+            name = "export",
+            description = "Saves a VM that is off as an OVA",
+            footer = {"", "Example: vm export web1 web1.ova"})
+    int export(
+            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Parameters(paramLabel = "FILE", description = "A new file") Path file)
+            throws IOException {
+        return new VolumeWork(root).exportVm(name, file);
     }
 
     private static List<String> all(@Nullable List<String> repeated) {

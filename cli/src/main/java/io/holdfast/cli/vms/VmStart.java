@@ -27,6 +27,10 @@ public final class VmStart {
     @Nullable
     List<String> hosts;
 
+    public boolean prefersHosts() {
+        return hosts != null;
+    }
+
     /** @param created the VM as the API has answered */
     public int follow(Session session, String created) {
         Api.Vm vm = Json.parse(created, Api.Vm::new);
@@ -42,6 +46,11 @@ public final class VmStart {
         }
         String path = ApiClient.path("vms", vm.id());
         ask(session, path);
+        return untilItRuns(session, name, path);
+    }
+
+    /** Waits for the VM at this path, whose start has been asked for, and gives the exit code. */
+    public static int untilItRuns(Session session, String name, String path) {
         String answer = await(session, name, path, Waiting.atMost(LIMIT));
         while (!runs(answer) && awaitsDisk(answer)) {
             String volume = Json.parse(answer, Api.Vm::new)

@@ -8,8 +8,6 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -166,21 +164,10 @@ public final class VolumeCommands implements Runnable {
                             description = "The SHA-1, SHA-256 or SHA-512 that the file must have")
                     String checksum)
             throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw root.wrong("there is no file " + file);
-        }
+        work.requireReadable(file);
         Session session = root.session();
-        try (InputStream content = Files.newInputStream(file)) {
-            return session.done(
-                    work.send(
-                            session,
-                            VolumeWork.Content.of(content, Files.size(file), checksum),
-                            datastore,
-                            name,
-                            false),
-                    "volume.sent",
-                    name);
-        }
+        String answer = work.send(session, VolumeWork.Content.of(file, checksum), datastore, name, false);
+        return session.done(answer, "volume.sent", name);
     }
 
     @Command(

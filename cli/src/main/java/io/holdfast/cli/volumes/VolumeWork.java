@@ -7,6 +7,7 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Names;
+import io.holdfast.cli.command.SavedFile;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Bytes;
@@ -22,10 +23,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
@@ -103,20 +100,42 @@ public record VolumeWork(Holdfast root) {
                         .print());
     }
 
-    /** Fetches a volume into a new file, which gets its name when it is whole. Returns the volume's description. */
+    /** Returns the volume's description. */
     Api.Volume download(Session session, String name, Path file) throws IOException {
+        requireNew(file);
+        Api.Volume volume = session.api().read(ApiClient.path("volumes", name), Api.Volume::new);
+        download(session, ApiClient.path("volumes", volume.id(), "content"), volume.name(), file);
+        return volume;
+    }
+
+    /** Saves a VM that is off as an OVA. */
+    public int exportVm(String name, Path file) throws IOException {
+        requireNew(file);
+        Session session = root.session();
+        Api.Vm vm = session.api().read(ApiClient.path("vms", name), Api.Vm::new);
+        download(session, ApiClient.path("vms", vm.id(), "ova", "content"), vm.name(), file);
+        return session.done(vm.toString(), "vm.exported", vm.name(), file, Bytes.text(Files.size(file)));
+    }
+
+    private void requireNew(Path file) {
         if (Files.exists(file)) {
             throw root.wrong("there is a file " + file + " already; choose another name");
         }
-        Api.Volume volume = session.api().read(ApiClient.path("volumes", name), Api.Volume::new);
+        SavedFile.requireNew(root, file);
+    }
+
+    /** Fetches into a new file, which gets its name when it is whole. */
+    private static void download(Session session, String path, String name, Path file) throws IOException {
         Path part = Files.createTempFile(file.toAbsolutePath().resolveSibling("."), "holdfast-", ".part");
         part.toFile().deleteOnExit();
         try (Progress progress = session.progress()) {
-            Progress.Step step = progress.begin(session.words().of("volume.downloading", volume.name()));
-            var answer = session.api().download(ApiClient.path("volumes", volume.id(), "content"));
-            String size = Bytes.text(
-                    answer.header().apply("Content-Length").map(Long::parseLong).orElse(0L));
-            try (InputStream content = new Counted(answer.body(), got -> step.detail(Bytes.text(got) + " / " + size));
+            Progress.Step step = progress.begin(session.words().of("volume.downloading", name));
+            var answer = session.api().download(path);
+            String ofAll = answer.header()
+                    .apply("Content-Length")
+                    .map(length -> " / " + Bytes.text(Long.parseLong(length)))
+                    .orElse("");
+            try (InputStream content = new Counted(answer.body(), got -> step.detail(Bytes.text(got) + ofAll));
                     FileOutputStream out = new FileOutputStream(part.toFile())) {
                 content.transferTo(out);
                 out.getFD().sync();
@@ -126,7 +145,6 @@ public record VolumeWork(Holdfast root) {
             }
             Files.move(part, file);
             step.done();
-            return volume;
         } finally {
             Files.deleteIfExists(part);
         }
@@ -144,55 +162,65 @@ public record VolumeWork(Holdfast root) {
         return session.removed("volume.deleted", name);
     }
 
+    /** Bytes that can be read again, from their beginning. */
+    @FunctionalInterface
+    public interface Source {
+        InputStream open() throws IOException;
+    }
+
     /** @param query what the manager is told of the bytes, such as their checksum; may be empty */
-    public record Content(InputStream bytes, long size, String query) {
-        String path(String volume) {
-            return ApiClient.path("volumes", volume, "content") + (query.isEmpty() ? "" : "?" + query);
+    public record Content(Source bytes, long size, String query) {
+        String path(String volume, long offset) {
+            return ApiClient.path("volumes", volume, "content") + "?" + (query.isEmpty() ? "" : query + "&") + "offset="
+                    + offset;
         }
 
         /** @param checksum that the manager compares; empty: none is known */
-        static Content of(InputStream bytes, long size, String checksum) {
-            return new Content(bytes, size, "checksum=" + URLEncoder.encode(checksum, StandardCharsets.UTF_8));
+        static Content of(Path file, String checksum) throws IOException {
+            return new Content(
+                    () -> Files.newInputStream(file),
+                    Files.size(file),
+                    "checksum=" + URLEncoder.encode(checksum, StandardCharsets.UTF_8));
+        }
+    }
+
+    void requireReadable(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw root.wrong("there is no file " + file);
+        }
+        if (!Files.isReadable(file)) {
+            throw root.wrong("you may not read the file " + file);
         }
     }
 
     /** Sends an image. */
     public int send(Path file, String datastore, String name, String checksum) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw root.wrong("there is no file " + file);
-        }
+        requireReadable(file);
         Session session = root.session();
         String called = name.isEmpty() ? String.valueOf(file.getFileName()) : name;
-        try (InputStream content = Files.newInputStream(file)) {
-            String answer = send(session, Content.of(content, Files.size(file), checksum), datastore, called, true);
-            return session.done(answer, "volume.sent", called);
-        }
+        return session.done(send(session, Content.of(file, checksum), datastore, called, true), "volume.sent", called);
     }
 
     /** Announces a volume, sends it, and compares the checksums; what the manager says of it. */
     public String send(Session session, Content content, String datastore, String called, boolean image)
             throws IOException {
-        long size = content.size();
         Api.NewVolume body = newVolume(session, datastore, called)
-                .sizeBytes(size)
+                .sizeBytes(content.size())
                 .image(image)
                 .upload(true);
         String id = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new)
                 .id();
         try (Progress progress = session.progress()) {
             Progress.Step step = progress.begin(session.words().of("volume.sending", called));
-            MessageDigest digest = sha256();
-            InputStream counted = new Counted(
-                    new DigestInputStream(content.bytes(), digest),
-                    sent -> step.detail(Bytes.text(sent) + " / " + Bytes.text(size)));
+            Upload upload = new Upload(session, id, content, progress, step);
             String answer;
             try {
-                answer = session.api().upload(content.path(id), counted, size);
-            } catch (ApiException refused) {
+                answer = upload.send();
+            } catch (ApiException | IOException failed) {
                 discard(session, id, called);
-                throw refused;
+                throw failed;
             }
-            String own = HexFormat.of().formatHex(digest.digest());
+            String own = upload.sha256();
             if (!own.equals(Json.parse(answer, Api.Volume::new).sha256())) {
                 discard(session, id, called);
                 throw new IOException(session.words().of("volume.differs", called));
@@ -241,6 +269,12 @@ public record VolumeWork(Holdfast root) {
         return ExitCode.FAILED;
     }
 
+    /** @param name empty: the only one that could be meant */
+    public Api.Datastore datastore(Session session, String name) {
+        return session.api()
+                .read(ApiClient.path("datastores", name.isEmpty() ? onlyDirectory(session) : name), Api.Datastore::new);
+    }
+
     /** Of the shared directories, SANs and Ceph pools, when there is one. */
     public String onlyDirectory(Session session) {
         String found = "";
@@ -257,14 +291,6 @@ public record VolumeWork(Holdfast root) {
             throw root.wrong("no datastore is a shared directory; add one: datastore add NAME --path PATH");
         }
         return found;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
-        }
     }
 
     /** Tells how much has been read, now and then. */

@@ -90,6 +90,90 @@ class VsphereImportTest {
         assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
+    private static String running(String step, String note) {
+        return """
+                {"name": "db", "vmId": "1", "state": "running", "step": "%s", "percent": 7, "note": {"text": {"en": "%s"}}}""".formatted(step, note);
+    }
+
+    @Test
+    void aStartAtOnceIsFollowedOverAChangeOfLeaderUntilTheVmRuns() {
+        manager.first("GET /imports/db", 200, running("shutdown", "vCenter is slow"))
+                .first("GET /imports/db", 503, "{\"code\": \"not-leader\"}")
+                .first("GET /imports/db", 503, "{\"code\": \"busy\"}")
+                .text("GET /imports/db", 200, running("copy-behind", ""))
+                .first("GET /vms/1", 200, "{\"state\": \"starting\"}")
+                .text("GET /vms/1", 200, "{\"state\": \"running\", \"host\": {\"name\": \"host2\"}}");
+        Run run = run("vm db --datastore store --start-at-once --disk-bus virtio-scsi --nic-model virtio");
+
+        assertThat(run.out())
+                .containsSubsequence(
+                        "Shutting the original down", "vCenter is slow", "db runs on host2", "import list");
+        assertThat(run.exitCode()).isZero();
+        assertThat(writes())
+                .singleElement()
+                .asString()
+                .contains("\"startAtOnce\":true", "\"diskBus\":\"virtio-scsi\"", "\"nicModel\":\"virtio\"");
+    }
+
+    @Test
+    void aStartAtOnceThatIsCancelledTellsWhatBecameOfTheOriginal() {
+        manager.text(
+                "GET /imports/db", 200, running("shutdown", "db may be off").replace("running", "cancelled"));
+        Run run = run("vm db --datastore store --start-at-once");
+
+        assertThat(run.out()).contains("db may be off").doesNotContain("unchanged");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(run("vm db --start-at-once --on host1").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void aCopyBehindTheGuestIsListedAndNotCancelled() {
+        String job = running("copy-behind", "wrong password");
+        manager.text("GET /imports", 200, "{\"items\": [" + job + "]}")
+                .text("POST /imports/db/actions/cancel", 202, job);
+
+        assertThat(Run.of(manager, "import list").words())
+                .contains("db here, and its disks are being copied, 7 % wrong password");
+        Run cancel = Run.of(manager, "import cancel db");
+        assertThat(cancel.out()).startsWith("Not cancelled");
+        assertThat(cancel.exitCode()).isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
+    void anImportIsResumedWithAWholeLoginOrWithNone() {
+        manager.text("POST /imports/db/actions/resume", 202, JOB);
+
+        assertThat(Run.of(manager, "import resume db --user reader").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(Run.of(manager, "import resume db --unchanged").exitCode()).isZero();
+        assertThat(manager.onlyRequest().body()).isEqualTo("{\"unchanged\":true}");
+        assertThat(run("resume db").exitCode()).isZero();
+        assertThat(writes().getLast()).contains("https://vc", "secret").doesNotContain("unchanged");
+    }
+
+    @Test
+    void aProgramHearsWhatStaysBehind() throws IOException {
+        manager.text("GET /hosts", 200, "{}")
+                .text("POST /imports/files/preview", 200, """
+                        {"vms": [{"name": "db", "notes": [{"code": "usb", "text": {"en": "USB stays behind"}}]}]}""")
+                .text("POST /vms/preview", 200, "{\"name\": \"db\"}")
+                .on("POST /vms", 201, "vm");
+        Path file = Files.writeString(folder.resolve("db.vmx"), "abc");
+        Run run = Run.of(manager, "import " + file + " --datastore store --json");
+
+        assertThat(Json.parse(run.err()).at("/notes/0/text/en").asText()).isEqualTo("USB stays behind");
+        assertThat(Json.parse(run.out())).isEqualTo(Json.parse(RecordedServer.payload("vm")));
+    }
+
+    @Test
+    void joinedFilesAreSkippedAcrossTheirEnds() throws IOException {
+        Path file = Files.writeString(folder.resolve("pieces"), "0123456789");
+        try (JoinedFiles joined =
+                new JoinedFiles(List.of(new JoinedFiles.Piece(file, 1, 3), new JoinedFiles.Piece(file, 6, 3)))) {
+            joined.skipNBytes(4);
+            assertThat(joined).hasContent("78");
+        }
+    }
+
     @Test
     void aVmThatComesWithoutItsDriversIsNoFullSuccess() {
         manager.text(
