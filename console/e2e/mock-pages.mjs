@@ -12,6 +12,10 @@ const reached = hosts.map((host) => ({ host, state: "ok", lastWriteMillis: 4 }))
 const sum = (unplannedMillis, percent) => ({ serviceMillis: 172_800_000, unplannedMillis, plannedMillis: 0, percent });
 const said = (en, zh) => ({ code: en, text: { en, zh } });
 const actions = ["keep", "migrate-or-keep", "migrate-or-restart", "stop-and-restart"];
+const heldUp = said(
+  "The copy from vSphere is held up: HTTP 503. It is tried again.",
+  "从 vSphere 复制受阻：HTTP 503。稍后将重试。",
+);
 
 function performance() {
   const line = (size, phase, swing = 1) =>
@@ -294,7 +298,51 @@ const answers = {
     items: [
       { name: "shop", state: "running", step: "copy", percent: 40 },
       { name: "wiki", state: "running", step: "drivers", percent: 55 },
+      { name: "crm", state: "running", step: "shutdown", percent: 0 },
+      { name: "mail", state: "running", step: "copy-behind", percent: 72, note: heldUp },
     ],
+  },
+  "/waves": {
+    items: [
+      {
+        name: "payments",
+        stage: "starting",
+        testedMillis: Date.parse(ago(26)),
+        vms: [
+          { vm: "Ledger DB", group: 1, state: "started", made: vms[1], percent: 100, downtimeMillis: 41_300 },
+          {
+            vm: "Billing",
+            group: 2,
+            after: ["Ledger DB"],
+            state: "copying-behind",
+            made: vms[0],
+            percent: 35,
+            downtimeMillis: 83_000,
+            note: heldUp,
+          },
+          { vm: "Gateway", group: 3, after: ["Billing"], state: "waiting", made: vms[2], percent: 12 },
+        ],
+      },
+      {
+        name: "intranet",
+        stage: "planned",
+        networks: [{ there: "VM Network", here: "business" }],
+        datastores: [{ there: "gold", here: "fast" }],
+        failure: said("Portal has not shut down within 10 minutes.", "Portal 在 10 分钟内未能关机。"),
+        vms: [
+          { vm: "Directory", group: 1 },
+          { vm: "Portal", group: 2, after: ["Directory"] },
+        ],
+      },
+    ].map((wave) => ({
+      cluster: "lab",
+      url: "https://vc.example.com",
+      user: "mover",
+      datastore: "nfs",
+      pauseSeconds: 30,
+      sinceMillis: Date.parse(ago(0.1)),
+      ...wave,
+    })),
   },
   "/volumes": {
     items: vms.map((vm) => ({
@@ -306,6 +354,14 @@ const answers = {
       stage: "ready",
       vms: [vm],
     })),
+  },
+};
+
+export const dialogs = {
+  "/vms/import": {
+    "wave-plan": '[data-action="edit"]',
+    "wave-cut-over": '[data-action="cutOver"]',
+    "import-resume": '[data-action="resume"]',
   },
 };
 

@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { axeFaults, keyboardFaults, layoutFaults } from "./layout.mjs";
 import * as admin from "./mock-admin.mjs";
 import * as folders from "./mock-folders.mjs";
+import * as reading from "./mock-pages.mjs";
 import * as vms from "./mock-vms.mjs";
 
 /** What the mock has for the parameters of routes. */
@@ -16,7 +17,7 @@ const examples = {
   $folderId: "o1",
 };
 
-const dialogs = { ...vms.dialogs, ...admin.dialogs, ...folders.dialogs };
+const dialogs = { ...vms.dialogs, ...admin.dialogs, ...folders.dialogs, ...reading.dialogs };
 
 async function openDialog(page, opener) {
   if (!opener.action) return page.locator(opener).first().press("Enter");

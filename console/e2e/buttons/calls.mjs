@@ -20,7 +20,7 @@ export const elsewhere = {
 /** Files that send requests past the typed client, and what they send. */
 const untyped = {
   client: [],
-  volumes: ["volumes PUT /volumes/{volume}/content"],
+  upload: ["upload PUT /volumes/{volume}/content"],
   VsphereRules: ["VsphereRules PATCH /clusters/{cluster}/policy"],
 };
 

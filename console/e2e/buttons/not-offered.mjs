@@ -14,6 +14,8 @@ export const notOffered = {
     "A step of restoring the manager, which is done in a shell on its node: holdfast cluster adopt.",
   "POST /backup-repositories/{repository}/actions/prune":
     "Policies prune by themselves. By hand it serves an append-only server, whose options are changed in a shell for it.",
+  "POST /vms/{vm}/disk-exports": "It is for other backup programs, which read the disks over NBD.",
+  "POST /vms/{vm}/disk-exports/{checkpoint}/actions/close": "The backup program that opened the export closes it.",
   "POST /management/ha": `${changesNodes}: holdfast ha enable.`,
   "POST /management/ha/disable": `${changesNodes}: holdfast ha disable.`,
   "POST /management/nodes": `${changesNodes}: holdfast ha add-node.`,

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { registerHooks } from "node:module";
 import { join } from "node:path";
+import { wavesEn, wavesZh } from "../../src/i18n/waveTexts.ts";
 
 // The console's texts import each other without an ending, as Vite allows.
 registerHooks({
@@ -18,7 +19,10 @@ function isAnswerTo(call) {
 }
 
 export async function personAt(page, { base, locale, shots, limitMillis }) {
-  const texts = (await import(`../../src/i18n/${locale}.ts`))[locale];
+  const texts = {
+    ...(await import(`../../src/i18n/${locale}.ts`))[locale],
+    waves: { en: wavesEn, zh: wavesZh }[locale],
+  };
   const pressed = new Set();
   const act = (action) => (typeof action === "function" ? action() : action.click());
   /** Closes the menu when it does not offer the action. */

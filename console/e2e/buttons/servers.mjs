@@ -70,7 +70,7 @@ function listens(port) {
 }
 
 /** VMware's simulator of vCenter, built as the manager's tests build it. Its VM "old shop" is off. */
-export async function vCenter() {
+export async function vCenter(host) {
   const env = {
     ...process.env,
     GO111MODULE: "off",
@@ -78,13 +78,21 @@ export async function vCenter() {
     GOCACHE: join(home, ".tools/go-cache"),
   };
   const flags = ["-gcflags=github.com/...=-N -l -dwarf=false", "-ldflags=-s -w"];
-  const options = { cwd: join(home, "manager"), env, stdio: ["pipe", "pipe", "inherit"] };
-  const server = spawn("go", ["run", ...flags, "src/test/resources/vcsim.go"], options);
+  const options = {
+    cwd: join(home, "lab/src/main/resources/io/holdfast/lab/vsphere"),
+    env,
+    stdio: ["pipe", "pipe", "inherit"],
+  };
+  const server = spawn("go", ["run", ...flags, "vcsim.go", "front.go", host], options);
   const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
   const { value } = await lines.next();
   if (!value) throw new Error("the simulator of vCenter has not started");
-  server.stdin.write("poweredOff\n");
-  await lines.next();
+  /** One of the orders that vcsim.go lists. */
+  const ask = async (order) => {
+    server.stdin.write(`${order}\n`);
+    return (await lines.next()).value;
+  };
+  await ask("poweredOff");
   const [address, thumbprint] = value.split(" ");
-  return { address, thumbprint, user: "reader", password: "s<&>t", [Symbol.dispose]: () => server.stdin.end() };
+  return { address, thumbprint, user: "reader", password: "s<&>t", ask, [Symbol.dispose]: () => server.stdin.end() };
 }

@@ -7,7 +7,11 @@ import { tell } from "./notices";
 /** A browser has six connections to the manager, and the stream and the polls need theirs. */
 const atOnce = 3;
 
-const hasTask = (answer: unknown) => typeof answer === "object" && answer !== null && "taskId" in answer;
+/** What `run` returns when the manager has only begun the work, and names no task for it. */
+export const goesOn = Symbol();
+
+const isBegun = (answer: unknown) =>
+  answer === goesOn || (typeof answer === "object" && answer !== null && "taskId" in answer);
 const kindOf = (error: unknown) => (alertType(error) === "info" ? "info" : "failed");
 
 /** Tells the person how an action has ended. A success also loads anew what the page shows. */
@@ -51,7 +55,7 @@ export function useOutcome() {
       name: first && more.length === 0 ? nameOf(first.thing) : t("actions.many", { number: more.length + 1 }),
     });
     if (good.length)
-      done(t(good.some(({ answer }) => hasTask(answer)) ? "actions.begun" : "actions.done", named(good)));
+      done(t(good.some(({ answer }) => isBegun(answer)) ? "actions.begun" : "actions.done", named(good)));
     if (bad.length) {
       const kind = bad.every(({ error }) => kindOf(error) === "info") ? "info" : "failed";
       const lines = bad.map(({ thing, error }) => (bad.length > 1 ? `${nameOf(thing)}: ${why(error)}` : why(error)));

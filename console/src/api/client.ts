@@ -9,18 +9,19 @@ export type Schemas = components["schemas"];
 /** An answer later than this counts as none: the person must hear of it, and the next poll may fare better. */
 const answerMillis = 4000;
 /** These take their time: a mail server, a vCenter, a host that reads a repository, and leases that must expire. */
-const slow = /\/(actions\/test|vsphere\/\w+\/preview|(datastore-)?imports)$|\/backup-repositories\/[^/]+\//;
+const slow =
+  /\/(actions\/(test|resume(-upload)?)|vsphere\/\w+\/preview|(datastore-)?imports)$|\/backup-repositories\/[^/]+\//;
 const testMillis = 60_000;
 /** What changes something may have to wait for a host. */
 const writeMillis = 20_000;
-/** Before the manager answers these, it tries a BMC in two ways, or lets the hosts mount a server. */
-const probing = /\/(hosts(\/[^/]+)?|datastores)$/;
+/** Before the manager answers these, it tries a BMC in two ways, lets the hosts mount a server, or reads a whole wave. */
+const probing = /\/(hosts(\/[^/]+)?|datastores|waves\/[^/]+(\/preview|\/actions\/(test|cut-over))?)$/;
 const probeMillis = 300_000;
 
 async function fetchWithLimit(request: Request): Promise<Response> {
-  const write = probing.test(request.url) ? probeMillis : writeMillis;
-  const usual = request.method === "GET" ? answerMillis : write;
-  const limit = slow.test(request.url) ? testMillis : usual;
+  const isWrite = request.method !== "GET";
+  const usual = isWrite ? writeMillis : answerMillis;
+  const limit = isWrite && probing.test(request.url) ? probeMillis : slow.test(request.url) ? testMillis : usual;
   const signal = AbortSignal.any([request.signal, AbortSignal.timeout(limit)]);
   // The person's choice counts, not the browser's language.
   request.headers.set("Accept-Language", preferences().locale);

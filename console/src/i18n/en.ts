@@ -201,6 +201,8 @@ export const en = {
     fetchBegin: "Fetch",
     checksum: "Checksum (SHA-1, SHA-256 or SHA-512)",
     uploadBegin: "Upload",
+    uploadLost: "The upload broke off, and could not go on for minutes. Check the connection, and send the file again.",
+    uploadDeleted: "The volume was deleted during the upload.",
     url: "Address on a web server",
     space: "{{name}}: {{free}} free of {{total}}",
     noDirectory: "This needs a datastore that is a shared directory: holdfast datastore add NAME --path PATH",

@@ -1,7 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { en } from "./en";
+import { en as firstEn } from "./en";
 import { formats } from "./format";
-import { zh } from "./zh";
+import { wavesEn, wavesZh } from "./waveTexts";
+import { zh as firstZh } from "./zh";
+
+const en = { ...firstEn, waves: wavesEn };
+const zh = { ...firstZh, waves: wavesZh };
 
 function flat(texts: object, path = ""): [string, string][] {
   return Object.entries(texts).flatMap(([key, value]) =>

@@ -202,6 +202,8 @@ export const zh: Texts = {
     fetchBegin: "下载",
     checksum: "校验和（SHA-1、SHA-256 或 SHA-512）",
     uploadBegin: "上传",
+    uploadLost: "上传已中断，数分钟内未能续传。请检查连接后重新上传。",
+    uploadDeleted: "该卷在上传期间被删除。",
     url: "网址",
     space: "{{name}}：可用 {{free}}，共 {{total}}",
     noDirectory: "需要一个共享目录类型的数据存储：holdfast datastore add 名称 --path 路径",

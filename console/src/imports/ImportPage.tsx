@@ -1,12 +1,17 @@
 import { useMutation } from "@tanstack/react-query";
-import { Alert, Button, Flex, Form, Input, Tabs } from "antd";
+import { Alert, Button, Flex, Form, Skeleton, Tabs } from "antd";
+import { lazy, Suspense } from "react";
 import { useMay } from "../access/identity";
 import { client, unwrap } from "../api/client";
 import { usePageTitle } from "../app/usePageTitle";
 import { useWords } from "../common/Words";
 import { FileImport } from "./FileImport";
+import { ImportJobs } from "./ImportJobs";
+import { type Login, LoginFields, loginOf } from "./LoginFields";
 import { VsphereRules } from "./VsphereRules";
-import { ImportJobs, type Login, VsphereVms } from "./VsphereVms";
+import { VsphereVms } from "./VsphereVms";
+
+const WavesTab = lazy(async () => ({ default: (await import("../waves/WavesTab")).WavesTab }));
 
 /** Takes VMs over from a file or from vSphere, and a vSphere cluster's rules. */
 export function ImportPage() {
@@ -28,6 +33,17 @@ export function ImportPage() {
             disabled: !mayImport,
           },
           { key: "vsphere", label: words.t("imports.vsphere"), children: <Vsphere />, disabled: !isAdministrator },
+          {
+            key: "waves",
+            label: words.t("imports.waves"),
+            children: (
+              <Suspense fallback={<Skeleton active />}>
+                <WavesTab />
+              </Suspense>
+            ),
+            disabled: !isAdministrator,
+            destroyOnHidden: true,
+          },
         ]}
       />
       {isAdministrator ? <ImportJobs /> : null}
@@ -41,30 +57,10 @@ function Vsphere() {
     mutationFn: async (body: Login) => unwrap("vms", await client.POST("/vsphere/vms/preview", { body })).items,
     gcTime: 0,
   });
-  const required = [{ required: true }];
   return (
     <Flex vertical gap="middle">
-      <Form<Login>
-        layout="vertical"
-        initialValues={{ thumbprint: "" }}
-        onFinish={(login) =>
-          connect.mutate({ ...login, url: login.url.includes("://") ? login.url : `https://${login.url}` })
-        }
-      >
-        <Flex gap="middle" wrap>
-          <Form.Item name="url" label={words.t("imports.server")} rules={required}>
-            <Input placeholder="vc.example.com" />
-          </Form.Item>
-          <Form.Item name="user" label={words.t("imports.user")} rules={required}>
-            <Input autoComplete="off" />
-          </Form.Item>
-          <Form.Item name="password" label={words.t("imports.password")} rules={required}>
-            <Input.Password autoComplete="new-password" />
-          </Form.Item>
-          <Form.Item name="thumbprint" label={words.t("imports.thumbprint")}>
-            <Input />
-          </Form.Item>
-        </Flex>
+      <Form<Login> layout="vertical" style={{ maxWidth: 800 }} onFinish={(typed) => connect.mutate(loginOf(typed))}>
+        <LoginFields />
         <Button htmlType="submit" loading={connect.isPending}>
           {words.t("imports.connect")}
         </Button>

@@ -19,6 +19,8 @@ interface Props<More> {
   /** The name may be a display name. */
   takesAnyName?: boolean;
   offersDrivers?: boolean;
+  /** Neither a SAN nor Ceph will do. */
+  needsDirectory?: boolean;
   isBusy: boolean;
   onImport: (target: Target & More) => void;
   /** The fields of `More`. */
@@ -27,9 +29,9 @@ interface Props<More> {
 
 /** Asks for the name, the datastore and the networks of an imported VM. */
 export function TargetForm<More = unknown>(props: Props<More>) {
-  const { source, takesAnyName, offersDrivers = true, isBusy, onImport, children } = props;
+  const { source, takesAnyName, offersDrivers = true, needsDirectory, isBusy, onImport, children } = props;
   const words = useWords();
-  const stores = useDirectories().data;
+  const stores = useDirectories().data?.filter((store) => store.sharedPath || !needsDirectory);
   const known = useNetworks();
   const { isKnown } = useLive();
   if (!stores || !isKnown) return null;
@@ -62,7 +64,7 @@ export function TargetForm<More = unknown>(props: Props<More>) {
       <Form.Item
         name="datastore"
         label={words.t("volume.datastore")}
-        rules={[{ required: true, message: words.t("volume.noDirectory") }]}
+        rules={[{ required: true, message: words.t(needsDirectory ? "imports.noDirectory" : "volume.noDirectory") }]}
       >
         <Select options={stores.map((store) => ({ value: store.id, label: store.name }))} />
       </Form.Item>

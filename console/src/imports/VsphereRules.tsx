@@ -4,7 +4,7 @@ import { useState } from "react";
 import { apiBase, client, type Schemas, unwrap } from "../api/client";
 import { preferences } from "../app/preferences";
 import { useWords } from "../common/Words";
-import type { Login } from "./VsphereVms";
+import type { Login } from "./LoginFields";
 
 /** Sends one request of the preview. Returns the reason of a refusal, or null. */
 async function refusalOf({

@@ -1,101 +1,91 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
-import { Alert, Button, Flex, Progress, Select, Table } from "antd";
+import { useMutation } from "@tanstack/react-query";
+import { Alert, Checkbox, Flex, Modal, Select } from "antd";
+import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
-import { useFormats } from "../i18n/format";
+import { DeviceFields, type Devices } from "./DeviceFields";
+import type { Login } from "./LoginFields";
 import { type Target, TargetForm } from "./TargetForm";
 
-export interface Login {
-  url: string;
-  user: string;
-  password: string;
-  thumbprint: string;
-}
+type Order = Target & Devices & { vm: string; startAtOnce: boolean };
 
 /** Begins the import of one VM of vSphere. */
 export function VsphereVms({ login, vms }: { login: Login; vms: Schemas["VsphereVm"][] }) {
-  const words = useWords();
+  const { t } = useWords();
+  const [startAtOnce, setStartAtOnce] = useState(false);
+  const [asked, setAsked] = useState<Order>();
   const chosen = useMutation({
-    mutationFn: async (vm: string) =>
-      unwrap("vm", await client.POST("/vsphere/vms/preview", { body: { ...login, vm } })).items[0],
+    mutationFn: async (which: { vm: string; startAtOnce: boolean }) =>
+      unwrap("vm", await client.POST("/vsphere/vms/preview", { body: { ...login, ...which } })).items[0],
   });
   const begin = useMutation({
-    mutationFn: async (target: Target & { vm: string }) =>
-      unwrap("import", await client.POST("/imports", { body: { ...login, ...target } })),
+    mutationFn: async (order: Order) =>
+      unwrap("import", await client.POST("/imports", { body: { ...login, ...order } })),
     onSuccess: () => chosen.reset(),
+    onSettled: () => setAsked(undefined),
   });
+  const choose = (vm: string | undefined, atOnce: boolean) => {
+    setStartAtOnce(atOnce);
+    begin.reset();
+    if (vms.some(({ id, off }) => id === vm && (off || atOnce)) && vm) chosen.mutate({ vm, startAtOnce: atOnce });
+    else chosen.reset();
+  };
   const source = chosen.data;
   const error = chosen.error ?? begin.error;
+  const prompt = t(startAtOnce ? "imports.anySource" : "imports.source");
   return (
     <Flex vertical gap="middle">
+      <div style={{ maxWidth: 480 }}>
+        <Checkbox
+          checked={startAtOnce}
+          disabled={begin.isPending}
+          onChange={({ target }) => choose(chosen.variables?.vm, target.checked)}
+        >
+          {t("imports.atOnce")}
+        </Checkbox>
+        <p className="muted">{t("imports.atOnceHint")}</p>
+      </div>
       <Select
         showSearch={{ optionFilterProp: "label" }}
         style={{ maxWidth: 480 }}
-        aria-label={words.t("imports.source")}
-        placeholder={words.t("imports.source")}
+        aria-label={prompt}
+        placeholder={prompt}
         loading={chosen.isPending}
-        value={chosen.variables}
-        options={vms.map((vm) => ({ value: vm.id, label: vm.name, disabled: !vm.off }))}
-        onChange={(vm) => vm && chosen.mutate(vm)}
+        disabled={begin.isPending}
+        value={chosen.variables?.vm}
+        options={vms.map((vm) => ({ value: vm.id, label: vm.name, disabled: !vm.off && !startAtOnce }))}
+        onChange={(vm) => choose(vm, startAtOnce)}
       />
       {error ? <Alert type="error" showIcon message={error.message} /> : null}
       {source ? (
-        <TargetForm
-          key={source.id}
+        <TargetForm<Devices>
+          key={`${source.id} ${startAtOnce}`}
           source={source}
+          offersDrivers={!startAtOnce}
+          needsDirectory={startAtOnce}
           isBusy={begin.isPending}
-          onImport={(target) => begin.mutate({ ...target, vm: source.id })}
-        />
+          onImport={(target) => (startAtOnce ? setAsked : begin.mutate)({ ...target, vm: source.id, startAtOnce })}
+        >
+          <div className="form-row">
+            <DeviceFields />
+          </div>
+        </TargetForm>
+      ) : null}
+      {asked && source ? (
+        <Modal
+          open
+          width={480}
+          title={t("imports.atOnceAsk", { name: source.name })}
+          okText={t("imports.atOnce")}
+          okButtonProps={{ danger: true }}
+          cancelButtonProps={{ disabled: begin.isPending }}
+          confirmLoading={begin.isPending}
+          onOk={() => begin.mutate(asked)}
+          onCancel={() => setAsked(undefined)}
+        >
+          {t("imports.atOnceMeans")}
+        </Modal>
       ) : null}
     </Flex>
-  );
-}
-
-/** The manager's imports, which go on without this page. */
-export function ImportJobs() {
-  const words = useWords();
-  const formats = useFormats();
-  const jobs = useQuery({
-    queryKey: ["imports"],
-    queryFn: async () => unwrap("imports", await client.GET("/imports")).items,
-    refetchInterval: 2000,
-  });
-  const cancel = useMutation({
-    mutationFn: async (name: string) =>
-      unwrap("cancel", await client.POST("/imports/{import}/actions/cancel", { params: { path: { import: name } } })),
-  });
-  const state = (job: Schemas["Import"]) => {
-    if (job.state === "failed")
-      return <span className="text-fault">{job.failure && formats.text(job.failure.text)}</span>;
-    if (job.warning) return words.t("imports.noDrivers", { why: formats.text(job.warning.text) });
-    if (job.state !== "running") return words.t(`imports.${job.state}`);
-    return (
-      <Flex gap="middle" align="center">
-        <span style={{ flex: "0 0 9em" }}>{words.t(`imports.step.${job.step}`)}</span>
-        <Progress aria-label={words.t("imports.title")} percent={job.percent} status="active" />
-        <Button size="small" onClick={() => cancel.mutate(job.name)}>
-          {words.t("imports.cancel")}
-        </Button>
-      </Flex>
-    );
-  };
-  const error = jobs.error ?? cancel.error;
-  return (
-    <>
-      {error ? <Alert type="error" showIcon message={error.message} /> : null}
-      {jobs.data?.length ? (
-        <Table
-          style={{ marginTop: 24 }}
-          rowKey="name"
-          size="middle"
-          pagination={false}
-          dataSource={jobs.data}
-          columns={[
-            { title: words.t("table.name"), dataIndex: "name", width: 240 },
-            { title: words.t("table.state"), key: "state", className: "wrap", render: (_, job) => state(job) },
-          ]}
-        />
-      ) : null}
-    </>
   );
 }

@@ -1,10 +1,10 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { client } from "../api/client";
-import { send } from "../storage/volumes";
+import { send } from "../storage/upload";
 import type { ApplianceVm } from "./appliance";
 import { takeVm, type Wanted } from "./takeVm";
 
-vi.mock("../storage/volumes", async (real) => ({ ...(await real<object>()), send: vi.fn() }));
+vi.mock("../storage/upload", async (real) => ({ ...(await real<object>()), send: vi.fn() }));
 afterEach(() => vi.restoreAllMocks());
 
 const source: ApplianceVm = {
@@ -58,7 +58,7 @@ it("the VM is checked first, and gets the names that the manager has found", asy
     ["/volumes", { body: { name: "vm-1-disk1-2", sizeBytes: 3 } }],
     ["/vms", { body: vm }],
   ]);
-  expect(vi.mocked(send).mock.lastCall?.[0]).toBe("/api/v1/volumes/v1/content?checksum=ab");
+  expect(vi.mocked(send).mock.lastCall?.slice(0, 2)).toEqual(["v1", "checksum=ab"]);
 });
 
 it("a VM that would be refused sends nothing", async () => {

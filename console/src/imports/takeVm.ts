@@ -1,6 +1,7 @@
 import { client, type Schemas, unwrap } from "../api/client";
 import { nameProblem } from "../common/names";
-import { contentPath, discard, send } from "../storage/volumes";
+import { send } from "../storage/upload";
+import { discard } from "../storage/volumes";
 import { type ApplianceVm, contentOf } from "./appliance";
 import type { Target } from "./TargetForm";
 
@@ -56,7 +57,7 @@ export async function takeVm(
       const { id } = unwrap("volume", await client.POST("/volumes", { body: volume }));
       made.push(id);
       const tell = (share: number) => onProgress((sent + share * content.size) / total);
-      await send(`${contentPath(id)}?${disk.query}`, content, tell, signal);
+      await send(id, disk.query, content, { onProgress: tell, signal });
       sent += content.size;
       disks[index] = { datastore, volume: id };
     }

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useMay } from "../access/identity";
-import { ApiError, apiBase, client, type Schemas, unwrap } from "../api/client";
-import { preferences } from "../app/preferences";
+import { client, type Schemas, unwrap } from "../api/client";
+import { send } from "./upload";
 
 export type Volume = Schemas["Volume"];
 
@@ -61,45 +61,14 @@ export async function uploadImage(
   const body = { datastore, displayName, sizeBytes: file.size, image: true, upload: true };
   const begun = unwrap("volume", await client.POST("/volumes", { body }));
   try {
-    await send(contentPath(begun.id, checksum), file, onProgress);
+    await send(begun.id, checksum ? `${new URLSearchParams({ checksum })}` : "", file, { onProgress });
   } catch (problem) {
     await discard(begun.id);
     throw problem;
   }
 }
 
-/** Where a file is sent to. The manager refuses it if it has another checksum. */
-export function contentPath(volume: string, checksum = ""): string {
-  return `${apiBase}/volumes/${volume}/content${checksum ? `?${new URLSearchParams({ checksum })}` : ""}`;
-}
-
 /** Removes what a failed upload has left. The person is told of the upload's failure, not of this one's. */
 export async function discard(volume: string): Promise<void> {
   await client.DELETE("/volumes/{volume}", { params: { path: { volume } } }).catch(() => undefined);
-}
-
-/** fetch() does not tell how much it has sent. */
-export function send(
-  path: string,
-  file: Blob,
-  onProgress: (share: number) => void,
-  signal?: AbortSignal,
-): Promise<Volume> {
-  return new Promise((resolve, reject) => {
-    const request = new XMLHttpRequest();
-    request.open("PUT", path);
-    request.setRequestHeader("Content-Type", "application/octet-stream");
-    request.setRequestHeader("Accept-Language", preferences().locale);
-    request.responseType = "json";
-    request.upload.onprogress = (sent) => onProgress(sent.loaded / Math.max(1, file.size));
-    request.onload = () =>
-      request.status < 300
-        ? resolve(request.response)
-        : reject(new ApiError(request.status, request.response, "upload"));
-    request.onerror = () => reject(new ApiError(0, null, "upload"));
-    request.onabort = () => reject(signal?.reason);
-    signal?.throwIfAborted();
-    signal?.addEventListener("abort", () => request.abort());
-    request.send(file);
-  });
 }

@@ -39,3 +39,17 @@ it("a role on a tag offers power, screen and snapshots, and nothing else", async
   const offered = [...document.querySelectorAll("[data-action]")].map((one) => one.getAttribute("data-action"));
   expect(offered).toEqual(["start", "shutDown", "powerOff", "reset", "fence", "screen", "serial", "snapshot"]);
 });
+
+it("only a VM that is off is exported, by a download of the browser", async () => {
+  signIn("operator");
+  const { unmount } = await show(<ActionBar actions={asButtons} things={[web1]} />);
+  expect(screen.getByText("Export as OVA").closest("button")?.disabled).toBe(true);
+  unmount();
+  await show(<ActionBar actions={asButtons} things={[{ ...web1, state: "stopped" }]} />);
+  fireEvent.click(screen.getByText("Export as OVA"));
+  const link = (await screen.findByText("Download")).closest("a");
+  expect([link?.getAttribute("href"), link?.hasAttribute("download")]).toEqual([
+    `/api/v1/vms/${web1.id}/ova/content`,
+    true,
+  ]);
+});

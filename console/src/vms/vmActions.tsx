@@ -5,6 +5,7 @@ import {
   CopyOutlined,
   DeleteOutlined,
   DesktopOutlined,
+  DownloadOutlined,
   EditOutlined,
   FileAddOutlined,
   PlayCircleOutlined,
@@ -201,6 +202,14 @@ export const vmActions: Action<Vm>[] = [
     isShown: mayPlace,
     whyNot: (vm, words) => needs(isOff, "mustBeOff")(vm, words) ?? (vm.disks ? null : words.t("vmAction.noDisk")),
     Dialog: lazy(async () => ({ default: (await import("./CloneVm")).TemplateDialog })),
+  },
+  {
+    ...named("export"),
+    icon: <DownloadOutlined />,
+    group: "keep",
+    isShown: mayPlace,
+    whyNot: needs(isOff, "mustBeOff"),
+    Dialog: lazy(async () => ({ default: (await import("./ExportDialog")).ExportDialog })),
   },
   {
     ...named("rename"),

@@ -87,7 +87,7 @@ export async function importFiles({ person, manager }) {
   await person.tick("imports.drivers");
   await person.press(["takeVm POST /imports/drivers/preview", "takeVm POST /imports/uploaded"], begin);
   const cancel = person.button("imports.cancel", person.row("slow"));
-  await person.press("VsphereVms POST /imports/{import}/actions/cancel", cancel);
+  await person.press("ImportJobs POST /imports/{import}/actions/cancel", cancel);
   await manager.until("/imports/slow", ({ state }) => state === "cancelled");
 
   await offer(damagedOva(manager.directory("ova")), "damaged");
@@ -101,8 +101,8 @@ export async function importFiles({ person, manager }) {
   await manager.gone("/volumes/half-disk0");
 }
 
-export async function importFromVsphere({ person, manager }) {
-  using source = await vCenter();
+export async function importFromVsphere({ person, manager, scene }) {
+  using source = await vCenter(scene.address);
   const { page } = person;
   await person.open("/vms/import");
   await person.tab("imports.vsphere");

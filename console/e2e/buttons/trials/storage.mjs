@@ -62,7 +62,12 @@ export async function images({ person, manager, scene }) {
   assert.equal(await person.field("table.name").inputValue(), "Rescue CD (x64) 2026.iso");
   await person.fill({ "table.name": "救援盘 2026" });
   await person.picture("upload");
-  await person.submit(["volumes POST /volumes", "volumes PUT /volumes/{volume}/content"]);
+  await person.page.route(/\/content\?.*offset=0/, (request) => request.abort(), { times: 1 });
+  await person.submit([
+    "volumes POST /volumes",
+    "upload POST /volumes/{volume}/actions/resume-upload",
+    "upload PUT /volumes/{volume}/content",
+  ]);
   const { name } = (await manager.get("/volumes")).items.find(({ displayName }) => displayName === "救援盘 2026.iso");
   const { file } = await manager.volumeIsReady(name);
   assert.match(file, /\.iso$/);
