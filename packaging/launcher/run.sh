@@ -71,6 +71,7 @@ lab_packages() {
   case ${2:-} in peers | daily-tasks) echo "$2" ;; esac
   case ${2:-} in
     service) echo service ;;
+    import) echo vsphere ;;
     guest-fence) echo peers ;;
     planes) echo planes ;;
     storage) printf 'storage\nceph\n' ;;

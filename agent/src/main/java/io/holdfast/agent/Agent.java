@@ -431,8 +431,13 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         switch (command.getKindCase()) {
             case BACKUP_WORK -> from.result(backups.answer(command));
             case OPEN_SCREEN -> screens.open(command, from);
-            case RECEIVE_VOLUME, RECEIVE_PACKED_VOLUME, SEND_VOLUME, COPY_VOLUME, CONVERT_GUEST ->
-                uploads.begin(command, from);
+            case RECEIVE_VOLUME,
+                    RECEIVE_PACKED_VOLUME,
+                    PAUSE_UPLOAD,
+                    SEND_VOLUME,
+                    SEND_VMDK,
+                    COPY_VOLUME,
+                    CONVERT_GUEST -> uploads.begin(command, from);
             default -> desk.handle(command, from);
         }
     }
@@ -499,6 +504,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                     RECEIVE_VOLUME,
                     RECEIVE_PACKED_VOLUME,
                     SEND_VOLUME,
+                    PAUSE_UPLOAD,
+                    SEND_VMDK,
                     COPY_VOLUME,
                     CONVERT_GUEST,
                     BACKUP_WORK,

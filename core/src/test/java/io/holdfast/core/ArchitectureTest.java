@@ -162,6 +162,7 @@ class ArchitectureTest {
                 "ALARM_ROLE_GIVEN",
                 "ALARM_SYSLOG",
                 "ALARM_COPY_NO_ROOM",
+                "ALARM_IMPORT_SOURCE_RAN",
                 "ALARM_COPY_FAILED",
                 "ALARM_DEFINITIONS_STALE",
                 "ALARM_ROLE_GIVEN_TO_GROUP",

@@ -15,6 +15,7 @@ import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.CreateVolume;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.ListBackups;
 import io.holdfast.protocol.agent.PruneBackups;
@@ -169,7 +170,9 @@ public final class BackupJobs implements Runnable {
 
     private BackupProgress.Builder result(Job job, BackupWork work, Restic restic)
             throws IOException, InterruptedException, Hypervisor.Failure {
-        Nbd.library();
+        if (work.hasRepository() || work.hasExportDisks()) {
+            Nbd.library();
+        }
         BackupProgress.Builder result = BackupProgress.newBuilder();
         if (work.hasOpen() || work.hasTake() || work.hasCheck()) {
             result.setResticVersion(restic.version());
@@ -187,6 +190,10 @@ public final class BackupJobs implements Runnable {
             case STORE_FILE -> SiteFiles.store(job, restic, work.getStoreFile(), uploads);
             case FETCH_FILE -> SiteFiles.fetch(job, restic, work.getFetchFile());
             case BROWSE -> unpacked.browse(job, restic, work.getBrowse());
+            case PROBE_REMOTE -> RemoteServer.probe(job, work.getProbeRemote());
+            case MAKE_OVERLAY -> makeOverlay(work.getMakeOverlay(), work.getJobId());
+            case RENEW_SERVED -> served.renew(work.getRenewServed());
+            case EXPORT_DISKS -> new DiskExport(host, job, work.getExportDisks()).serve();
             case SIGNAL, KIND_NOT_SET -> throw new IOException("this agent doesn't know the job; upgrade it");
         }
         return result;
@@ -254,6 +261,15 @@ public final class BackupJobs implements Runnable {
                 .setDefinition(String.valueOf(catalogue.manifest(entry).get("definition")));
     }
 
+    private void makeOverlay(CreateVolume asked, String jobId) throws IOException, InterruptedException {
+        volumes.fill(
+                asked.getDatastore(),
+                asked.getFile(),
+                asked.getSizeBytes(),
+                jobId,
+                (draft, _) -> ServedDisks.mark(draft));
+    }
+
     private void restore(Job job, Restic restic, BackupWork work) throws IOException, InterruptedException {
         RestoreDisk asked = work.getRestore();
         Catalogue catalogue = Catalogue.around(restic, asked.getBackupId());
@@ -301,11 +317,11 @@ public final class BackupJobs implements Runnable {
                 } else if (job.stuck() && !silentForHours(work)) {
                     job.fail("the repository or the disk has not answered for 15 minutes");
                 }
-                if (work.hasTake()) {
-                    host.pulls()
-                            .watch(
-                                    job,
-                                    DomainXml.uuid(work.getTake().getBackup().getVmId()));
+                String vmId = work.hasTake()
+                        ? work.getTake().getBackup().getVmId()
+                        : work.getExportDisks().getVmId();
+                if (!vmId.isEmpty()) {
+                    host.pulls().watch(job, DomainXml.uuid(vmId));
                 }
             }
         } catch (InterruptedException e) {

@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Serves one disk of a backup, read only: restic mounts its layers, and qemu-nbd serves them as a disk. Both outlive
  * the agent, and all that the next agent must know is in the folder. QEMU itself never touches the mount. So it can
- * always be killed, and it connects again when the two are replaced.
+ * always be killed, and it connects again when the two are replaced. For a disk in vSphere, a {@link RemoteServer}
+ * takes their place.
  *
  * @param folder private and in memory, because it holds the repository's password; its name is the overlay's key
  */
@@ -53,11 +54,41 @@ record BackupServer(Path folder, Path cache) {
     }
 
     boolean runs() throws IOException {
-        return processes().size() == 2 && Files.exists(socket());
+        int programs = order().filter(ServedDisk::hasRemote).isPresent() ? 1 : 2;
+        return processes().size() == programs && Files.exists(socket());
     }
 
-    /** Starts both programs anew. The former ones stay as long as the repository does not answer. */
+    /** Starts its programs anew. */
     void start(ServedDisk order) throws IOException, InterruptedException {
+        if (order.hasRemote()) {
+            startRemote(order);
+        } else {
+            startBackup(order);
+        }
+    }
+
+    private void startRemote(ServedDisk order) throws IOException, InterruptedException {
+        stop();
+        try {
+            long size = RemoteServer.start(new Job(folder), socket(), order.getRemote());
+            if (size != order.getOverlay().getSizeBytes()) {
+                throw new IOException("the disk in vSphere has " + size + " bytes now, and its copy "
+                        + order.getOverlay().getSizeBytes());
+            }
+            giveSocketToQemu();
+        } catch (IOException unusable) {
+            stop();
+            throw unusable;
+        }
+    }
+
+    /** Libvirt has given that directory to QEMU's user. */
+    private void giveSocketToQemu() throws IOException {
+        Files.setOwner(socket(), Files.getOwner(Objects.requireNonNull(socket().getParent())));
+    }
+
+    /** The former programs stay as long as the repository does not answer. */
+    private void startBackup(ServedDisk order) throws IOException, InterruptedException {
         Job job = new Job(folder);
         CompletableFuture.delayedExecutor(LIMIT_SECONDS, TimeUnit.SECONDS)
                 .execute(() -> job.fail("the repository has not answered for " + LIMIT_SECONDS + " s"));
@@ -82,8 +113,7 @@ record BackupServer(Path folder, Path cache) {
                     Datastore.getDefaultInstance(),
                     socket(),
                     List.of("setsid", "qemu-nbd", "--read-only", "--persistent", "--shared=4", image));
-            // Libvirt has given that directory to QEMU's user.
-            Files.setOwner(socket(), Files.getOwner(Objects.requireNonNull(socket().getParent())));
+            giveSocketToQemu();
             job.check();
             job.finish(BackupProgress.newBuilder());
         } catch (IOException e) {
@@ -128,7 +158,7 @@ record BackupServer(Path folder, Path cache) {
         return found;
     }
 
-    private void stop() throws IOException, InterruptedException {
+    void stop() throws IOException, InterruptedException {
         processes().forEach(ProcessHandle::destroyForcibly);
         // The mount of a killed restic stays, and answers nothing. Most often there is none.
         DiskTools.run(List.of(

@@ -9,6 +9,7 @@ import io.holdfast.agent.vm.Hypervisor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ final class DirtyBitmaps {
 
     /** Stops a bitmap, and offers it on libvirt's NBD server. Only after the instant of the new backup. */
     void stop(Node node, String parentId) throws IOException {
-        ask("block-dirty-bitmap-disable", Map.of("node", node.name(), "name", prefix + parentId));
+        disable(node, parentId);
         ask(
                 "block-export-add",
                 Map.of(
@@ -92,6 +93,47 @@ final class DirtyBitmaps {
                         node.name(),
                         "bitmaps",
                         List.of(prefix + parentId)));
+    }
+
+    private void disable(Node node, String id) throws IOException {
+        ask("block-dirty-bitmap-disable", Map.of("node", node.name(), "name", prefix + id));
+    }
+
+    /**
+     * Offers the instant that libvirt keeps in this scratch file under one more name, together with a bitmap, which
+     * stops.
+     *
+     * @param parentId empty: without a bitmap
+     * @return NBD's context for that bitmap; empty: none
+     */
+    String offer(String name, Path scratch, Node node, String parentId) throws IOException {
+        // A node that lies over another one names its file in JSON.
+        String instant = ask("query-named-block-nodes", Map.of("flat", true)).getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(each -> each.get("drv").getAsString().equals("qcow2")
+                        && (each.get("file").getAsString() + '"').contains(scratch + "\""))
+                .map(each -> each.get("node-name").getAsString())
+                .findFirst()
+                .orElseThrow(() -> new IOException("libvirt holds no instant of disk " + name));
+        List<Map<String, String>> bitmaps = new ArrayList<>();
+        if (!parentId.isEmpty()) {
+            disable(node, parentId);
+            bitmaps.add(Map.of("node", node.name(), "name", prefix + parentId));
+        }
+        ask(
+                "block-export-add",
+                Map.of(
+                        "type",
+                        "nbd",
+                        "id",
+                        "offer-" + instant,
+                        "name",
+                        name,
+                        "node-name",
+                        instant,
+                        "bitmaps",
+                        bitmaps));
+        return parentId.isEmpty() ? "" : "qemu:dirty-bitmap:" + prefix + parentId;
     }
 
     Nbd changes(Path socket, Node node, String parentId) throws IOException {

@@ -47,15 +47,18 @@ record DiskServer(Process process, Nbd disk) implements AutoCloseable {
     /** Runs a qemu-nbd, and returns when it listens. */
     static Process listen(Job job, Datastore datastore, Path socket, List<String> program)
             throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(
+                List.of("--socket=" + socket, "--pid-file=" + job.folder().resolve(PID_FILE)));
+        return listen(job, StorageLogin.tool(Program.of(command), datastore));
+    }
+
+    /** The same for any server that writes {@link #PID_FILE} in the job's folder when it listens. */
+    static Process listen(Job job, Program server) throws IOException, InterruptedException {
         Path ready = job.folder().resolve(PID_FILE);
         Path log = job.folder().resolve("nbd.log");
         Files.deleteIfExists(ready);
-        List<String> command = new ArrayList<>(program);
-        command.addAll(List.of("--socket=" + socket, "--pid-file=" + ready));
-        Process process = job.own(StorageLogin.tool(Program.of(command), datastore)
-                .mergeErrors()
-                .outputTo(log)
-                .start());
+        Process process = job.own(server.mergeErrors().outputTo(log).start());
         while (!Files.exists(ready)) {
             if (process.waitFor(20, TimeUnit.MILLISECONDS)) {
                 throw new IOException(

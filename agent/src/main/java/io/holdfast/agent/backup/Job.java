@@ -5,9 +5,11 @@ import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.ExportedDisks;
 import io.holdfast.protocol.agent.StoredBackup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -96,6 +98,22 @@ final class Job {
         return signature;
     }
 
+    /** Shows the manager what is served, until it commits. */
+    synchronized void serves(ExportedDisks disks) {
+        progress = progress.toBuilder().setAwaitsCommit(true).setExported(disks).build();
+    }
+
+    /** Waits for so long at most, and says whether the manager has committed. That wait is no standstill. */
+    synchronized boolean committedWithin(Duration limit) throws IOException, InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (!committed && !failed() && end - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
+        check();
+        movedNanos = System.nanoTime();
+        return committed;
+    }
+
     synchronized void commit(String signed) {
         signature = signed;
         committed |= progress.getAwaitsCommit();
@@ -116,12 +134,16 @@ final class Job {
         return process;
     }
 
+    synchronized void stopProcesses() {
+        processes.forEach(Job::stop);
+    }
+
     /** The first reason counts. */
     synchronized void fail(String why) {
         if (!failed() && !progress.getFinished()) {
             failure = why;
             streams.breakOff();
-            processes.forEach(Job::stop);
+            stopProcesses();
             notifyAll();
         }
     }

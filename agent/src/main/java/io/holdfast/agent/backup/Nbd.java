@@ -21,9 +21,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One thread's connection to a disk that QEMU serves, through libnbd (libnbd.so.0, LGPL-2.1, linked at run time). */
-final class Nbd implements AutoCloseable {
+public final class Nbd implements AutoCloseable {
     /** The unit of {@link #blocks}, in bytes. */
-    static final int BLOCK = 64 << 10;
+    public static final int BLOCK = 64 << 10;
     /** The NBD context that tells data from zeros. */
     static final String ALLOCATION = "base:allocation";
 
@@ -74,7 +74,17 @@ final class Nbd implements AutoCloseable {
         }
     }
 
-    long sizeBytes() throws IOException {
+    /** Whether this host has the library. */
+    public static boolean installed() {
+        try {
+            var _ = library();
+            return true;
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    public long sizeBytes() throws IOException {
         long size = (long) call("nbd_get_size", JAVA_LONG, handle);
         if (size < 0) {
             throw failure();
@@ -82,20 +92,20 @@ final class Nbd implements AutoCloseable {
         return size;
     }
 
-    void read(MemorySegment into, long offset) throws IOException {
+    public void read(MemorySegment into, long offset) throws IOException {
         check("nbd_pread", handle, into, into.byteSize(), offset, 0);
     }
 
-    void write(MemorySegment from, long offset) throws IOException {
+    public void write(MemorySegment from, long offset) throws IOException {
         check("nbd_pwrite", handle, from, from.byteSize(), offset, 0);
     }
 
-    void flush() throws IOException {
+    public void flush() throws IOException {
         check("nbd_flush", handle, 0);
     }
 
     /** The blocks of a range below 2 GiB that hold data, or that are dirty. Bit 0 is the block at the offset. */
-    BitSet blocks(long offset, long length) throws IOException {
+    public BitSet blocks(long offset, long length) throws IOException {
         BitSet blocks = new BitSet();
         long at = 0;
         while (at < length) {

@@ -91,11 +91,15 @@ final class PullBackups {
     static void spareFlushes(DirtyBitmaps vm, String uuid, List<String> targets) {
         try {
             vm.neverSync(targets.stream()
-                    .map(target -> SCRATCH.resolve(uuid).resolve(target).toString())
+                    .map(target -> scratchFile(uuid, target).toString())
                     .collect(Collectors.toSet()));
         } catch (IOException e) {
             LOG.warn("the backup slows the flushes of VM {}: {}", uuid, e.getMessage());
         }
+    }
+
+    static Path scratchFile(String uuid, String target) {
+        return SCRATCH.resolve(uuid).resolve(target);
     }
 
     /** The scratch space of the VM that has these bitmaps. */
@@ -135,6 +139,11 @@ final class PullBackups {
         if (job.failed()) {
             end(job, uuid);
         }
+    }
+
+    /** Whether any job reads this VM. */
+    boolean busy(String uuid) {
+        return readings.containsKey(uuid);
     }
 
     private boolean reads(Job job, String uuid) {

@@ -42,9 +42,14 @@ final class ServedDisks {
     private static final long WAITS_FOR_RUN_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long STANDS_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long POLL_MILLIS = 250;
+    /** A guest that boots from vSphere shares one connection with the copy, so the copy is slow at first. */
+    private static final long HEAD_START_NANOS = TimeUnit.SECONDS.toNanos(45);
+
+    private static final int HEAD_START_MIB_PER_SECOND = 2;
     /** QEMU connects to a new server only after a read has failed, and then pauses for up to 16 s between attempts. */
     private static final int TRIES_TO_CONNECT = 6;
 
+    private static final Pattern SLOWED = Pattern.compile("bandwidth=[1-9]");
     private static final Pattern COPIED = Pattern.compile("cur=(\\d+)\\s+end=(\\d+)");
 
     private final VmCommands.Parts vms;
@@ -65,9 +70,15 @@ final class ServedDisks {
         /** Copy jobs that were begun since the last progress, or since the server's start. */
         private int tries;
 
+        private long startedNanos = System.nanoTime() - HEAD_START_NANOS;
+
         private volatile long movedNanos = System.nanoTime();
         private volatile double share;
         private volatile String problem = "";
+
+        boolean boots() {
+            return System.nanoTime() - startedNanos < HEAD_START_NANOS;
+        }
     }
 
     ServedDisks(VmCommands.Parts vms, Virsh virsh, Path folders, Path cache) {
@@ -92,6 +103,10 @@ final class ServedDisks {
                 .setBackupId(asked.getBackupId())
                 .setDiskId(asked.getDiskId())
                 .build());
+        mark(draft);
+    }
+
+    static void mark(String draft) throws IOException, InterruptedException {
         DiskTools.run(List.of("qemu-img", "rebase", "-u", "-F", "raw", "-b", Overlays.MARK, draft));
     }
 
@@ -114,7 +129,9 @@ final class ServedDisks {
             }
             return null;
         } catch (IOException e) {
-            return "its disks are not yet copied back, and their backup can't be read: " + e.getMessage();
+            boolean remote = start.getServedList().stream().anyMatch(ServedDisk::hasRemote);
+            return "its disks are not yet copied back, and " + (remote ? "vSphere" : "their backup")
+                    + " can't be read: " + e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "the agent is being stopped";
@@ -127,8 +144,8 @@ final class ServedDisks {
     }
 
     private void serve(ServedDisk order) throws IOException, InterruptedException {
-        if (!order.hasRepository()) {
-            throw new IOException("the manager can't read the repository's password; its log says why");
+        if (!order.hasRepository() && !order.hasRemote()) {
+            throw new IOException("the manager can't read the password; its log says why");
         }
         String key = Overlays.key(order.getOverlay());
         BackupServer server = new BackupServer(folders.resolve(key), cache);
@@ -139,15 +156,44 @@ final class ServedDisks {
         try {
             // A late job of a former leader must not take the disk from a VM that runs on it.
             if (!order.getVmId().isEmpty() || server.order().isEmpty()) {
-                server.take(order);
+                take(server, order);
             }
             if (!server.runs()) {
                 server.start(order);
             }
             copy.keptUntilNanos = System.nanoTime() + WAITS_FOR_RUN_NANOS;
             copy.movedNanos = System.nanoTime();
+            copy.startedNanos = System.nanoTime() - (order.hasRemote() ? 0 : HEAD_START_NANOS);
             copy.tries = 0;
             copy.problem = "";
+        } finally {
+            copy.lock.unlock();
+        }
+    }
+
+    /** A server must not go on with a login that is replaced or withdrawn. */
+    private static void take(BackupServer server, ServedDisk order) throws IOException, InterruptedException {
+        boolean other = server.order()
+                .filter(former -> !former.getRemote().equals(order.getRemote()))
+                .isPresent();
+        server.take(order);
+        if (other) {
+            server.stop();
+        }
+    }
+
+    /** Gives a disk that is served here another login. The next look starts its server. */
+    void renew(ServedDisk order) throws IOException, InterruptedException {
+        String key = Overlays.key(order.getOverlay());
+        BackupServer server = new BackupServer(folders.resolve(key), cache);
+        Copy copy = copy(key);
+        copy.lock.lockInterruptibly();
+        try {
+            if (server.order().orElse(null) instanceof ServedDisk former) {
+                take(server, former.toBuilder().setRemote(order.getRemote()).build());
+                copy.problem = "";
+                copy.movedNanos = System.nanoTime();
+            }
         } finally {
             copy.lock.unlock();
         }
@@ -211,8 +257,12 @@ final class ServedDisks {
         }
         String uuid = DomainXml.uuid(order.getVmId());
         String file = file(order).toString();
-        Matcher copied = COPIED.matcher(virsh.run("blockjob", uuid, file, "--raw"));
+        String job = virsh.run("blockjob", uuid, file, "--raw");
+        Matcher copied = COPIED.matcher(job);
         if (copied.find()) {
+            if (order.hasRemote() && !copy.boots() && SLOWED.matcher(job).find()) {
+                virsh.run("blockjob", uuid, file, "--bandwidth=0");
+            }
             double share = Double.parseDouble(copied.group(1)) / Math.max(1, Double.parseDouble(copied.group(2)));
             if (share > copy.share) {
                 copy.movedNanos = System.nanoTime();
@@ -222,7 +272,7 @@ final class ServedDisks {
             copy.share = share;
         } else if (needs(uuid, server)) {
             if (copy.tries >= TRIES_TO_CONNECT) {
-                copy.problem = "QEMU can't read the backup, or can't write to the datastore; it tries again";
+                copy.problem = "QEMU can't read the source, or can't write to the datastore; it tries again";
             }
             if (copy.tries >= 2 * TRIES_TO_CONNECT) {
                 // After a prune, only a new mount finds the data.
@@ -241,7 +291,7 @@ final class ServedDisks {
             if (new DirtyBitmaps(vms.hypervisor(), uuid, "").copiesBack()) {
                 copy.movedNanos = System.nanoTime();
             } else {
-                virsh.run("blockpull", uuid, file);
+                virsh.run("blockpull", uuid, file, "--bandwidth=" + (copy.boots() ? HEAD_START_MIB_PER_SECOND : 0));
                 copy.tries++;
             }
         }

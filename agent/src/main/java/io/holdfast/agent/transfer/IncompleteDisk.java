@@ -24,6 +24,15 @@ final class IncompleteDisk extends IOException {
                 "needs-others", "other files hold this VMDK's contents; export it as one file, such as an OVA");
     }
 
+    /** The message is the checksum that the file has. */
+    static IncompleteDisk checksum(String found) {
+        return new IncompleteDisk("checksum", found);
+    }
+
+    static IncompleteDisk checksumOfPiece() {
+        return new IncompleteDisk("piece-checksum", "a piece of the file has another checksum");
+    }
+
     /** The reason for the manager, which has it in both languages. */
     String code() {
         return code;

@@ -3,14 +3,19 @@ package io.holdfast.agent.transfer;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.holdfast.agent.backup.OpenImage;
 import io.holdfast.agent.link.ManagerLink;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.SendVmdk;
 import io.holdfast.protocol.agent.SendVolume;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -34,7 +39,11 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
     void send(VolumeFiles volumes) {
         SendVolume asked = command.getSendVolume();
         try {
-            volumes.read(asked.getDatastore(), asked.getFile(), this::pour);
+            if (command.hasSendVmdk()) {
+                pourVmdk(volumes, command.getSendVmdk());
+            } else {
+                volumes.read(asked.getDatastore(), asked.getFile(), this::pour);
+            }
         } catch (IOException | RuntimeException e) {
             link.result(Results.failed(command.getOperationId(), e.toString()));
         } catch (InterruptedException e) {
@@ -46,12 +55,50 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
         }
     }
 
-    private void pour(long sizeBytes, VolumeStore.Pieces pieces) throws IOException, InterruptedException {
+    private void pourVmdk(VolumeFiles volumes, SendVmdk asked) throws IOException, InterruptedException {
+        String image = volumes.image(asked.getDatastore(), asked.getDisk());
+        try (OpenImage open = new OpenImage(image, asked.getDatastore(), false)) {
+            // First, because the map of a large disk takes a while.
+            greet();
+            VmdkWriter vmdk = new VmdkWriter(open.disk());
+            announce(vmdk.length());
+            OutputStream out = new BufferedOutputStream(new Pieces(), VolumeStore.PIECE);
+            vmdk.writeTo(out);
+            out.flush();
+        }
+    }
+
+    private final class Pieces extends OutputStream {
+        @Override
+        public void write(byte[] bytes, int at, int length) throws IOException {
+            try {
+                pass(ByteBuffer.wrap(bytes, at, length));
+            } catch (InterruptedException stop) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the agent is being stopped");
+            }
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+    }
+
+    private void greet() {
         link.carry(callbacks, this);
         call().onNext(Carried.newBuilder()
                 .setSessionId(command.getOperationId())
                 .build());
-        pass(ByteBuffer.allocate(Long.BYTES).putLong(0, sizeBytes));
+    }
+
+    private void announce(long length) throws IOException, InterruptedException {
+        pass(ByteBuffer.allocate(Long.BYTES).putLong(0, length));
+    }
+
+    private void pour(long sizeBytes, VolumeStore.Pieces pieces) throws IOException, InterruptedException {
+        greet();
+        announce(sizeBytes);
         for (long at = 0; at < sizeBytes; ) {
             ByteBuffer piece = pieces.at(at);
             if (!piece.hasRemaining()) {

@@ -44,13 +44,18 @@ final class WholeDisk {
         long capacity = header.getLong(12);
         String descriptor =
                 file.text(header.getLong(28) * SECTOR, Math.clamp(header.getLong(36) * SECTOR, 0, LARGEST_DESCRIPTOR));
-        if (capacity == 0 || !descriptor.contains("CID")) {
+        vmdkDescriptor(capacity == 0 ? "" : descriptor);
+        vmdkExtent(file);
+    }
+
+    /** Of a file that is to be the whole disk. */
+    static void vmdkDescriptor(String descriptor) throws IncompleteDisk {
+        if (!descriptor.contains("CID")) {
             throw IncompleteDisk.piece();
         }
         if (Vmdk.hasParent(descriptor)) {
             throw IncompleteDisk.snapshot();
         }
-        vmdkExtent(file);
     }
 
     /** One sparse extent, with or without a descriptor. Returns how many sectors of the disk it holds. */

@@ -117,6 +117,22 @@ public final class VolumeFiles {
             }
         }
 
+        /** Makes it an empty disk. */
+        public void create(long sizeBytes) throws IOException, InterruptedException {
+            store.create(name, sizeBytes, format(datastore));
+        }
+
+        /** Has that empty disk written. */
+        public void write(long sizeBytes, Content content) throws IOException, InterruptedException {
+            VolumeStore.Room room = store.room(name, sizeBytes);
+            // A thick volume has all its room already.
+            boolean thick = allocation(datastore) == Allocation.AT_CREATION;
+            content.write(inspection.image(datastore, name, format(datastore)), (offset, length) -> {
+                space.writes(thick ? 0 : length);
+                room.make(offset, length);
+            });
+        }
+
         /** Gives the volume its name, and says what it holds. */
         public CommandResult.Builder finish(String operationId) throws IOException, InterruptedException {
             store.complete(name);
@@ -152,6 +168,12 @@ public final class VolumeFiles {
             throw new IOException("it needs another file, " + content.getOtherFile());
         }
         return inspection.image(datastore, volume, copy.getSourceFormat());
+    }
+
+    /** The same for a disk of a VM, on any kind of datastore. */
+    public String image(Datastore datastore, Disk disk) throws IOException {
+        gate.require(datastore);
+        return inspection.image(datastore, Drivers.of(datastore).checkedName(disk, datastores.get()), disk.getFormat());
     }
 
     /** The same for a snapshot, whose volume a guest may have open. */
@@ -305,16 +327,7 @@ public final class VolumeFiles {
     /** Makes a volume of this size and content, unless a former try has. */
     public void fill(Datastore datastore, String file, long sizeBytes, String operationId, Content content)
             throws IOException, InterruptedException {
-        blank(datastore, file, sizeBytes, operationId, draft -> {
-            String image = inspection.image(datastore, draft.name, format(datastore));
-            VolumeStore.Room room = draft.store.room(draft.name, sizeBytes);
-            // A thick volume has all its room already.
-            boolean thick = allocation(datastore) == Allocation.AT_CREATION;
-            content.write(image, (offset, length) -> {
-                draft.space.writes(thick ? 0 : length);
-                room.make(offset, length);
-            });
-        });
+        blank(datastore, file, sizeBytes, operationId, draft -> draft.write(sizeBytes, content));
     }
 
     private static DiskFormat format(Datastore datastore) {
@@ -327,7 +340,7 @@ public final class VolumeFiles {
             return;
         }
         try (Draft draft = draft(datastore, file, operationId)) {
-            draft.store.create(draft.name, sizeBytes, format(datastore));
+            draft.create(sizeBytes);
             then.make(draft);
             draft.finish(operationId);
         }

@@ -178,7 +178,7 @@ public class VolumeFilesTest {
     }
 
     /** A call that nobody listens to. */
-    public static final class SilentCall extends ClientCallStreamObserver<Carried> {
+    public static class SilentCall extends ClientCallStreamObserver<Carried> {
         @Override
         public void cancel(@Nullable String message, @Nullable Throwable cause) {}
 

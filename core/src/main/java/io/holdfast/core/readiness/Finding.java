@@ -267,8 +267,8 @@ public enum Finding {
             "If its host {0} loses power, the BMC is gone too, and nothing proves the failure. Look at the host's watchdog and lease.",
             "如果主机 {0} 断电，BMC 也会失效，无法证明故障。请检查该主机的看门狗和租约。"),
     VM_READS_BACKUP(
-            "Its disk {0} is still being copied back. Until then it stops when the backup repository fails.",
-            "其磁盘 {0} 仍在拷回中。在此之前，备份仓库一旦故障，虚拟机就会停顿。"),
+            "Its disk {0} is still being copied back. Until then it stops when the backup repository, or the vSphere that it comes from, fails.",
+            "其磁盘 {0} 仍在拷回中。在此之前，备份仓库或其来源 vSphere 一旦故障，虚拟机就会停顿。"),
     VM_NO_ROOM("No other host could take it: {0}.", "没有其他主机可以接收它：{0}。"),
     VM_UNKNOWN("Nobody has looked yet.", "尚未检查。");
 

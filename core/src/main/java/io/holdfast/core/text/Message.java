@@ -197,7 +197,9 @@ public enum Message implements Wording {
     MOVE_NO_ANSWER("the agent did not answer in time", "代理未及时应答"),
     MOVE_NOT_RUNNING("it does not run, or its host does not report it as running", "虚拟机未运行，或其主机没有上报它正在运行"),
     MOVE_BUSY("it is being started, stopped, recovered or moved already", "虚拟机正在启动、停止、恢复或迁移"),
-    MOVE_READS_BACKUP("its disks are still being copied back from a backup; wait for that", "其磁盘仍在从备份中拷回；请等待完成"),
+    MOVE_READS_BACKUP(
+            "its disks are still being copied back from a backup or from vSphere; wait for that",
+            "其磁盘仍在从备份或 vSphere 中拷回；请等待完成"),
     MOVE_DISK_MOVES("one of its disks is moving to another datastore", "它的一个磁盘正在迁移到其他数据存储"),
     MOVE_NOT_LIVE("it is set to be never moved while it runs; move it cold", "虚拟机被设置为运行时不迁移；请使用冷迁移"),
     WHY_ADOPTED("an old database was brought up to date", "已更新过时的数据库"),
@@ -478,6 +480,10 @@ public enum Message implements Wording {
             WARNING,
             "Volume {0} waits for room on datastore {1}. A virtual machine whose disk it copies does not start meanwhile. Make room there, or delete {2} to give the copy up.",
             "卷 {0} 正在等待数据存储 {1} 腾出空间。在此期间，被复制磁盘所属的虚拟机无法启动。请腾出空间，或删除 {2} 以放弃复制。"),
+    ALARM_IMPORT_SOURCE_RAN(
+            ERROR,
+            "The original of {0} was started or changed in vSphere while its disks were being copied. The copy is stopped, and the guest pauses at the first block that it lacks. Choose one of the two: see \"If the original is started\" in the manual.",
+            "{0} 的磁盘仍在复制时，其原虚拟机在 vSphere 中被启动或修改。复制已停止，客户机读到缺少的数据块时将暂停。请在两者中保留一个：见手册中的 \"If the original is started\"。"),
     ALARM_COPY_FAILED(
             WARNING,
             "Volume {0} on datastore {1} could not be made. A virtual machine that needs it does not start meanwhile. The volume shows the reason. Mend that, or delete {2} to give the copy up.",

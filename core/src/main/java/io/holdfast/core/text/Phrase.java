@@ -205,7 +205,7 @@ public enum Phrase implements Wording {
     DID_CHANGE_DATASTORE("changed datastore", "修改数据存储"),
     DID_REMOVE_DATASTORE("removed datastore", "移除数据存储"),
     DID_ADD_VOLUME("began to make volume", "开始创建卷"),
-    DID_OPEN_OVERLAY("laid a backup under volume", "已将备份接入卷"),
+    DID_OPEN_OVERLAY("laid its source under volume", "已将数据源接入卷"),
     DID_FINISH_VOLUME("made volume", "已创建卷"),
     DID_ADVANCE_MIRROR("noted a step of the disk move to volume", "记录磁盘迁移进展，目标卷"),
     DID_DESCRIBE_VOLUME("changed the display name of volume", "修改卷的显示名称"),

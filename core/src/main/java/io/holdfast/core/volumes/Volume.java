@@ -141,6 +141,13 @@ public record Volume(
          * @param open the empty file exists, and a guest may have written to it; it is never made again
          */
         record Overlay(Restore restore, boolean open) implements Source {}
+
+        /**
+         * The same over the disk of a VM in vSphere.
+         *
+         * @param order the id of the import, which knows where that disk lies
+         */
+        record RemoteOverlay(String order, boolean open) implements Source {}
     }
 
     /** How far it is. */
@@ -174,7 +181,22 @@ public record Volume(
 
     /** One VM may write to it although it is not whole. */
     public boolean readsBackup() {
-        return source instanceof Source.Overlay overlay && overlay.open();
+        return (source instanceof Source.Overlay overlay && overlay.open())
+                || (source instanceof Source.RemoteOverlay remote && remote.open());
+    }
+
+    /** The QEMU of its VM makes it, of a backup or of a disk in vSphere. */
+    public boolean overlay() {
+        return source instanceof Source.Overlay || source instanceof Source.RemoteOverlay;
+    }
+
+    /** This overlay with its empty file made. */
+    public Volume opened() {
+        return switch (source) {
+            case Source.Overlay overlay -> madeOf(new Source.Overlay(overlay.restore(), true));
+            case Source.RemoteOverlay remote -> madeOf(new Source.RemoteOverlay(remote.order(), true));
+            case null, default -> this;
+        };
     }
 
     /** The disk lies in this volume. */

@@ -58,7 +58,7 @@ public final class UnfinishedDisks {
     public static @Nullable Volume overlay(StepDraft turn, List<Volume> unfinished, List<Disk> disks) {
         for (Volume volume : unfinished) {
             VolumeIdentity made = identity(turn, volume.datastore(), volume.file());
-            if (volume.source() instanceof Volume.Source.Overlay
+            if (volume.overlay()
                     && made != null
                     && disks.stream().anyMatch(disk -> made.equals(SharedVolumes.identity(turn, disk)))) {
                 return volume;

@@ -26,6 +26,7 @@ import io.holdfast.core.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,21 @@ public final class ReserveCheck {
             return sentence(turn, reserve.gaps().getFirst());
         }
         return reserve.complete() ? null : unfinished(reserve);
+    }
+
+    /**
+     * Why VMs that these requests add and start would stay down, although no host fails. Changes nothing.
+     *
+     * @return null if hosts would take all of them, or if the core refuses a request anyway
+     */
+    public static @Nullable Sentence obstacle(State state, Now now, List<Request> requests) {
+        StepDraft turn = new StepDraft(state, now);
+        if (requests.stream().anyMatch(request -> Requests.handle(turn, "", request) != null)) {
+            return null;
+        }
+        var down = new TreeMap<>(Occupancy.of(turn).unplaced());
+        down.keySet().removeIf(state.vms()::containsKey);
+        return down.isEmpty() ? null : sentence(turn, new Reserve.Gap(List.of(), true, down));
     }
 
     private static long wanted(Map<VmId, Vm> vms) {

@@ -104,7 +104,7 @@ final class VolumeRequests {
                     ? null
                     : reject(Rejected.Code.INVALID, "datastore", Refusal.REJECT_CEPH_FORMAT, datastore.name());
         }
-        if (volume.source() instanceof Volume.Source.Overlay) {
+        if (volume.overlay()) {
             return reject(Rejected.Code.INVALID, "datastore", Refusal.REJECT_SAN_AT_ONCE, datastore.name());
         }
         // The host converts what is sent.
@@ -141,10 +141,10 @@ final class VolumeRequests {
 
     static @Nullable Rejected open(StepDraft turn, VolumeId id) {
         Volume volume = turn.volumes().get(id);
-        if (volume == null || !(volume.source() instanceof Volume.Source.Overlay overlay)) {
+        if (volume == null || !volume.overlay()) {
             return unknown(id);
         }
-        turn.change(new Change.PutVolume(volume.madeOf(new Volume.Source.Overlay(overlay.restore(), true))));
+        turn.change(new Change.PutVolume(volume.opened()));
         return null;
     }
 

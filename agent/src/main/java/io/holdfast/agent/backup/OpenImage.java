@@ -1,0 +1,36 @@
+package io.holdfast.agent.backup;
+
+import io.holdfast.agent.state.TpmStore;
+import io.holdfast.protocol.agent.Datastore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** An image that one thread reads or writes as a guest would see it. */
+public final class OpenImage implements AutoCloseable {
+    private final Path folder;
+    private final DiskServer server;
+
+    /** @param image as QEMU's tools name it */
+    public OpenImage(String image, Datastore datastore, boolean writes) throws IOException, InterruptedException {
+        folder = Files.createTempDirectory("holdfast-nbd");
+        Job job = new Job(folder);
+        try {
+            server = writes ? DiskServer.writing(job, image, datastore) : DiskServer.reading(job, image, datastore);
+        } catch (IOException | InterruptedException failure) {
+            job.fail("it can't be opened");
+            TpmStore.deleteTree(folder);
+            throw failure;
+        }
+    }
+
+    public Nbd disk() {
+        return server.disk();
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+        TpmStore.deleteTree(folder);
+    }
+}

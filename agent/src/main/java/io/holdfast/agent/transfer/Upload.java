@@ -1,0 +1,116 @@
+package io.holdfast.agent.transfer;
+
+import static io.holdfast.protocol.disk.Vmdk.SECTOR;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.agent.backup.Nbd;
+import io.holdfast.agent.backup.OpenImage;
+import io.holdfast.agent.result.Results;
+import io.holdfast.agent.volume.VolumeFiles;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Packing;
+import io.holdfast.protocol.agent.ReceiveVolume;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Makes a volume of bytes that arrive. A raw disk and a {@link VmdkStream} go straight into it. QEMU's tools must jump
+ * around in all other formats, so these are stored first.
+ */
+record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
+    private static final int PIECE = 4 * Nbd.BLOCK;
+    /** So many qemu-img convert uploads at a time. */
+    private static final Semaphore CONVERSIONS = new Semaphore(4);
+
+    /** Writes a disk. */
+    private interface Content {
+        void copyTo(VmdkStream.Target disk) throws IOException;
+    }
+
+    /** Blocks until the volume is whole, or nothing is left of it. */
+    CommandResult receive(InputStream bytes) {
+        try {
+            CheckedUpload checked = new CheckedUpload(bytes, asked);
+            PushbackInputStream in = new PushbackInputStream(checked, SECTOR);
+            byte[] first = in.readNBytes(SECTOR);
+            in.unread(first);
+            boolean straight =
+                    asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0 && Nbd.installed();
+            if (straight && asked.getRawDisk()) {
+                return fill(Math.ceilDiv(asked.getSizeBytes(), SECTOR) * SECTOR, checked, disk -> pour(in, disk));
+            }
+            if (straight && VmdkStream.is(first)) {
+                VmdkStream stream = new VmdkStream(in);
+                return fill(stream.sizeBytes(), checked, stream::copyTo);
+            }
+            return store(in, checked);
+        } catch (IncompleteDisk e) {
+            return Results.refused(id, e.code(), String.valueOf(e.getMessage()));
+        } catch (IOException | IllegalArgumentException e) {
+            return Results.failed(id, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Results.failed(id, "the agent is being stopped");
+        }
+    }
+
+    private static void pour(InputStream in, VmdkStream.Target disk) throws IOException {
+        byte[] piece = new byte[PIECE];
+        long offset = 0;
+        for (int length = in.readNBytes(piece, 0, PIECE); length > 0; length = in.readNBytes(piece, 0, PIECE)) {
+            disk.write(offset, piece, length);
+            offset += length;
+        }
+    }
+
+    private CommandResult fill(long sizeBytes, CheckedUpload checked, Content content)
+            throws IOException, InterruptedException {
+        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id)) {
+            draft.create(sizeBytes);
+            draft.write(sizeBytes, (image, room) -> {
+                try (OpenImage open = new OpenImage(image, asked.getDatastore(), true);
+                        ThinWriter writer = new ThinWriter(open.disk(), room)) {
+                    content.copyTo(writer::write);
+                    writer.finish();
+                }
+            });
+            ByteString sha256 = checked.verify();
+            return draft.finish(id).setToken(sha256).build();
+        }
+    }
+
+    private CommandResult store(InputStream in, CheckedUpload checked) throws IOException, InterruptedException {
+        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id)) {
+            // Closed before the conversion: NFS keeps a file that is replaced while it is open.
+            try (ThinFile file = new ThinFile(draft.path(asked.getSizeBytes()))) {
+                pour(in, (_, data, length) -> file.append(ByteBuffer.wrap(data, 0, length)));
+                file.finish();
+            }
+            ByteString sha256 = checked.verify();
+            CONVERSIONS.acquire();
+            try {
+                makeUsable(draft.path());
+                return draft.finish(id).setToken(sha256).build();
+            } finally {
+                CONVERSIONS.release();
+            }
+        }
+    }
+
+    private void makeUsable(Path arrived) throws IOException, InterruptedException {
+        if (asked.getPacking() != Packing.PACKING_NONE) {
+            PackedFile.unpack(arrived, asked.getPacking());
+        }
+        if (asked.getExtentBytesCount() > 0) {
+            ForeignDisk.join(arrived, asked.getExtentBytesList());
+        } else if (asked.getRawDisk()) {
+            ForeignDisk.convert(arrived, "raw");
+        } else {
+            ForeignDisk.adopt(arrived);
+        }
+    }
+}
