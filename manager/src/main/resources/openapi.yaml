@@ -1334,17 +1334,69 @@ paths:
       x-role: operator
       x-scope: cluster
       summary: Send what a volume is to hold, once
-      description: The body is the file itself; Content-Length is needed. When it breaks off nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused. A file that is packed with gzip, xz, bzip2 or zstd is unpacked.
+      description: The body is the file itself; Content-Length is needed. When it breaks off without `offset`, nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused. A file that is packed with gzip, xz, bzip2 or zstd is unpacked.
       parameters:
         - {name: checksum, in: query, required: false, schema: {type: string}, description: 'The SHA-1, SHA-256 or SHA-512 that the file must have, in hexadecimal digits'}
         - {name: format, in: query, required: false, schema: {type: string, enum: [raw, split-vmdk]}, description: '`raw`: the guest sees just these bytes. `split-vmdk`: they are sparse extents, one after the other. Default: the first bytes tell'}
         - {name: pieces, in: query, required: false, schema: {type: string}, description: 'Lengths of the files that the body joins, such as `3x2048,512`'}
+        - {name: offset, in: query, required: false, schema: {type: integer, format: int64}, description: 'Makes it resumable. 0 at first; after a break, what `resume-upload` says. The body is then the rest of the file, and all else in the query stays the same'}
         - {name: piecesChecksum, in: query, required: false, schema: {type: string}, description: 'The checksum of the binary checksums of the pieces, one after the other, all by one algorithm'}
       requestBody:
         required: true
         content: {application/octet-stream: {schema: {type: string, format: binary}}}
       responses:
         '200': {description: 'Received and ready; compare `sha256`', content: {application/json: {schema: {$ref: '#/components/schemas/Volume'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /volumes/{volume}/actions/resume-upload:
+    parameters: [{$ref: '#/components/parameters/Volume'}]
+    post:
+      operationId: resumeUpload
+      x-role: operator
+      x-scope: cluster
+      summary: Where an upload with `offset` goes on that has broken off
+      description: A host keeps what has come for 30 minutes, also over a change of leader. An upload that still flows is broken off. The volume's `sizeBytes` must be the length of the file.
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [offset], properties: {offset: {type: integer, format: int64, description: '0: it begins anew'}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/ova/content:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: exportVm
+      x-role: operator
+      x-scope: cluster
+      summary: Fetch a VM that is off as an OVA
+      description: If the VM starts meanwhile, the connection is cut. The audit records each export.
+      responses:
+        '200': {description: The OVA, content: {application/x-tar: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/disk-exports:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: openDiskExport
+      x-role: operator
+      summary: Serve one instant of a running VM's disks over NBD with TLS, with the blocks that have changed
+      description: For other backup products. Trust what was read only after `close` has succeeded.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [client]
+              properties:
+                client: {type: string, description: A name for the product. Each has its own checkpoints}
+                since: {type: string, description: The last `checkpoint` that this client has read}
+      responses:
+        '201': {description: Served, content: {application/json: {schema: {$ref: '#/components/schemas/DiskExport'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/disk-exports/{checkpoint}/actions/close:
+    parameters: [{$ref: '#/components/parameters/Vm'}, {name: checkpoint, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: closeDiskExport
+      x-role: operator
+      summary: End an export. Refused unless every read has seen its one instant
+      responses:
+        '204': {description: Closed}
         default: {$ref: '#/components/responses/Problem'}
   /vsphere/vms/preview:
     post:
@@ -1363,6 +1415,7 @@ paths:
                 user: {type: string}
                 password: {type: string, description: Never stored}
                 thumbprint: {type: string, description: SHA-256 of a certificate that the management node does not trust}
+                startAtOnce: {type: boolean, description: That one may run}
                 vm: {type: string, description: 'Only this one, with its networks. Refused if it cannot be imported'}
       responses:
         '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/VsphereVm'}}}}}}}
@@ -1401,7 +1454,7 @@ paths:
     post:
       operationId: importVm
       x-role: administrator
-      summary: Copy a powered-off VM from a vCenter or an ESXi host
+      summary: Copy a powered-off VM from a vCenter or an ESXi host, or start one here at once
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1413,9 +1466,12 @@ paths:
               properties:
                 url: {type: string, description: 'HTTPS address of the vCenter or ESXi host'}
                 user: {type: string}
-                password: {type: string, description: Never stored}
+                password: {type: string, description: Kept sealed until the import has ended}
                 thumbprint: {type: string, description: SHA-256 of a certificate that the management node does not trust}
                 vm: {type: string, description: Name or id in vSphere}
+                startAtOnce: {type: boolean, description: 'Shuts the original down, starts the VM here, and copies its disks behind the guest'}
+                diskBus: {$ref: '#/components/schemas/DiskBus'}
+                nicModel: {$ref: '#/components/schemas/NicModel'}
                 name: {type: string, description: 'Default: as in vSphere. A name there that cannot be one here becomes the display name.'}
                 folder: {type: string, description: Id or path}
                 cluster: {type: string}
@@ -1494,6 +1550,108 @@ paths:
       summary: Progress of an import
       responses:
         '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /waves:
+    get:
+      operationId: listWaves
+      x-role: administrator
+      summary: Plans for VMs that leave vSphere together
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Wave'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /waves/{wave}:
+    parameters: [{name: wave, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: showWave
+      x-role: administrator
+      summary: A wave with its report
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/Wave'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setWave
+      x-role: administrator
+      summary: Plan a wave, or replace its plan
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewWave'}}}
+      responses:
+        '200': {description: Stored, content: {application/json: {schema: {$ref: '#/components/schemas/Wave'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteWave
+      x-role: administrator
+      summary: Forget a wave that is planned or done. Its VMs stay
+      responses:
+        '204': {description: Deleted}
+        default: {$ref: '#/components/responses/Problem'}
+  /waves/{wave}/preview:
+    parameters: [{name: wave, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: checkWave
+      x-role: administrator
+      summary: What speaks against the cut-over
+      responses:
+        '200': {description: Checked, content: {application/json: {schema: {$ref: '#/components/schemas/WaveCheck'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /waves/{wave}/actions/test:
+    parameters: [{name: wave, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: testWave
+      x-role: administrator
+      summary: Boot copies of the VMs in the test network
+      description: An original that runs gets a snapshot in vSphere, until its copy is whole or the test is ended.
+      responses:
+        '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Wave'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /waves/{wave}/actions/end-test:
+    parameters: [{name: wave, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: endWaveTest
+      x-role: administrator
+      summary: Power the copies off, and delete them
+      responses:
+        '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Wave'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /waves/{wave}/actions/cut-over:
+    parameters: [{name: wave, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: cutOverWave
+      x-role: administrator
+      summary: Shut the originals down, and start the VMs here
+      description: No VM starts before all have come. If one fails before that, the originals are powered on again.
+      responses:
+        '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Wave'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /waves/{wave}/actions/cancel:
+    parameters: [{name: wave, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: cancelWave
+      x-role: administrator
+      summary: Give a cut-over up before its first start, and power the originals on again
+      responses:
+        '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Wave'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /imports/{import}/actions/resume:
+    parameters: [{name: import, in: path, required: true, schema: {type: string}, description: Name of the new VM}]
+    post:
+      operationId: resumeImport
+      x-role: administrator
+      summary: Give an import from vSphere another login, or have it go on although its original was started
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                url: {type: string, description: With `user` and `password`}
+                user: {type: string}
+                password: {type: string}
+                thumbprint: {type: string}
+                unchanged: {type: boolean, description: 'You vouch that the disks of the original are as they were. If they are not, the copy is corrupt'}
+      responses:
+        '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /imports/{import}/actions/cancel:
     parameters: [{name: import, in: path, required: true, schema: {type: string}, description: Name of the new VM}]
@@ -3600,16 +3758,122 @@ components:
       allOf:
         - $ref: '#/components/schemas/NewVm'
         - {type: object, properties: {virtioWin: {$ref: '#/components/schemas/VirtioWin'}}}
+    NamePair:
+      type: object
+      required: [there, here]
+      properties:
+        there: {type: string, description: In vSphere}
+        here: {type: string}
+    NewWave:
+      type: object
+      required: [url, user, password, vms]
+      properties:
+        cluster: {type: string}
+        url: {type: string, description: HTTPS address of the vCenter}
+        user: {type: string}
+        password: {type: string, description: Kept sealed until the wave is done or deleted}
+        thumbprint: {type: string, description: SHA-256 of a certificate that the management node does not trust}
+        vms: {type: array, items: {$ref: '#/components/schemas/NewWaveVm'}, description: At most 50}
+        networks: {type: array, items: {$ref: '#/components/schemas/NamePair'}, description: Any other network keeps its name}
+        datastores: {type: array, items: {$ref: '#/components/schemas/NamePair'}}
+        datastore: {type: string, description: For disks whose datastore is not mapped}
+        folder: {type: string, description: Id or path}
+        testNetwork: {type: string, description: 'A network that leads nowhere. Default: the copies of a test get no cards'}
+        pauseSeconds: {type: integer, description: 'Between the start of a group and that of the next. Default: 30'}
+        fullCopy: {type: boolean, description: 'No VM starts before its data are here. On a SAN and on Ceph that is always so'}
+    NewWaveVm:
+      type: object
+      required: [vm]
+      properties:
+        vm: {type: string, description: Name or id in vSphere}
+        name: {type: string, description: 'Default: as in vSphere'}
+        after: {type: array, items: {type: string}, description: 'The VMs of this wave that it needs, as `vm` names them'}
+        diskBus: {$ref: '#/components/schemas/DiskBus'}
+        nicModel: {$ref: '#/components/schemas/NicModel'}
+    Wave:
+      type: object
+      required: [name, cluster, url, user, thumbprint, vms, networks, datastores, datastore, folder, testNetwork, pauseSeconds, fullCopy, stage, sinceMillis]
+      properties:
+        name: {type: string}
+        cluster: {type: string}
+        url: {type: string}
+        user: {type: string}
+        thumbprint: {type: string}
+        vms: {type: array, items: {$ref: '#/components/schemas/WaveVm'}}
+        networks: {type: array, items: {$ref: '#/components/schemas/NamePair'}, description: Any other network keeps its name}
+        datastores: {type: array, items: {$ref: '#/components/schemas/NamePair'}}
+        datastore: {type: string, description: For disks whose datastore is not mapped}
+        folder: {type: string, description: Id or path}
+        testNetwork: {type: string, description: 'A network that leads nowhere. Default: the copies of a test get no cards'}
+        pauseSeconds: {type: integer, description: 'Between the start of a group and that of the next. Default: 30'}
+        fullCopy: {type: boolean, description: 'No VM starts before its data are here. On a SAN and on Ceph that is always so'}
+        stage: {type: string, enum: [planned, test-copying, test-starting, testing, ending-test, shutting-down, copying, going-back, starting, done]}
+        sinceMillis: {type: integer, format: int64, description: When this stage began}
+        testedMillis: {type: integer, format: int64, description: When all copies of a test last ran}
+        failure: {$ref: '#/components/schemas/Text', description: Of the last test or cut-over}
+    WaveVm:
+      type: object
+      required: [vm, name, after, group, state]
+      properties:
+        vm: {type: string, description: Name or id in vSphere}
+        name: {type: string, description: 'Default: as in vSphere'}
+        after: {type: array, items: {type: string}, description: 'The VMs of this wave that it needs, as `vm` names them'}
+        diskBus: {$ref: '#/components/schemas/DiskBus'}
+        nicModel: {$ref: '#/components/schemas/NicModel'}
+        group: {type: integer, description: 'Groups start from 1 up, and are shut down in reverse'}
+        state: {type: string, enum: [planned, shutting-down, shut-down, copying, given-up, waiting, copying-behind, started]}
+        made: {type: object, description: 'The VM here, or its copy for a test', required: [id, name], properties: {id: {type: string}, name: {type: string}}}
+        percent: {type: integer, description: Of its copy}
+        downtimeMillis: {type: integer, format: int64, description: From the request to shut down until it ran here}
+        note: {$ref: '#/components/schemas/Text'}
+    WaveCheck:
+      type: object
+      required: [ready, vms]
+      properties:
+        ready: {type: boolean}
+        refusal: {$ref: '#/components/schemas/Text', description: What speaks against all of them together}
+        vms:
+          type: array
+          items:
+            type: object
+            required: [vm, group]
+            properties:
+              vm: {type: string}
+              group: {type: integer}
+              name: {type: string}
+              startsAtOnce: {type: boolean}
+              sizeBytes: {type: integer, format: int64}
+              refusal: {$ref: '#/components/schemas/Text'}
+    DiskExport:
+      type: object
+      required: [checkpoint, frozen, disks, authority, certificate, key]
+      properties:
+        checkpoint: {type: string, description: Name it as `since` next time}
+        frozen: {type: boolean, description: The guest agent has frozen the file systems for this instant}
+        disks: {type: array, items: {$ref: '#/components/schemas/ExportedDisk'}}
+        authority: {type: string, description: 'PEM, for ca-cert.pem. All three serve this export alone'}
+        certificate: {type: string, description: 'PEM, for client-cert.pem'}
+        key: {type: string, description: 'PEM, for client-key.pem'}
+        taskId: {type: string}
+    ExportedDisk:
+      type: object
+      required: [id, sizeBytes, uri]
+      properties:
+        id: {type: string}
+        sizeBytes: {type: integer, format: int64}
+        uri: {type: string}
+        changes: {type: string, description: 'NBD''s context for the blocks that have changed since `since`. Without it, read all'}
     Import:
       type: object
       required: [name, vmId, state, step, percent]
       properties:
         name: {type: string}
-        vmId: {type: string, description: The VM exists once the import is done}
+        vmId: {type: string, description: 'The VM exists once the import is done, or from the step `copy-behind` on'}
         state: {type: string, enum: [running, done, failed, cancelled]}
-        step: {type: string, enum: [copy, drivers]}
+        step: {type: string, enum: [copy, drivers, shutdown, copy-behind]}
         percent: {type: integer, description: Of this step}
         warning: {$ref: '#/components/schemas/Text', description: Why the finished VM has no new drivers}
+        note: {$ref: '#/components/schemas/Text', description: 'What holds it up, or what its cancellation has left'}
         failure: {$ref: '#/components/schemas/Text'}
         taskId: {type: string, description: Only in an answer that begins a task}
     OperatingSystem:

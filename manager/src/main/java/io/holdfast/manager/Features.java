@@ -1,13 +1,16 @@
 package io.holdfast.manager;
 
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.People;
 import io.holdfast.manager.access.WebCertificate;
 import io.holdfast.manager.accounts.AccountsFeature;
 import io.holdfast.manager.appliances.ApplianceRoutes;
+import io.holdfast.manager.appliances.OvaExport;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupsFeature;
+import io.holdfast.manager.backups.DiskExportRoutes;
 import io.holdfast.manager.backups.RepositoryClient;
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.clusters.ClustersFeature;
@@ -57,11 +60,16 @@ import io.holdfast.manager.view.PowerMonitor;
 import io.holdfast.manager.vms.ScreenRoutes;
 import io.holdfast.manager.vms.VmsFeature;
 import io.holdfast.manager.volumes.VolumesFeature;
+import io.holdfast.manager.vsphere.ImportRecords;
 import io.holdfast.manager.vsphere.ImportsFeature;
+import io.holdfast.manager.vsphere.RemoteDisks;
 import io.holdfast.manager.work.Workers;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds each feature to the frame. The parts are those that the agent link or the leadership needs, too. */
@@ -76,6 +84,7 @@ record Features(
         ReadinessDesk readiness,
         PerformanceHistory performance,
         BackupRecords backupRecords,
+        ImportRecords imports,
         LazyAuthority authority,
         CertificateRenewal renewal,
         People people,
@@ -97,7 +106,8 @@ record Features(
         HostsFeature.add(frame, monitor, arbiter, ceph, authority, advertised);
         RepositoryClient repositories =
                 new RepositoryClient(frame.clusters(), frame.calls(), frame.box(), backupRecords, frame.workers());
-        VolumesFeature volumes = VolumesFeature.add(frame, repositories);
+        RemoteDisks remotes = new RemoteDisks(frame, imports);
+        VolumesFeature volumes = VolumesFeature.add(frame, repositories, remotes);
         BackupsFeature backups =
                 BackupsFeature.add(frame, backupRecords, repositories, volumes.maker(), readiness, settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);
@@ -106,14 +116,19 @@ record Features(
         FolderRoutes.add(frame);
         SearchFeature.add(frame);
         MoveTask.add(frame);
-        ImportsFeature.add(frame, volumes.works(), readiness);
+        ImportsFeature.add(frame, imports, remotes, volumes, readiness);
         ApplianceRoutes.add(frame);
+        OvaExport.add(frame);
+        DiskExportRoutes exports = DiskExportRoutes.add(frame);
         PerformanceFeature.add(frame, performance);
         RulesFeature.add(frame);
         ServicesFeature.add(frame, readiness);
         RecordRoutes.add(frame, records);
         NetworkFeature.add(frame, readiness.hosts().switches());
-        ReadinessFeature.add(frame, readiness, performance, backups.queue()::beingBackedUp, settings.state());
+        Supplier<Set<VmId>> beingRead =
+                () -> Stream.concat(backups.queue().beingBackedUp().stream(), exports.beingRead().stream())
+                        .collect(Collectors.toSet());
+        ReadinessFeature.add(frame, readiness, performance, beingRead, settings.state());
         DrillsFeature.add(frame, readiness, ceph, management, leading::handOver);
         QualifyFeature.add(frame, readiness, arbiter, ceph);
         SupportFeature.add(frame, readiness, status, management, story, records);

@@ -63,6 +63,7 @@ import io.holdfast.manager.view.RestViews;
 import io.holdfast.manager.view.Sightings;
 import io.holdfast.manager.view.StoryView;
 import io.holdfast.manager.view.VmView;
+import io.holdfast.manager.vsphere.ImportRecords;
 import io.holdfast.manager.work.Alarms;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.Arbiter;
@@ -253,7 +254,8 @@ public final class Manager implements AutoCloseable {
                 state -> configurations.sendAll(state, link));
         leadership = leading.view();
         BackupRecords backups = new BackupRecords(ledger, leadership);
-        runner.completeStartsBy(new OverlayRuns(backups, box)::complete);
+        ImportRecords imports = new ImportRecords(ledger, leadership, box);
+        runner.completeStartsBy(new OverlayRuns(backups, box, imports::remote)::complete);
         arbiter = new ArbiterPlacer(new ArbiterPlacer.Parts(
                 leadership,
                 ledger,
@@ -326,6 +328,7 @@ public final class Manager implements AutoCloseable {
                 readiness,
                 performance,
                 backups,
+                imports,
                 authority,
                 renewal,
                 people,

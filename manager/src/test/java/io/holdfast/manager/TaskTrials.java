@@ -111,6 +111,7 @@ final class TaskTrials {
             case DRILL -> drill();
             case QUALIFY -> qualify();
             case IMPORT -> importUploaded();
+            case DISK_EXPORT -> diskExport(world.runningVm());
             case BACKUP -> backup();
             case RESTORE -> newVm(world.backUp(world.stoppedVm()) + "/actions/restore", "{'name': '%s'}");
             case RESTORE_TEST ->
@@ -338,6 +339,12 @@ final class TaskTrials {
                 .then(() -> assertThat(world.get("/hosts/host2").at("/qualification/leaseWrites"))
                         .isNotEmpty())
                 .orInterrupted();
+    }
+
+    private Trial diskExport(String vm) {
+        String path = "/vms/" + vm + "/disk-exports";
+        return new Trial(_ -> world.send("POST", path, "{'client': 'other'}"), false, _ -> {}, () -> {}, "done", false)
+                .with(task -> world.send("POST", path + "/" + task.path("id").asText() + "/actions/close", ""));
     }
 
     private Trial importUploaded() {

@@ -9,6 +9,8 @@ import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.BrowseDisk;
 import io.holdfast.protocol.agent.CheckRepository;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.ExportDisks;
+import io.holdfast.protocol.agent.ExportedDisks;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.PinBackup;
 import io.holdfast.protocol.agent.ServedDisk;
@@ -62,8 +64,47 @@ final class TwinRepository {
         this.files = files;
     }
 
+    /** Why hosts can't read from vSphere; empty: they can. */
+    volatile String noRemote = "";
+    /** The last order for each disk that is served from vSphere, by its volume. */
+    final Map<String, ServedDisk> renewed = new ConcurrentHashMap<>();
+
+    final List<ExportDisks> exports = new CopyOnWriteArrayList<>();
+
+    private void withoutRepository(BackupWork work, BackupSignal signal, CommandResult.Builder result) {
+        BackupProgress.Builder progress = result.getBackupProgressBuilder().setFinished(true);
+        switch (work.getKindCase()) {
+            case PROBE_REMOTE ->
+                result.setOutcome(noRemote.isEmpty() ? Outcome.DONE : Outcome.FAILED)
+                        .setMessage(noRemote);
+            case MAKE_OVERLAY -> files.add(work.getMakeOverlay().getFile());
+            case RENEW_SERVED -> renewed.put(work.getRenewServed().getOverlay().getVolume(), work.getRenewServed());
+            case AWAIT_COPY -> progress.setFinished(!slow && !slowCopy).setPercent(40);
+            case EXPORT_DISKS -> {
+                ExportDisks asked = work.getExportDisks();
+                if (!exports.contains(asked)) {
+                    exports.add(asked);
+                }
+                ExportedDisks.Builder served = progress.setFinished(signal == BackupSignal.BACKUP_COMMIT)
+                        .setAwaitsCommit(true)
+                        .getExportedBuilder()
+                        .setPort(10809);
+                asked.getDisksList()
+                        .forEach(disk -> served.addDisksBuilder()
+                                .setDiskId(disk.getDiskId())
+                                .setSizeBytes(disk.getSizeBytes())
+                                .setChanges(asked.getSince().isEmpty() ? "" : "qemu:dirty-bitmap:" + asked.getSince()));
+            }
+            default -> result.setOutcome(Outcome.FAILED);
+        }
+    }
+
     void answer(BackupWork asked, CommandResult.Builder result) {
         BackupWork work = jobs.computeIfAbsent(asked.getJobId(), id -> asked);
+        if (!work.hasRepository()) {
+            withoutRepository(work, asked.getSignal(), result);
+            return;
+        }
         if (!work.getRepository().getPassword().equals(PASSWORD) || (full && work.hasTake())) {
             result.setOutcome(Outcome.FAILED).setMessage(full ? "no space left" : "wrong password");
             return;

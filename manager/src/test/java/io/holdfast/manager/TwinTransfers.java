@@ -8,11 +8,15 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ConvertGuest;
 import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.PauseUpload;
+import io.holdfast.protocol.agent.ReceiveVolume;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +50,8 @@ final class TwinTransfers {
     final List<Command> uploads = new CopyOnWriteArrayList<>();
 
     private final Set<String> files;
+    /** What has come of raw disks, by host and file. */
+    private final Map<String, ByteString> received = new ConcurrentHashMap<>();
 
     TwinTransfers(Set<String> files) {
         this.files = files;
@@ -55,13 +61,18 @@ final class TwinTransfers {
         Carried greeting =
                 Carried.newBuilder().setSessionId(command.getOperationId()).build();
         CommandResult.Builder result = CommandResult.newBuilder().setOperationId(command.getOperationId());
-        if (unattended && (command.hasReceiveVolume() || command.hasReceivePackedVolume())) {
+        if (unattended
+                && command.getReceiveVolume().getOffset() == 0
+                && (command.hasReceiveVolume() || command.hasReceivePackedVolume())) {
             uploads.add(command);
             var asked = command.hasReceiveVolume() ? command.getReceiveVolume() : command.getReceivePackedVolume();
             receive(host, asked.getFile(), manager, result).onNext(greeting);
+        } else if (command.hasPauseUpload()) {
+            manager.resulted(host, pause(host, command.getPauseUpload(), result));
         } else if (command.getSendVolume().getFile().startsWith("web-download")
+                || command.hasSendVmdk()
                 || (unattended && command.hasSendVolume())) {
-            new Sending(host, manager).call.onNext(greeting);
+            new Sending(host, manager, unattended || command.hasSendVmdk()).call.onNext(greeting);
         } else if (command.hasOpenScreen()) {
             manager.dialled(host, new TwinHost.TwinCall()).onNext(greeting);
         } else if (command.hasSendVolume()) {
@@ -74,14 +85,16 @@ final class TwinTransfers {
             result.getDiskContentBuilder().setFormat("qcow2").setSizeBytes(1 << 20);
             manager.dialled(host, new TwinHost.TwinCall()).onNext(greeting);
             manager.resulted(host, result.build());
-        } else if (command.getReceiveVolume().getRawDisk()) {
-            files.add(command.getReceiveVolume().getFile());
+        } else if (command.getReceiveVolume().getRawDisk()
+                || command.getReceiveVolume().getOffset() > 0) {
+            ReceiveVolume asked = command.getReceiveVolume();
+            files.add(asked.getFile());
             result.setOutcome(Outcome.DONE)
                     .getDiskContentBuilder()
                     .setFormat("qcow2")
-                    .setSizeBytes(command.getReceiveVolume().getSizeBytes());
-            manager.dialled(host, new Receiving(() -> manager.resulted(host, result.build())))
-                    .onNext(greeting);
+                    .setSizeBytes(asked.getSizeBytes());
+            Receiving call = new Receiving(host, asked, () -> manager.resulted(host, result.build()));
+            manager.dialled(host, call).onNext(greeting);
         } else {
             return false;
         }
@@ -154,7 +167,10 @@ final class TwinTransfers {
         private final StreamObserver<Carried> call;
         private final AtomicInteger requests = new AtomicInteger();
 
-        Sending(String host, AgentListener manager) {
+        private final boolean atOnce;
+
+        Sending(String host, AgentListener manager, boolean atOnce) {
+            this.atOnce = atOnce;
             call = manager.dialled(host, this);
         }
 
@@ -164,7 +180,7 @@ final class TwinTransfers {
             if (requests.incrementAndGet() != 2) {
                 return;
             }
-            if (unattended) {
+            if (atOnce) {
                 // Its length, then "disk".
                 Thread.startVirtualThread(() -> Stream.of("0000000000000004", "6469736b")
                         .forEach(piece -> call.onNext(Carried.newBuilder()
@@ -176,22 +192,38 @@ final class TwinTransfers {
         }
     }
 
-    private final class Receiving extends TwinHost.TwinCall {
-        private final Runnable answer;
-        private ByteString content = ByteString.EMPTY;
+    private CommandResult pause(String host, PauseUpload asked, CommandResult.Builder result) {
+        String key = host + "/" + asked.getFile();
+        ByteString held = asked.getDrop() ? received.remove(key) : received.get(key);
+        return result.setOutcome(held == null ? Outcome.FAILED : Outcome.DONE)
+                .setUploadOffset(held == null ? 0 : held.size())
+                .build();
+    }
 
-        Receiving(Runnable answer) {
+    private final class Receiving extends TwinHost.TwinCall {
+        private final String key;
+        private final long size;
+        private final Runnable answer;
+
+        Receiving(String host, ReceiveVolume asked, Runnable answer) {
+            key = host + "/" + asked.getFile();
+            size = asked.getSizeBytes();
             this.answer = answer;
+            if (asked.getOffset() == 0) {
+                received.put(key, ByteString.EMPTY);
+            }
         }
 
         @Override
         public void onNext(Carried piece) {
-            content = content.concat(piece.getData());
+            received.merge(key, piece.getData(), ByteString::concat);
         }
 
         @Override
         public void onCompleted() {
-            arrivals.add(new Arrival(content, answer));
+            if (received.get(key) instanceof ByteString content && content.size() == size) {
+                arrivals.add(new Arrival(content, answer));
+            }
         }
     }
 }

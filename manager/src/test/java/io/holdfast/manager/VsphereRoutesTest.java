@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.protocol.agent.Outcome;
 import java.io.IOException;
@@ -67,12 +66,7 @@ class VsphereRoutesTest {
     }
 
     private ObjectNode login() {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("url", "https://" + simulator.address)
-                .put("thumbprint", simulator.thumbprint)
-                .put("user", "reader")
-                .put("password", PASSWORD);
+        return simulator.login();
     }
 
     private JsonNode rules(ObjectNode body, String... names) {

@@ -2,14 +2,21 @@ package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** VMware's simulator, which Debian's Go builds from {@code vcsim.go}. */
 final class VsphereSimulator implements AutoCloseable {
     static final String PASSWORD = "s<&>t";
+    private static final String SOURCE = "../lab/src/main/resources/io/holdfast/lab/vsphere/";
 
     final String address;
     final String thumbprint;
@@ -22,7 +29,9 @@ final class VsphereSimulator implements AutoCloseable {
                 "run",
                 "-gcflags=github.com/...=-N -l -dwarf=false",
                 "-ldflags=-s -w",
-                "src/test/resources/vcsim.go");
+                SOURCE + "vcsim.go",
+                SOURCE + "front.go",
+                "127.0.0.1");
         String cache =
                 Path.of("../.tools/go-cache").toAbsolutePath().normalize().toString();
         go.environment().putAll(Map.of("GO111MODULE", "off", "GOPATH", "/usr/share/gocode", "GOCACHE", cache));
@@ -36,8 +45,37 @@ final class VsphereSimulator implements AutoCloseable {
 
     /** Brings the VM "old shop" into this state. */
     void source(String state) throws IOException {
-        process.outputWriter().append(state + "\n").flush();
-        assertThat(process.inputReader().readLine()).isEqualTo("done");
+        assertThat(ask(state)).isEqualTo("done");
+    }
+
+    /** One of the orders that {@code vcsim.go} lists. */
+    String ask(Object... words) {
+        try {
+            process.outputWriter()
+                    .append(Stream.of(words).map(String::valueOf).collect(Collectors.joining(",", "", "\n")))
+                    .flush();
+            return process.inputReader().readLine();
+        } catch (IOException gone) {
+            throw new UncheckedIOException(gone);
+        }
+    }
+
+    /** Shutdowns, starts and snapshots that were asked for since the last call, as WHAT:VM. */
+    List<String> deeds() {
+        return Stream.of(ask("deeds").split(","))
+                .filter(deed -> !deed.isEmpty())
+                .map(deed -> deed.replaceFirst(":\\d+$", ""))
+                .toList();
+    }
+
+    /** The fields of a request that name it. */
+    ObjectNode login() {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("url", "https://" + address)
+                .put("thumbprint", thumbprint)
+                .put("user", "reader")
+                .put("password", PASSWORD);
     }
 
     @Override

@@ -175,6 +175,10 @@ public final class Permissions {
             viewer            GET    /volumes/{volume}                               folder
             operator          GET    /volumes/{volume}/content                       cluster
             operator          PUT    /volumes/{volume}/content                       cluster  one
+            operator          POST   /volumes/{volume}/actions/resume-upload        cluster  one
+            operator          GET    /vms/{vm}/ova/content                          cluster
+            operator          POST   /vms/{vm}/disk-exports                                  one
+            operator          POST   /vms/{vm}/disk-exports/{checkpoint}/actions/close  one
             operator          PATCH  /volumes/{volume}                               cluster  one
             operator          DELETE /volumes/{volume}                               cluster  two-if
             operator          POST   /volumes/{volume}/actions/resize                folder   one
@@ -188,6 +192,16 @@ public final class Permissions {
             administrator     POST   /imports/drivers/preview                                 one
             administrator     GET    /imports/{import}
             administrator     POST   /imports/{import}/actions/cancel                         one
+            administrator     POST   /imports/{import}/actions/resume                        one
+            administrator     GET    /waves
+            administrator     GET    /waves/{wave}
+            administrator     PUT    /waves/{wave}                                           one
+            administrator     DELETE /waves/{wave}                                           one
+            administrator     POST   /waves/{wave}/preview                                   one
+            administrator     POST   /waves/{wave}/actions/test                              one
+            administrator     POST   /waves/{wave}/actions/end-test                          one
+            administrator     POST   /waves/{wave}/actions/cut-over                          one
+            administrator     POST   /waves/{wave}/actions/cancel                            one
             viewer            GET    /search                                         group
             viewer            GET    /folders                                        group
             operator          POST   /folders                                        folder   one

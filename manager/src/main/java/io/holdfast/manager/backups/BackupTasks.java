@@ -143,7 +143,8 @@ public record BackupTasks(
                 .toList());
     }
 
-    static boolean unfinished(State state, Vm vm) {
+    /** Its disks are not whole, or not known to be. */
+    public static boolean unfinished(State state, Vm vm) {
         return Unverified.mark(state.stored(), vm.id()) != null
                 || state.snapshots().values().stream()
                         .anyMatch(snapshot ->

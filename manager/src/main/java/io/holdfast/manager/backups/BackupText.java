@@ -17,6 +17,14 @@ enum BackupText {
     LIST_MANY("the list has more than {0} entries", "列表超过 {0} 项"),
     RUN_ENDED("the run has ended", "本次运行已结束"),
 
+    EXPORT_NOT_RUNNING(
+            "{0} is off, is being moved, or has no whole disk. Try again when it runs, or download its volumes.",
+            "{0} 已关机、正在迁移，或没有完整的磁盘。请在其运行后重试，或下载它的卷。"),
+    EXPORT_OPEN("The disks of {0} are exported already, as {1}. Close that export first.", "{0} 的磁盘已在导出（{1}）。请先关闭该导出。"),
+    EXPORT_UNKNOWN("this manager does not know its checkpoint", "本管理节点不知道其检查点"),
+    EXPORT_FAILED(
+            "The export of {0} has failed: {1}. Drop what was read of it, and open another one.",
+            "{0} 的导出失败：{1}。请丢弃已读取的数据，并重新导出。"),
     VM_UNFINISHED("the VM is gone, or its disks are being made or reverted", "虚拟机已被删除，或其磁盘正在创建或还原"),
     NO_HOST_FOR_VM("no connected host has the VM's datastores", "没有已连接的主机能访问该虚拟机的数据存储"),
     SNAPSHOT_WORK("a snapshot of the VM is being taken, deleted or reverted to", "该虚拟机的快照正在创建、删除或还原"),

@@ -19,26 +19,20 @@ import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.volumes.VolumeMaker;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.BackupProgress;
-import io.holdfast.protocol.agent.BackupSignal;
 import io.holdfast.protocol.agent.BackupWork;
-import io.holdfast.protocol.agent.Command;
-import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ListBackups;
 import io.holdfast.protocol.agent.OpenRepository;
-import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.RepositoryAccess;
 import io.holdfast.protocol.agent.RestoreDisk;
 import io.holdfast.protocol.agent.StoredBackup;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -49,8 +43,6 @@ import java.util.function.Supplier;
 
 /** Has hosts work with repositories, and waits for them. The manager itself never opens a repository. */
 public final class RepositoryClient implements VolumeMaker.Restorer {
-    private static final long LONGEST_PAUSE_MILLIS = 1000;
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(45);
     /** A person waits for these answers, and the command line gives up after 120 s. */
     private static final long QUESTION_SECONDS = 100;
 
@@ -72,7 +64,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     }
 
     /** Sees each progress before the host hears more, and throws to cancel the job. */
-    interface Watcher {
+    public interface Watcher {
         void saw(BackupProgress progress) throws IOException;
 
         /** The piece of the job's input that begins at this offset; empty: there is no more. */
@@ -251,31 +243,12 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
             Supplier<State> now, Volume volume, Volume.Source.Restore source, IntConsumer percent)
             throws InterruptedException {
         Repository repository = records.repository(source.repository());
-        while (true) {
-            State state = now.get();
-            OverlayRuns.Writer writer = OverlayRuns.writer(state, volume);
-            try {
-                if (writer != null) {
-                    run(
-                            state,
-                            writer.host(),
-                            repository,
-                            BackupWork.newBuilder().setAwaitCopy(writer.disk()),
-                            progress -> {
-                                percent.accept(progress.getPercent());
-                                if (!writer.equals(OverlayRuns.writer(now.get(), volume))) {
-                                    throw BackupText.RUN_ENDED.failure();
-                                }
-                            });
-                    return whole(volume);
-                }
-            } catch (IOException failure) {
-                // The VM's next run goes on with the copy, so the end of a run is no failure.
-                if (Objects.equals(writer, OverlayRuns.writer(now.get(), volume))) {
-                    throw problem(repository, failure);
-                }
-            }
-            Thread.sleep(RestoreSteps.LOOK_MILLIS);
+        try {
+            OverlayRuns.awaitCopy(
+                    now, volume, percent, (state, host, work, watcher) -> run(state, host, repository, work, watcher));
+            return whole(volume);
+        } catch (IOException failure) {
+            throw problem(repository, failure);
         }
     }
 
@@ -324,59 +297,23 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
 
     BackupProgress run(State state, Host host, Repository repository, BackupWork.Builder work, Watcher watcher)
             throws IOException, InterruptedException {
-        String job = UUID.randomUUID().toString();
         RepositoryAccess.Builder access = access(repository, box);
         records.readBack(repository)
                 .ifPresent(found -> access.addAllSpoiltSnapshots(found.damage().snapshots()));
-        BackupWork.Builder next = work.setJobId(job).setRepository(access);
-        long heardNanos = workers.nanos();
-        long outputBytes = 0;
-        try {
-            for (long pause = 20; ; pause = Math.min(LONGEST_PAUSE_MILLIS, pause + 20)) {
-                CommandResult result =
-                        hosts.answer(state, host, Command.newBuilder().setBackupWork(next));
-                if (result == null
-                        ? workers.nanos() - heardNanos > SILENCE_NANOS
-                        : result.getOutcome() != Outcome.DONE) {
-                    throw result == null
-                            ? BackupText.HOST_SILENT.failure(host.name(), TimeUnit.NANOSECONDS.toSeconds(SILENCE_NANOS))
-                            : BackupText.HOST_SAYS.failure(host.name(), String.valueOf(hosts.failure(result)));
-                }
-                BackupProgress progress =
-                        result == null ? BackupProgress.getDefaultInstance() : result.getBackupProgress();
-                if (progress.getFinished()) {
-                    if (progress.getResticVersion().matches("[\\d.]{1,20}")) {
-                        restics.put(host.id(), progress.getResticVersion());
-                    }
-                    return progress;
-                }
-                watcher.saw(progress);
-                if (result != null) {
-                    heardNanos = workers.nanos();
-                    outputBytes += progress.getOutput().size();
-                    if (!progress.getOutput().isEmpty() || progress.getInputBytes() > next.getInputOffset()) {
-                        pause = 0;
-                    }
-                    next = signal(job, BackupSignal.BACKUP_POLL)
-                            .setOutputBytes(outputBytes)
-                            .setInputOffset(progress.getInputBytes())
-                            .setInput(watcher.input(progress.getInputBytes()));
-                    if (progress.getAwaitsCommit() && (work.hasTake() || work.hasStoreFile())) {
-                        next.setSignal(BackupSignal.BACKUP_COMMIT)
-                                .setSignature(signatures.sign(
-                                        work.hasTake() ? work.getTake().getBackup() : work.getStoreFile(), progress));
-                    }
-                }
-                Thread.sleep(pause);
-            }
-        } catch (IOException | InterruptedException failure) {
-            hosts.work(
-                    state,
-                    host,
-                    Command.newBuilder().setBackupWork(signal(job, BackupSignal.BACKUP_CANCEL)),
-                    Duration.ofSeconds(1));
-            throw failure;
+        BackupProgress end = new HostJobs(hosts, workers)
+                .run(
+                        state,
+                        host,
+                        work.setRepository(access),
+                        watcher,
+                        progress -> work.hasTake() || work.hasStoreFile()
+                                ? signatures.sign(
+                                        work.hasTake() ? work.getTake().getBackup() : work.getStoreFile(), progress)
+                                : null);
+        if (end.getResticVersion().matches("[\\d.]{1,20}")) {
+            restics.put(host.id(), end.getResticVersion());
         }
+        return end;
     }
 
     static RepositoryAccess.Builder access(Repository repository, SecretBox box) {
@@ -392,10 +329,6 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     /** The version of a host's restic; empty: the host has had no job of this leader that tells it. */
     String restic(HostId host) {
         return restics.getOrDefault(host, "");
-    }
-
-    private static BackupWork.Builder signal(String job, BackupSignal signal) {
-        return BackupWork.newBuilder().setJobId(job).setSignal(signal);
     }
 
     Watcher patience() {

@@ -69,7 +69,7 @@ public final class Doorkeeper {
         // The way to the OpenID provider stores nothing. Strangers ask for it, and could fill the audit with it.
         // A download changes nothing, but takes data out of the house. A look at vSphere signs in there.
         boolean changes = (!operation.startsWith("GET ") || operation.endsWith("/content"))
-                && (!operation.endsWith("/preview") || operation.contains("/vsphere/"))
+                && (!operation.endsWith("/preview") || operation.contains("/vsphere/") || operation.contains("/waves/"))
                 && !operation.equals("POST /session/openid");
         return context -> {
             try {

@@ -46,6 +46,9 @@ public final class HostSessions {
 
     /** Why there is no session, in the agent's words. */
     public static final class Refusal extends Exception {
+        /** The host or its connection is away, so another try may succeed. */
+        public static final String BROKE_OFF = "broke-off";
+
         private final String code;
 
         public Refusal(String message) {
@@ -79,16 +82,16 @@ public final class HostSessions {
                 .build();
         try {
             if (!link.send(hostId, message)) {
-                throw new Refusal("its agent is not connected");
+                throw new Refusal("its agent is not connected", Refusal.BROKE_OFF);
             }
             session.dialled.get(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
             return session;
         } catch (TimeoutException silent) {
             session.close();
-            throw new Refusal("no answer within " + timeLimit.toSeconds() + " s");
+            throw new Refusal("no answer within " + timeLimit.toSeconds() + " s", Refusal.BROKE_OFF);
         } catch (ExecutionException refused) {
             session.close();
-            throw new Refusal(why(refused));
+            throw again(refused.getCause());
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             session.close();
@@ -99,9 +102,11 @@ public final class HostSessions {
         }
     }
 
-    private static String why(ExecutionException failure) {
-        Throwable cause = failure.getCause();
-        return String.valueOf((cause == null ? failure : cause).getMessage());
+    /** For the thread that has waited. */
+    private static Refusal again(@Nullable Throwable cause) {
+        return new Refusal(
+                String.valueOf(Objects.requireNonNull(cause).getMessage()),
+                cause instanceof Refusal said ? said.code : "");
     }
 
     /** Takes a result when it belongs to a session. */
@@ -111,7 +116,7 @@ public final class HostSessions {
         }
         Session session = sessions.get(result.getOperationId());
         if (session != null && result.getOutcome() != Outcome.DONE) {
-            session.dialled.completeExceptionally(new Refusal(result.getMessage()));
+            session.dialled.completeExceptionally(new Refusal(result.getMessage(), result.getReasonCode()));
             session.result.completeExceptionally(new Refusal(result.getMessage(), result.getReasonCode()));
         } else if (session != null) {
             session.result.complete(result);
@@ -190,42 +195,37 @@ public final class HostSessions {
             } catch (TimeoutException silent) {
                 throw new Refusal("no answer within " + limit.toSeconds() + " s");
             } catch (ExecutionException refused) {
-                throw new Refusal(
-                        String.valueOf(
-                                Objects.requireNonNull(refused.getCause()).getMessage()),
-                        refused.getCause() instanceof Refusal said ? said.code : "");
+                throw again(refused.getCause());
             } finally {
                 sessions.remove(id);
             }
         }
 
         /**
-         * Sends all of this, piece by piece.
+         * Sends all of this, piece by piece, and says how many bytes it had.
          *
          * @param sent is told how many bytes have gone
          * @throws Refusal the host has given up
          */
-        public void send(InputStream content, LongConsumer sent) throws IOException, Refusal, InterruptedException {
+        public long send(InputStream content, LongConsumer sent) throws IOException, Refusal, InterruptedException {
             byte[] piece = new byte[PIECE];
             long all = 0;
             for (int length = content.readNBytes(piece, 0, PIECE);
                     length > 0;
                     length = content.readNBytes(piece, 0, PIECE)) {
-                String failure = failure();
-                if (failure != null) {
-                    throw new Refusal(failure);
+                if (refusal() instanceof Refusal refused) {
+                    throw refused;
                 }
                 send(ByteString.copyFrom(piece, 0, length));
                 all += length;
                 sent.accept(all);
             }
+            return all;
         }
 
-        /** Why the host gave up already; null: it has not. */
-        private @Nullable String failure() {
-            return result.isCompletedExceptionally()
-                    ? String.valueOf(result.exceptionNow().getMessage())
-                    : null;
+        /** Why the host has given up; null: it has not. */
+        public @Nullable Refusal refusal() {
+            return result.isCompletedExceptionally() ? again(result.exceptionNow()) : null;
         }
 
         /** The viewer has left. */
@@ -246,8 +246,8 @@ public final class HostSessions {
                 told = over ? null : receiver;
                 over = true;
             }
-            dialled.completeExceptionally(new Refusal("the host has gone"));
-            result.completeExceptionally(new Refusal("the host has gone"));
+            dialled.completeExceptionally(new Refusal("the host has gone", Refusal.BROKE_OFF));
+            result.completeExceptionally(new Refusal("the host has gone", Refusal.BROKE_OFF));
             if (told != null) {
                 told.ended();
             }

@@ -257,7 +257,7 @@ public final class CertificateAuthority {
         }
     }
 
-    private IssuedCertificate issue(String commonName, List<String> namesAndAddresses, KeyPurposeId... purposes)
+    IssuedCertificate issue(String commonName, List<String> namesAndAddresses, KeyPurposeId... purposes)
             throws IOException, GeneralSecurityException {
         KeyPair pair = newKeyPair();
         return new IssuedCertificate(

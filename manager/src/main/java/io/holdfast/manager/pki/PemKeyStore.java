@@ -47,7 +47,8 @@ public final class PemKeyStore {
         return block("PRIVATE KEY", Base64.getEncoder().encodeToString(bytes(pem)));
     }
 
-    private static String block(String name, String base64) {
+    /** One block of a PEM text. */
+    public static String block(String name, String base64) {
         String lines = base64.replaceAll("[\\h\\v]", "").replaceAll(".{1,64}", "$0\n");
         return "-----BEGIN " + name + "-----\n" + lines + "-----END " + name + "-----\n";
     }

@@ -244,6 +244,8 @@ public enum ProblemText implements ProblemKind {
             "The size of the content is not known. Send it with the header Content-Length.",
             "内容大小未知。请在请求中带上 Content-Length。"),
     VOLUME_DONE(409, "Volume {0} has its content already. Make another one.", "卷 {0} 已有内容。请创建新的卷。"),
+    UPLOAD_BROKE_OFF(
+            409, "The upload of {0} has broken off: {1}. Resume it, or send it again.", "{0} 的上传已中断：{1}。请续传或重新发送。"),
     VOLUME_BROKE_OFF(502, "Volume {0} could not be made: {1}. It is tried again.", "未能创建卷 {0}：{1}。稍后将重试。"),
     DOWNLOAD_HERE(
             422,

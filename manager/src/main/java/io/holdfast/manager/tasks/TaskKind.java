@@ -26,6 +26,7 @@ public enum TaskKind {
     DRILL(Scope.CLUSTER, null, "Drill a failure of {0}", "{0} 的故障演练"),
     QUALIFY(Scope.CLUSTER, null, "Qualify host {0}", "验收测量主机 {0}"),
     IMPORT(Scope.GLOBAL, "POST /imports", "Import {0}", "导入 {0}"),
+    DISK_EXPORT(Scope.GLOBAL, "POST /vms/{vm}/disk-exports", "Export the disks of {0} to {1}", "将 {0} 的磁盘导出给 {1}"),
     BACKUP(Scope.GLOBAL, TaskKind.JOB, "Back up {0} to {1}", "将 {0} 备份到 {1}"),
     RESTORE(Scope.GLOBAL, TaskKind.JOB, "Restore {0} from {1}", "从 {1} 恢复 {0}"),
     RESTORE_TEST(Scope.GLOBAL, TaskKind.JOB, "Test a backup of {0}", "测试 {0} 的备份"),

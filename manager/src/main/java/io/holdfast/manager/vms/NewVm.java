@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the body of a request for a new VM asks for: the VM, and the volumes that are made for it. */
 public final class NewVm {
-    static final String SEED = "seed";
+    public static final String SEED = "seed";
 
     private final VmId id;
     /** Makes the ids of the new volumes. A repeated request has the same one. */

@@ -2,25 +2,17 @@ package io.holdfast.manager.volumes;
 
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.protocol.disk.RunningSum;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /** The checksum that a file must have. Its length says whether it is a SHA-1, a SHA-256 or a SHA-512. */
 public final class Checksum {
-    private static final Map<Integer, String> ALGORITHMS = Map.of(40, "SHA-1", 64, "SHA-256", 128, "SHA-512");
-
     private final String wanted;
-    private final @Nullable MessageDigest digest;
 
     /**
      * @param field of the request that gives it
@@ -29,11 +21,9 @@ public final class Checksum {
      */
     public Checksum(String field, String digits) {
         wanted = digits.strip().toLowerCase(Locale.ROOT);
-        String algorithm = ALGORITHMS.get(wanted.length());
-        if (!wanted.isEmpty() && (algorithm == null || !wanted.matches("[0-9a-f]+"))) {
+        if (!wanted.isEmpty() && (RunningSum.algorithm(wanted.length()) == null || !wanted.matches("[0-9a-f]+"))) {
             throw ProblemException.about(field, ProblemText.CHECKSUM_FORM, digits);
         }
-        digest = algorithm == null ? null : digest(algorithm);
     }
 
     public String digits() {
@@ -45,44 +35,31 @@ public final class Checksum {
      * never gets the whole of a wrong file.
      */
     InputStream guarding(InputStream content, long size, String volume) {
-        if (digest == null) {
+        return guarding(content, size, List.of(), found -> differs(volume, found));
+    }
+
+    /** The same, where this is the checksum of the checksums of pieces with these lengths. */
+    InputStream guardingPieces(InputStream content, long size, List<Long> lengths, String volume) {
+        return guarding(content, size, lengths, _ -> ProblemException.of(ProblemText.PIECE_DIFFERS, volume));
+    }
+
+    private InputStream guarding(
+            InputStream content, long size, List<Long> pieces, Function<String, ProblemException> wrong) {
+        if (wanted.isEmpty()) {
             return content;
         }
-        return new DigestInputStream(content, digest) {
+        RunningSum sum = new RunningSum(wanted.length(), pieces);
+        return new FilterInputStream(content) {
             private long left = size;
 
             @Override
             public int read(byte[] into, int at, int most) throws IOException {
                 int read = super.read(into, at, most);
-                left -= Math.max(0, read);
-                if (read > 0 && left == 0) {
-                    compare(getMessageDigest(), volume);
-                }
-                return read;
-            }
-        };
-    }
-
-    /** The same, where this is the checksum of the checksums of pieces with these lengths. */
-    InputStream guardingPieces(InputStream content, List<Long> lengths, String volume) {
-        if (digest == null) {
-            return content;
-        }
-        MessageDigest ofAll = digest;
-        Iterator<Long> pieces = lengths.iterator();
-        return new DigestInputStream(content, digest(ofAll.getAlgorithm())) {
-            private long left = pieces.next();
-
-            @Override
-            public int read(byte[] into, int at, int most) throws IOException {
-                int read = left == 0 ? -1 : super.read(into, at, (int) Math.min(most, left));
-                left -= Math.max(0, read);
-                if (read > 0 && left == 0) {
-                    ofAll.update(getMessageDigest().digest());
-                    if (pieces.hasNext()) {
-                        left = pieces.next();
-                    } else if (!HexFormat.of().formatHex(ofAll.digest()).equals(wanted)) {
-                        throw ProblemException.of(ProblemText.PIECE_DIFFERS, volume);
+                if (read > 0) {
+                    sum.update(into, at, read);
+                    left -= read;
+                    if (left == 0 && sum.finish() instanceof String found && !found.equals(wanted)) {
+                        throw wrong.apply(found);
                     }
                 }
                 return read;
@@ -90,25 +67,15 @@ public final class Checksum {
         };
     }
 
+    ProblemException differs(String volume, String found) {
+        String algorithm = String.valueOf(RunningSum.algorithm(wanted.length()));
+        return ProblemException.of(ProblemText.CHECKSUM_DIFFERS, volume, algorithm, found, wanted);
+    }
+
     /** Of these bytes, by the algorithm that gives so many digits. */
     public static String of(byte[] content, int digits) {
-        return HexFormat.of()
-                .formatHex(
-                        digest(Objects.requireNonNull(ALGORITHMS.get(digits))).digest(content));
-    }
-
-    private static MessageDigest digest(String algorithm) {
-        try {
-            return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has " + algorithm, impossible);
-        }
-    }
-
-    private void compare(MessageDigest whole, String volume) {
-        String found = HexFormat.of().formatHex(whole.digest());
-        if (!found.equals(wanted)) {
-            throw ProblemException.of(ProblemText.CHECKSUM_DIFFERS, volume, whole.getAlgorithm(), found, wanted);
-        }
+        RunningSum sum = new RunningSum(digits, List.of());
+        sum.update(content, 0, content.length);
+        return sum.finish();
     }
 }

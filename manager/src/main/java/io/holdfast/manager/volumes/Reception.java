@@ -15,6 +15,7 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Packing;
 import io.holdfast.protocol.agent.ReceiveVolume;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Sends a file to a host, which makes a volume of it. */
 public record Reception(HostSessions sessions) {
@@ -29,19 +31,45 @@ public record Reception(HostSessions sessions) {
     private static final Duration FINISH = Duration.ofHours(24);
 
     /**
+     * How an upload begins.
+     *
+     * @param held null: at its first byte, on any host
+     */
+    public record Start(boolean resumable, BrokenUploads.@Nullable Held held) {
+        /** Nothing is left of it when it breaks off. */
+        static final Start ONCE = new Start(false, null);
+
+        public long offset() {
+            return held == null ? 0 : held.offset();
+        }
+    }
+
+    /**
      * Sends all of this into a volume. What remains is to store that it is whole.
      *
-     * @param size of the content, in bytes
-     * @param sent is told how many bytes have gone
+     * @param size of the whole file, in bytes
+     * @param content from the start's offset on
+     * @param sent is told how many bytes of the file have gone
      * @throws IOException the content broke off
      * @throws ProblemException no host took it, or it is nothing that a VM could use
      */
     public Request.FinishVolume send(
-            State state, Volume volume, long size, UploadForm form, InputStream content, LongConsumer sent)
+            State state, Volume volume, long size, UploadForm form, Start start, InputStream content, LongConsumer sent)
             throws IOException {
         Checksum ofAll = new Checksum("checksum", form.checksum());
         Checksum ofPieces = new Checksum("piecesChecksum", form.piecesChecksum());
-        ReceiveVolume.Builder asked = ReceiveVolume.newBuilder().setSizeBytes(size);
+        ReceiveVolume.Builder asked = ReceiveVolume.newBuilder()
+                .setSizeBytes(size)
+                .setResumable(start.resumable())
+                .setOffset(start.offset());
+        if (start.resumable()) {
+            asked.setChecksum(ofAll.digits())
+                    .setPiecesChecksum(ofPieces.digits())
+                    .addAllPieceBytes(form.pieces());
+        }
+        if (start.offset() > 0) {
+            return send(state, volume, asked, start, content, sent);
+        }
         PushbackInputStream peeked = new PushbackInputStream(content, Packed.BYTES);
         switch (form.format()) {
             case UploadForm.RAW -> asked.setRawDisk(true);
@@ -55,15 +83,21 @@ public record Reception(HostSessions sessions) {
                 asked.setPacking(Packed.of(beginning));
             }
         }
-        InputStream checked = ofPieces.guardingPieces(peeked, form.pieces(), volume.name());
-        return send(state, volume, asked, ofAll.guarding(checked, size, volume.name()), sent);
+        InputStream checked = ofPieces.guardingPieces(peeked, size, form.pieces(), volume.name());
+        return send(state, volume, asked, start, ofAll.guarding(checked, size, volume.name()), sent);
     }
 
     private Request.FinishVolume send(
-            State state, Volume volume, ReceiveVolume.Builder asked, InputStream content, LongConsumer sent)
+            State state,
+            Volume volume,
+            ReceiveVolume.Builder asked,
+            Start start,
+            InputStream content,
+            LongConsumer sent)
             throws IOException {
         Datastore datastore = Objects.requireNonNull(state.datastores().get(volume.datastore()));
-        Host host = HostCalls.reaching(state, datastore);
+        Host host =
+                start.offset() > 0 && start.held() != null ? start.held().host() : HostCalls.reaching(state, datastore);
         if (host == null) {
             throw ProblemException.of(ProblemText.VOLUME_NO_HOST, volume.name(), datastore.name());
         }
@@ -74,38 +108,37 @@ public record Reception(HostSessions sessions) {
         try {
             HostSessions.Session session = sessions.open(host.id().value(), state.epoch(), command);
             try {
-                session.send(content, sent);
+                long all = start.offset() + session.send(content, bytes -> sent.accept(start.offset() + bytes));
+                if (start.resumable() && all < asked.getSizeBytes()) {
+                    // The host would wait for the rest.
+                    throw new EOFException("it ends after " + all + " bytes");
+                }
                 return finished(volume, session.finish(FINISH));
             } finally {
                 session.close();
             }
         } catch (HostSessions.Refusal refused) {
-            throw switch (refused.code()) {
-                case "cut-off" -> ProblemException.of(ProblemText.FILE_CUT_OFF, volume.name());
-                case "needs-parent" -> ProblemException.of(ProblemText.FILE_NEEDS_PARENT, volume.name());
-                case "needs-others" -> ProblemException.of(ProblemText.FILE_NEEDS_OTHERS, volume.name());
-                default ->
-                    ProblemException.of(
-                            ProblemText.VOLUME_FAILED,
-                            volume.name(),
-                            host.name(),
-                            String.valueOf(refused.getMessage()));
-            };
+            throw problem(volume, host, asked, refused);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw ProblemException.of(ProblemText.BUSY);
         }
     }
 
-    /** The same for a guest's raw disk of the volume's size. The host guesses no format, and makes the disk thin. */
-    public Request.FinishVolume sendRawDisk(State state, Volume volume, InputStream content, LongConsumer sent)
-            throws IOException {
-        return send(
-                state,
-                volume,
-                ReceiveVolume.newBuilder().setSizeBytes(volume.sizeBytes()).setRawDisk(true),
-                content,
-                sent);
+    private static ProblemException problem(
+            Volume volume, Host host, ReceiveVolume.Builder asked, HostSessions.Refusal refused) {
+        String said = String.valueOf(refused.getMessage());
+        if (asked.getResumable() && refused.code().equals(HostSessions.Refusal.BROKE_OFF)) {
+            return ProblemException.of(ProblemText.UPLOAD_BROKE_OFF, volume.name(), host.name() + ": " + said);
+        }
+        return switch (refused.code()) {
+            case "cut-off" -> ProblemException.of(ProblemText.FILE_CUT_OFF, volume.name());
+            case "needs-parent" -> ProblemException.of(ProblemText.FILE_NEEDS_PARENT, volume.name());
+            case "needs-others" -> ProblemException.of(ProblemText.FILE_NEEDS_OTHERS, volume.name());
+            case "checksum" -> new Checksum("checksum", asked.getChecksum()).differs(volume.name(), said);
+            case "piece-checksum" -> ProblemException.of(ProblemText.PIECE_DIFFERS, volume.name());
+            default -> ProblemException.of(ProblemText.VOLUME_FAILED, volume.name(), host.name(), said);
+        };
     }
 
     /** What a guest may write into it later is not asked again: format and size are those of now. */

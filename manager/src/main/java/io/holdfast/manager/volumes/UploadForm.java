@@ -53,6 +53,15 @@ public record UploadForm(String format, List<Long> pieces, String checksum, Stri
         return new UploadForm(format, pieces, parameter(context, "checksum"), piecesChecksum);
     }
 
+    /** The byte of the file with which the body begins; -1: none is named, so the upload can't be resumed. */
+    static long offset(Context context) {
+        String offset = parameter(context, "offset");
+        if (!offset.matches("\\d{0,15}")) {
+            throw ProblemException.about("offset", ProblemText.FIELD_VALUE, "offset", offset, "0, 1, 2, …");
+        }
+        return offset.isEmpty() ? -1 : Long.parseLong(offset);
+    }
+
     private static String parameter(Context context, String name) {
         return Objects.requireNonNullElse(context.queryParam(name), "");
     }

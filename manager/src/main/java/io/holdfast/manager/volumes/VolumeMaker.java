@@ -60,6 +60,7 @@ public final class VolumeMaker {
     private final Map<VolumeId, Work> works = new ConcurrentHashMap<>();
 
     private final Restorer restorer;
+    private final RemoteOverlays remotes;
     private final MirrorDriver mirrors;
     private final StandingAlarms alarms;
     private final Workers workers;
@@ -75,6 +76,14 @@ public final class VolumeMaker {
         /** Waits until the VM that runs on an overlay has copied its backup into it. */
         Request.FinishVolume awaitCopy(
                 Supplier<State> now, Volume volume, Volume.Source.Restore source, IntConsumer percent)
+                throws InterruptedException;
+    }
+
+    /** The same two steps for an overlay over a disk in vSphere. */
+    public interface RemoteOverlays {
+        void makeOverlay(State state, Volume volume) throws InterruptedException;
+
+        Request.FinishVolume awaitCopy(Supplier<State> now, Volume volume, IntConsumer percent)
                 throws InterruptedException;
     }
 
@@ -95,6 +104,7 @@ public final class VolumeMaker {
             Clusters clusters,
             HostSessions sessions,
             Restorer restorer,
+            RemoteOverlays remotes,
             MirrorDriver mirrors,
             StandingAlarms alarms,
             Workers workers) {
@@ -102,6 +112,7 @@ public final class VolumeMaker {
         this.alarms = alarms;
         this.workers = workers;
         this.restorer = restorer;
+        this.remotes = remotes;
         this.clusters = clusters;
         this.sessions = sessions;
         workers.every("volumes", Duration.ofMillis(LOOK_MILLIS), this::look);
@@ -117,6 +128,11 @@ public final class VolumeMaker {
         Work work = works.get(volume);
         FailedCopy failed = work == null ? null : work.failed;
         return work == null ? null : new Progress(work.percent, failed == null ? null : failed.problem());
+    }
+
+    /** Has a volume tried again at once, after its cause of failure was mended. */
+    public void retry(VolumeId volume) {
+        works.computeIfPresent(volume, (_, work) -> work.failed == null ? work : null);
     }
 
     /** The same for any volume, also one to which a disk moves. */
@@ -217,6 +233,7 @@ public final class VolumeMaker {
                 case Volume.Source.Restore restore ->
                     restorer.restore(loop.state(), volume, restore, percent -> work.percent = percent);
                 case Volume.Source.Overlay overlay -> copiedBack(loop, volume, overlay, work);
+                case Volume.Source.RemoteOverlay remote -> copiedOver(loop, volume, remote, work);
                 case Volume.Source.Download download -> downloaded(loop.state(), volume, download, work);
             };
             store(loop, made);
@@ -243,6 +260,16 @@ public final class VolumeMaker {
         return restorer.awaitCopy(loop::state, volume, overlay.restore(), percent -> work.percent = percent);
     }
 
+    private Request.FinishVolume copiedOver(
+            ClusterLoop loop, Volume volume, Volume.Source.RemoteOverlay remote, Work work)
+            throws InterruptedException {
+        if (!remote.open()) {
+            remotes.makeOverlay(loop.state(), volume);
+            store(loop, new Request.OpenOverlay(volume.id()));
+        }
+        return remotes.awaitCopy(loop::state, volume, percent -> work.percent = percent);
+    }
+
     private static String text(Exception failure) {
         Throwable cause = failure.getCause();
         return String.valueOf((cause == null ? failure : cause).getMessage());
@@ -257,6 +284,7 @@ public final class VolumeMaker {
                             volume,
                             file.size(),
                             UploadForm.whole(download.sha256()),
+                            Reception.Start.ONCE,
                             file.content(),
                             sent -> work.percent = (int) (100 * sent / file.size()));
         }

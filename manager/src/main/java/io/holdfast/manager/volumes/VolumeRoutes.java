@@ -73,6 +73,7 @@ public final class VolumeRoutes {
                 Route.patch("/volumes/{volume}", this::change),
                 Route.get("/volumes/{volume}/content", this::download),
                 Route.put("/volumes/{volume}/content", this::upload),
+                Route.post("/volumes/{volume}/actions/resume-upload", this::resumeUpload),
                 Route.post("/volumes/{volume}/actions/resize", this::resize),
                 Route.delete("/volumes/{volume}", this::remove));
     }
@@ -227,9 +228,12 @@ public final class VolumeRoutes {
     private void upload(Context context) {
         var found = directory.volume(context.pathParam("volume"));
         UploadTask task = new UploadTask(
-                tasks, Doorkeeper.name(context), found, context.req().getContentLengthLong());
+                tasks,
+                Doorkeeper.name(context),
+                found,
+                Math.max(0, UploadForm.offset(context)) + context.req().getContentLengthLong());
         task.during(() -> {
-            Request.FinishVolume received = works.receive(context, found.loop().state(), found.thing(), task::sent);
+            Request.FinishVolume received = works.receive(context, found.loop(), found.thing(), task::sent);
             writes.submit(
                     context,
                     found.loop(),
@@ -238,6 +242,12 @@ public final class VolumeRoutes {
                             state -> List.of(received),
                             state -> answer(state, found.thing().id(), 200)));
         });
+    }
+
+    private void resumeUpload(Context context) {
+        var found = directory.volume(context.pathParam("volume"));
+        BrokenUploads.Held held = works.held(found.loop(), found.thing());
+        Answers.json(context, new Api.ResumeUploadAnswer().offset(held == null ? 0 : held.offset()));
     }
 
     private void change(Context context) {
@@ -280,6 +290,7 @@ public final class VolumeRoutes {
                 "DeleteVolume",
                 new Request.DeleteVolume(found.thing().id()));
         maker.mirrors().letGo(found.loop(), found.thing());
+        works.broken().drop(found.loop().state(), found.thing());
         works.removeFile(found.loop(), found.thing());
         if (found.thing().template() instanceof Template template) {
             works.firmware().remove(context, found.loop(), template.firmware());

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,7 @@ public final class VolumeWorks {
     private final Writes writes;
     private final HostCalls hosts;
     private final Reception reception;
+    private final BrokenUploads broken;
     private final VolumeMaker maker;
     private final Workers workers;
     /**
@@ -57,8 +59,13 @@ public final class VolumeWorks {
         this.writes = writes;
         this.hosts = hosts;
         this.reception = reception;
+        broken = new BrokenUploads(hosts, workers);
         this.maker = maker;
         this.workers = workers;
+    }
+
+    public BrokenUploads broken() {
+        return broken;
     }
 
     /** The same work for the firmware of VMs. */
@@ -185,37 +192,56 @@ public final class VolumeWorks {
     }
 
     /** Sends the request's content into a volume. What remains is to store that it is whole. */
-    Request.FinishVolume receive(Context context, State state, Volume volume, LongConsumer sent) {
-        long size = context.req().getContentLengthLong();
-        if (size <= 0 || !FrontDoor.isContent(context)) {
+    Request.FinishVolume receive(Context context, ClusterLoop loop, Volume volume, LongConsumer sent) {
+        long offset = UploadForm.offset(context);
+        long length = context.req().getContentLengthLong();
+        if (length < (offset > 0 ? 0 : 1) || !FrontDoor.isContent(context)) {
             throw ProblemException.of(ProblemText.VOLUME_LENGTH);
         }
         if (volume.stage() != Volume.Stage.CREATING) {
             throw ProblemException.of(ProblemText.VOLUME_DONE, volume.name());
         }
+        long size = Math.max(0, offset) + length;
+        UploadForm form = UploadForm.of(context, size);
+        Reception.Start start = new Reception.Start(offset >= 0, offset > 0 ? held(loop, volume) : null);
+        if (offset > 0 && (start.offset() != offset || size != volume.sizeBytes())) {
+            throw ProblemException.about(
+                    "offset",
+                    ProblemText.FIELD_VALUE,
+                    "offset",
+                    String.valueOf(offset),
+                    String.valueOf(start.offset()));
+        }
         try {
-            return reception.send(state, volume, size, UploadForm.of(context, size), context.bodyInputStream(), sent);
+            return reception.send(loop.state(), volume, size, form, start, context.bodyInputStream(), sent);
         } catch (IOException brokenOff) {
             throw ProblemException.of(ProblemText.BODY_UNREADABLE);
         }
     }
 
+    /** Null: no host holds the beginning of an upload into it. */
+    BrokenUploads.@Nullable Held held(ClusterLoop loop, Volume volume) {
+        if (volume.stage() != Volume.Stage.CREATING || volume.source() != null) {
+            throw ProblemException.of(ProblemText.VOLUME_DONE, volume.name());
+        }
+        try {
+            return broken.pause(loop::state, volume);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw ProblemException.of(ProblemText.BUSY);
+        }
+    }
+
     /** Answers with a volume's content. */
     void download(Context context, ClusterLoop loop, Volume volume) throws IOException, InterruptedException {
-        try {
-            new VolumeDownload(loop::state, volume).send(reception.sessions(), length -> {
-                context.contentType("application/octet-stream")
-                        .header("Content-Disposition", "attachment; filename=\"" + volume.file() + "\"");
-                context.res().setContentLengthLong(length);
-                context.res().flushBuffer();
-                return context.res().getOutputStream();
-            });
-        } catch (RuntimeException | InterruptedException failure) {
-            if (context.res().isCommitted()) {
-                // Jetty cuts the connection. The text of an error could pass for the last bytes of the disk.
-                context.res().sendError(-1);
-            }
-            throw failure;
-        }
+        HostStream.answer(
+                context,
+                () -> new VolumeDownload(loop::state, volume).send(reception.sessions(), length -> {
+                    context.contentType("application/octet-stream")
+                            .header("Content-Disposition", "attachment; filename=\"" + volume.file() + "\"");
+                    context.res().setContentLengthLong(length);
+                    context.res().flushBuffer();
+                    return context.res().getOutputStream();
+                }));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Volumes, their copies and moves, and what keeps records and storage alike. */
 public record VolumesFeature(VolumeMaker maker, VolumeWorks works, SnapshotWorks snapshots, RunChanges runs) {
-    public static VolumesFeature add(Frame frame, VolumeMaker.Restorer backups) {
+    public static VolumesFeature add(Frame frame, VolumeMaker.Restorer backups, VolumeMaker.RemoteOverlays remotes) {
         Clusters clusters = frame.clusters();
         Workers workers = frame.workers();
         HostCalls calls = frame.calls();
@@ -17,6 +17,7 @@ public record VolumesFeature(VolumeMaker maker, VolumeWorks works, SnapshotWorks
                 clusters,
                 frame.sessions(),
                 backups,
+                remotes,
                 new MirrorDriver(calls, workers),
                 frame.alarms().standing(),
                 workers);

@@ -1,17 +1,10 @@
 package io.holdfast.manager.vsphere;
 
 import io.holdfast.api.Api;
-import io.holdfast.core.Rejected;
-import io.holdfast.core.Request;
 import io.holdfast.core.State;
-import io.holdfast.core.decision.RequestPreview;
-import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
-import io.holdfast.core.inventory.DiskFormat;
-import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -25,7 +18,6 @@ import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
-import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
@@ -36,12 +28,7 @@ import io.holdfast.manager.vms.DiskLook;
 import io.holdfast.manager.vms.NewVm;
 import io.holdfast.manager.vms.VmRoutes;
 import io.holdfast.manager.volumes.GuestConverter;
-import io.holdfast.manager.volumes.Reception;
-import io.holdfast.manager.volumes.VolumeNames;
-import io.holdfast.manager.volumes.VolumeRoutes;
-import io.holdfast.manager.volumes.VolumeWorks;
 import io.javalin.http.Context;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -49,41 +36,35 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Imports from a vCenter or an ESXi host, and those that install drivers. They are for administrators, who choose where
  * the manager connects to, and whose disks virt-v2v opens.
  */
-public final class ImportRoutes {
-    private static final int MOST_RUNNING = 8;
+final class ImportRoutes {
+    private static final Map<String, String> STEPS = Map.of(
+            TaskText.DRIVERS.code(),
+            "drivers",
+            TaskText.SOURCE_STOPS.code(),
+            "shutdown",
+            TaskText.COPYING_BEHIND.code(),
+            "copy-behind");
 
-    private final Directory directory;
-    private final VolumeWorks works;
-    private final DiskLook look;
-    private final Reception reception;
-    private final GuestConverter converter;
-    private final Function<State, List<CpuBaseline.HostCpu>> cpus;
     private final Frame frame;
+    private final Directory directory;
+    private final Imports imports;
+    private final ImportPlans plans;
 
-    public ImportRoutes(
-            Frame frame,
-            VolumeWorks works,
-            DiskLook look,
-            GuestConverter converter,
-            Function<State, List<CpuBaseline.HostCpu>> cpus) {
-        this.frame = frame;
+    ImportRoutes(Imports imports, ImportPlans plans) {
+        this.imports = imports;
+        this.plans = plans;
+        frame = plans.parts().frame();
         directory = frame.directory();
-        this.works = works;
-        this.look = look;
-        this.converter = converter;
-        reception = new Reception(converter.sessions());
-        this.cpus = cpus;
     }
 
     /** Its operations. */
-    public List<Route> routes() {
+    List<Route> routes() {
         return List.of(
                 Route.post("/vsphere/vms/preview", ImportRoutes::vms),
                 Route.post("/vsphere/rules/preview", this::rules),
@@ -92,16 +73,29 @@ public final class ImportRoutes {
                 Route.post("/imports/uploaded", this::beginUploaded),
                 Route.post("/imports/drivers/preview", this::previewDrivers),
                 Route.get("/imports/{import}", context -> Answers.json(context, view(find(context)))),
-                Route.post("/imports/{import}/actions/cancel", this::cancel));
+                Route.post("/imports/{import}/actions/cancel", this::cancel),
+                Route.post("/imports/{import}/actions/resume", this::resume));
     }
 
     private static void vms(Context context) {
         Fields fields = Fields.of(context.body());
         VsphereLogin login = VsphereLogin.of(fields);
         String vm = fields.text("vm", "");
+        ImportOrder.Release release = release(fields);
         fields.end();
-        List<Api.VsphereVm> items = vm.isEmpty() ? VsphereVm.list(login) : List.of(new VsphereVm(login, vm).shown());
-        Answers.json(context, new Api.ListVsphereVmsAnswer().items(items));
+        try (VsphereInventory inventory = new VsphereInventory(login)) {
+            List<Api.VsphereVm> items = vm.isEmpty() ? inventory.items() : List.of(shown(inventory.vm(vm), release));
+            Answers.json(context, new Api.ListVsphereVmsAnswer().items(items));
+        }
+    }
+
+    private static Api.VsphereVm shown(VsphereVm vm, ImportOrder.Release release) {
+        vm.require(release);
+        return vm.shown();
+    }
+
+    private static ImportOrder.Release release(Fields fields) {
+        return fields.flag("startAtOnce", false) ? ImportOrder.Release.SHUT_DOWN : ImportOrder.Release.OFF;
     }
 
     private void rules(Context context) {
@@ -125,7 +119,7 @@ public final class ImportRoutes {
     }
 
     /** Everything that would keep the VM from being added is refused before the first byte is copied. */
-    private void beginFromVsphere(Context context) {
+    private void beginFromVsphere(Context context) throws InterruptedException {
         if (frame.writes().replayed(context)) {
             return;
         }
@@ -140,19 +134,28 @@ public final class ImportRoutes {
         Volume virtioWin = virtioWin(fields, loop.state());
         String folder = fields.text("folder", "");
         boolean drivers = fields.flag("installDrivers", false) || virtioWin != null;
+        String diskBus = fields.text("diskBus", "");
+        String nicModel = fields.text("nicModel", "");
+        ImportOrder.Release release = release(fields);
         fields.end();
-        VsphereVm source = new VsphereVm(login, vm);
-        Api.NewVm definition = source.definition(name, datastore, networks).folder(folder);
-        State state = loop.state();
-        NewVm asked = new NewVm(newId(), Fields.of(definition.toString()), state, cpus.apply(state)).imported();
-        VmRoutes.refuse(loop, state, asked);
-        List<Volume> volumes = List.copyOf(asked.made().keySet());
-        GuestConverter.Order conversion = drivers ? conversion(state, asked.vm(), volumes, virtioWin) : null;
-        begin(
-                context,
-                loop,
-                new VmImport.Order(Doorkeeper.name(context), volumes, asked.copies(), asked.vm(), conversion),
-                source);
+        boolean atOnce = release == ImportOrder.Release.SHUT_DOWN;
+        try (VsphereInventory inventory = new VsphereInventory(login)) {
+            VsphereVm source = inventory.vm(vm);
+            source.require(release);
+            Api.NewVm definition =
+                    source.definition(name, _ -> datastore, networks).folder(folder);
+            State state = loop.state();
+            ImportOrder order = plans.order(
+                    loop,
+                    state,
+                    source.original(StoredLogin.of(login, inventory.client().certificate(), frame.box())),
+                    ImportPlans.withDevices(definition, diskBus, nicModel),
+                    new ImportPlans.Way(Doorkeeper.name(context), release, atOnce, atOnce, drivers, virtioWin));
+            if (atOnce) {
+                plans.requireStart(state, inventory.client(), Map.of(order, source.takenBytes()));
+            }
+            begin(context, loop, order);
+        }
     }
 
     private void beginUploaded(Context context) {
@@ -163,7 +166,7 @@ public final class ImportRoutes {
         ClusterLoop loop = cluster(fields);
         State state = loop.state();
         Volume virtioWin = virtioWin(fields, state);
-        NewVm asked = new NewVm(newId(), fields, state, cpus.apply(state)).imported();
+        NewVm asked = plans.read(fields, state);
         fields.end();
         List<Volume> volumes = asked.vm().guestDisks().stream()
                 .map(disk -> uploaded(state, disk))
@@ -172,13 +175,23 @@ public final class ImportRoutes {
             throw ProblemException.about("disks", ProblemText.FIELD_REQUIRED, "disks");
         }
         VmRoutes.refuse(loop, state, asked);
-        Vm vm = look.at(state, asked.vm(), asked.files());
-        GuestConverter.Order conversion = conversion(state, vm, volumes, virtioWin);
+        Vm vm = new DiskLook(frame.calls()).at(state, asked.vm(), asked.files());
+        GuestConverter.Order conversion = plans.conversion(state, vm, volumes, virtioWin);
         begin(
                 context,
                 loop,
-                new VmImport.Order(Doorkeeper.name(context), volumes, asked.copies(), vm, conversion),
-                null);
+                new ImportOrder(
+                        UUID.randomUUID().toString(),
+                        loop.cluster(),
+                        Doorkeeper.name(context),
+                        frame.wallMillis(),
+                        volumes,
+                        asked.copies(),
+                        vm,
+                        conversion,
+                        null,
+                        ImportOrder.Release.OFF,
+                        false));
     }
 
     /** The import deletes the volume in the end, so it takes none that was made here. */
@@ -195,33 +208,8 @@ public final class ImportRoutes {
                         "磁盘 " + disk.volume() + " 不是已上传的可写卷。请先上传每块磁盘，再指定它们。"));
     }
 
-    private static VmId newId() {
-        return new VmId(UUID.randomUUID().toString());
-    }
-
     private static @Nullable Volume virtioWin(Fields fields, State state) {
         return fields.has("virtioWin") ? Directory.volumeIn(state, "virtioWin", fields.text("virtioWin")) : null;
-    }
-
-    /** Refuses what would fail only after the copy. */
-    private GuestConverter.Order conversion(State state, Vm vm, List<Volume> sources, @Nullable Volume virtioWin) {
-        List<Volume> targets = new ArrayList<>();
-        for (Volume source : sources) {
-            Volume target = VolumeWorks.volume(
-                    UUID.randomUUID().toString(),
-                    source.datastore(),
-                    VolumeNames.free(state, vm.name(), "v2v" + targets.size(), ""),
-                    false,
-                    VolumeRoutes.datastore(state, source).formatFor(DiskFormat.QCOW2),
-                    source.sizeBytes());
-            if (RequestPreview.refusal(state, new Request.AddVolume(target)) instanceof Rejected rejected) {
-                throw ProblemException.of(rejected);
-            }
-            targets.add(target);
-        }
-        GuestConverter.Order order = new GuestConverter.Order(sources, targets, virtioWin);
-        Host _ = converter.host(state, virtioWin != null, order.datastores(state));
-        return order;
     }
 
     /** Lets a client ask before it uploads for hours. */
@@ -231,31 +219,54 @@ public final class ImportRoutes {
         Datastore datastore = Directory.datastoreIn(state, "datastore", fields.text("datastore"));
         boolean windows = virtioWin(fields, state) != null;
         fields.end();
-        String host = converter.host(state, windows, datastore).name();
+        String host = plans.parts().converter().host(state, windows, datastore).name();
         Answers.json(context, new Api.PreviewDriversAnswer().host(host));
     }
 
-    private synchronized void begin(
-            Context context, ClusterLoop loop, VmImport.Order order, @Nullable VsphereVm source) {
+    private synchronized void begin(Context context, ClusterLoop loop, ImportOrder order) {
         if (frame.writes().replayed(context)) {
             return; // It was sent twice at once.
         }
-        Task.Subject vm = Task.Subject.of(order.vm());
-        List<TaskStatus> running = all().stream().filter(each -> !each.over()).toList();
-        if (running.stream().anyMatch(each -> each.task().subject().name().equals(vm.name()))) {
-            throw ProblemException.about("name", ProblemText.NAME_TAKEN, vm.name());
-        }
-        if (running.size() >= MOST_RUNNING) {
+        imports.requireFree(order.vm().name());
+        if (!order.atOnce() && imports.busy()) {
             throw ProblemException.of(ProblemText.BUSY);
         }
-        VmImport job = new VmImport(loop, order, reception, converter, volume -> works.removeFile(loop, volume));
-        NewTask task = job.task(frame.tasks(), frame.workers(), source);
-        Answer answer = new Answer(202, view(vm, job.progress()).toString());
-        frame.writes()
-                .submit(
-                        context,
-                        loop,
-                        WriteRequest.of("Import", _ -> List.of(), _ -> answer).begins(_ -> task));
+        imports.begin(loop, order, (task, progress) -> {
+            Answer answer = new Answer(202, view(task.subject(), progress).toString());
+            frame.writes()
+                    .submit(
+                            context,
+                            loop,
+                            WriteRequest.of("Import", _ -> List.of(), _ -> answer)
+                                    .begins(_ -> task));
+        });
+    }
+
+    /** For an import that is held up by its login, or by a start of its original. */
+    private void resume(Context context) {
+        TaskStatus found = find(context);
+        Fields fields = Fields.of(context.body());
+        VsphereLogin login = fields.has("url") ? VsphereLogin.of(fields) : null;
+        boolean vouched = fields.flag("unchanged", false);
+        fields.end();
+        ImportRecords records = plans.parts().records();
+        ImportOrder order = records.order(found.task().id())
+                .orElseThrow(() ->
+                        VsphereText.NOT_WATCHED.refusal(found.task().subject().name()));
+        StoredLogin proven = login == null ? order.source().login() : proven(login, order.source());
+        records.change(order.id(), now -> now.with(proven).with(vouched ? Original.Trust.VOUCHED_FOR : now.trust()));
+        order.volumes().forEach(volume -> plans.parts().maker().retry(volume.id()));
+        Writes.answer(context, new Answer(202, view(found).toString()));
+    }
+
+    /** Another server could have another VM under the same id. */
+    private StoredLogin proven(VsphereLogin login, Original original) {
+        try (VsphereInventory inventory = new VsphereInventory(login)) {
+            if (!inventory.vm(original.id()).disks().equals(original.disks())) {
+                throw VsphereText.CHANGED.refusal(original.name());
+            }
+            return StoredLogin.of(login, inventory.client().certificate(), frame.box());
+        }
     }
 
     /** The latest under each name, oldest first. */
@@ -303,13 +314,12 @@ public final class ImportRoutes {
                 .name(vm.name())
                 .vmId(vm.id())
                 .state(Texts.code(stage))
-                .step(
-                        progress.step() != null && progress.step().code().equals(TaskText.DRIVERS.code())
-                                ? "drivers"
-                                : "copy")
+                .step(STEPS.getOrDefault(
+                        progress.step() == null ? "" : progress.step().code(), "copy"))
                 .percent(Math.max(0, progress.percent()));
         Api.Text note = progress.note() == null ? null : progress.note().text();
         return result.warning(stage == Progress.Stage.DONE ? note : null)
-                .failure(stage == Progress.Stage.FAILED ? note : null);
+                .failure(stage == Progress.Stage.FAILED ? note : null)
+                .note(stage == Progress.Stage.RUNNING || stage == Progress.Stage.CANCELLED ? note : null);
     }
 }

@@ -3,17 +3,29 @@ package io.holdfast.manager.vsphere;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.tasks.TaskKind;
-import io.holdfast.manager.vms.DiskLook;
 import io.holdfast.manager.volumes.GuestConverter;
-import io.holdfast.manager.volumes.VolumeWorks;
+import io.holdfast.manager.volumes.VolumesFeature;
 
-/** Imports from vSphere. */
+/** Imports from vSphere, alone and in waves. */
 public final class ImportsFeature {
     private ImportsFeature() {}
 
-    public static void add(Frame frame, VolumeWorks works, ReadinessDesk readiness) {
-        GuestConverter converter = new GuestConverter(frame.calls(), frame.sessions());
-        frame.tasks().follow(TaskKind.IMPORT, VmImport::left);
-        frame.serve(new ImportRoutes(frame, works, new DiskLook(frame.calls()), converter, readiness::cpus).routes());
+    public static void add(
+            Frame frame, ImportRecords records, RemoteDisks remotes, VolumesFeature volumes, ReadinessDesk readiness) {
+        Imports.Parts parts = new Imports.Parts(
+                frame,
+                records,
+                remotes,
+                volumes.works(),
+                volumes.maker(),
+                new GuestConverter(frame.calls(), frame.sessions()),
+                frame.alarms().standing());
+        Imports imports = new Imports(parts);
+        ImportPlans plans = new ImportPlans(parts, readiness);
+        frame.tasks().follow(TaskKind.IMPORT, imports);
+        frame.tasks().find(imports::resume);
+        frame.serve(new ImportRoutes(imports, plans).routes());
+        WaveRun.start(parts, imports);
+        frame.serve(new WaveRoutes(imports, plans).routes());
     }
 }

@@ -3,30 +3,22 @@ package io.holdfast.manager.vsphere;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
-import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Follower;
-import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.Task;
-import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
-import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.volumes.GuestConverter;
-import io.holdfast.manager.volumes.Reception;
-import io.holdfast.manager.work.Workers;
+import io.holdfast.manager.volumes.VolumeMaker;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,27 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one VM of disks that are copied from vSphere or were uploaded, and has drivers put into it if that is wanted.
- * What it makes counts as unfinished until one commit makes it ready and adds the VM. So a manager that dies leaves
- * nothing that could start. The next one does not go on: the password is not stored.
+ * Makes one VM of disks that lie in vSphere or were uploaded, and has drivers put into it if that is wanted. What it
+ * makes counts as unfinished until one commit adds the VM. So a manager that dies leaves nothing that could start. Each
+ * step of an import from vSphere can be repeated, and the next leader does so.
  */
 final class VmImport implements Follower {
     private static final Logger LOG = LoggerFactory.getLogger(VmImport.class);
-
-    /**
-     * What is to be made.
-     *
-     * @param volumes one for each disk of the source, in their order
-     * @param later volumes that are made when the VM is there: its firmware volume
-     * @param vm with these volumes
-     * @param drivers null: the guest stays as it is
-     */
-    record Order(
-            String actor, List<Volume> volumes, List<Volume> later, Vm vm, GuestConverter.@Nullable Order drivers) {
-        private List<Volume> converted() {
-            return drivers == null ? List.of() : drivers.targets();
-        }
-    }
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final long LOOK_MILLIS = 200;
 
     /**
      * What the last commit holds.
@@ -68,13 +47,12 @@ final class VmImport implements Follower {
             List<Volume> spare,
             @Nullable ProblemException warning) {}
 
+    private final Imports.Parts parts;
     private final ClusterLoop loop;
-    private final Order order;
-    private final Reception reception;
-    private final GuestConverter converter;
-    private final Consumer<Volume> fileRemover;
-    private volatile int percent;
-    private volatile boolean converting;
+    private final ImportOrder order;
+    private final boolean resumed;
+    private final VsphereSession session;
+    private volatile Progress progress;
     /** Empty: nobody has cancelled it. */
     private volatile String cancelledBy = "";
 
@@ -82,44 +60,20 @@ final class VmImport implements Follower {
     /** Null before the copy and after it: a cancellation must disturb neither the commit nor the clean-up. */
     private @Nullable Thread copier;
 
-    VmImport(
-            ClusterLoop loop,
-            Order order,
-            Reception reception,
-            GuestConverter converter,
-            Consumer<Volume> fileRemover) {
+    /** @param resumed a former leader has begun it */
+    VmImport(Imports.Parts parts, ClusterLoop loop, ImportOrder order, boolean resumed) {
+        this.parts = parts;
         this.loop = loop;
         this.order = order;
-        this.reception = reception;
-        this.converter = converter;
-        this.fileRemover = fileRemover;
+        this.resumed = resumed;
+        session = parts.remotes().session(order.id(), PATIENCE);
+        committing = resumed && loop.state().vms().containsKey(order.vm().id());
+        progress = Progress.running((order.original() == null ? TaskText.DRIVERS : TaskText.COPYING).of())
+                .at(0, 100);
     }
 
-    /** Only the work holds the source, and with it the password. @param source null: the volumes were uploaded */
-    NewTask task(Tasks tasks, Workers workers, @Nullable VsphereVm source) {
-        converting = source == null;
-        String id = UUID.randomUUID().toString();
-        Object[] volumes = Stream.concat(order.volumes().stream(), order.converted().stream())
-                .map(volume -> volume.id().value())
-                .toArray();
-        return NewTask.of(TaskKind.IMPORT, Task.Subject.of(order.vm()), "", volumes)
-                .runBy(id, this, () -> workers.once("import", () -> tasks.end(id, run(source))));
-    }
-
-    /**
-     * How an import stands whose manager is gone. A database from a backup may not know the VM, so nothing is deleted.
-     */
-    static Progress left(Task task, State state) {
-        if (state.vms().containsKey(new VmId(task.subject().id()))) {
-            return Progress.DONE;
-        }
-        String volumes = task.references().stream()
-                .map(id -> state.volumes().get(new VolumeId(id)))
-                .filter(Objects::nonNull)
-                .map(Volume::name)
-                .collect(Collectors.joining(", "));
-        return Progress.interrupted(
-                volumes.isEmpty() ? TaskText.INTERRUPTED.of() : TaskText.IMPORT_INTERRUPTED.of(volumes));
+    ImportOrder order() {
+        return order;
     }
 
     /** The import counts as running until its volumes are removed. */
@@ -139,9 +93,50 @@ final class VmImport implements Follower {
     }
 
     synchronized Progress progress() {
-        return Progress.running((converting ? TaskText.DRIVERS : TaskText.COPYING).of())
-                .at(percent, 100)
-                .cancellableIf(!committing);
+        return progress.cancellableIf(!committing);
+    }
+
+    /** Blocks until it has ended. */
+    Progress run() throws InterruptedException {
+        try (session) {
+            Progress end = loop.state().vms().containsKey(order.vm().id()) ? Progress.DONE : bring();
+            if (end.stage() == Progress.Stage.DONE && order.atOnce()) {
+                end = new CopyBehind(parts, loop, order.id()).follow(order, now -> progress = now);
+            }
+            return order.release() == ImportOrder.Release.SNAPSHOT ? withoutSnapshot(end) : end;
+        }
+    }
+
+    private Progress bring() throws InterruptedException {
+        try {
+            beginCopy();
+            Made made = withDrivers(order.original() == null ? List.of() : copy());
+            if (endCopy()) {
+                throw new CancellationException();
+            }
+            List<Request> requests = new ArrayList<>(made.volumes());
+            order.later().forEach(volume -> requests.add(new Request.AddVolume(volume)));
+            requests.add(new Request.AddVm(made.vm()));
+            if (order.start()) {
+                requests.add(new Request.StartVm(made.vm().id()));
+            }
+            store(requests);
+            made.spare().forEach(this::discard);
+            return progress.endedAs(Progress.Stage.DONE, made.warning() == null ? null : Words.of(made.warning()));
+        } catch (RuntimeException | InterruptedException broken) {
+            boolean wanted = endCopy();
+            if (loop.state().vms().containsKey(order.vm().id())) {
+                return Progress.DONE; // A commit of unknown outcome has added it after all.
+            }
+            if (wanted) {
+                return progress.endedAs(Progress.Stage.CANCELLED, undo(TaskText.CANCELLED.of(cancelledBy), true));
+            }
+            LOG.warn("The import of {} has failed", order.vm().name(), broken);
+            Words why = Words.of(
+                    broken instanceof ProblemException known ? known : ProblemException.of(ProblemText.INTERNAL));
+            // A database from a backup may not know the VM, so the next leader deletes nothing unasked.
+            return progress.endedAs(Progress.Stage.FAILED, undo(why, !resumed));
+        }
     }
 
     private synchronized void beginCopy() {
@@ -151,53 +146,132 @@ final class VmImport implements Follower {
         copier = Thread.currentThread();
     }
 
-    private Progress run(@Nullable VsphereVm source) {
-        try {
-            beginCopy();
-            Made made = withDrivers(source == null ? List.of() : copy(source));
-            if (endCopy()) {
-                throw new CancellationException();
-            }
-            List<Request> requests = new ArrayList<>(made.volumes());
-            order.later().forEach(volume -> requests.add(new Request.AddVolume(volume)));
-            requests.add(new Request.AddVm(made.vm()));
-            store(requests);
-            made.spare().forEach(this::discard);
-            return progress().endedAs(Progress.Stage.DONE, made.warning() == null ? null : Words.of(made.warning()));
-        } catch (RuntimeException | InterruptedException broken) {
-            boolean wanted = endCopy();
-            order.converted().forEach(this::discard);
-            order.volumes().forEach(this::discard);
-            if (wanted) {
-                return progress().endedAs(Progress.Stage.CANCELLED, TaskText.CANCELLED.of(cancelledBy));
-            }
-            LOG.warn("The import of {} has failed", order.vm().name(), broken);
-            return progress()
-                    .endedAs(
-                            Progress.Stage.FAILED,
-                            Words.of(
-                                    broken instanceof ProblemException known
-                                            ? known
-                                            : ProblemException.of(ProblemText.INTERNAL)));
+    /** Whether the import was cancelled in time. */
+    private synchronized boolean endCopy() {
+        copier = null;
+        committing = true;
+        boolean _ = Thread.interrupted();
+        return !cancelledBy.isEmpty();
+    }
+
+    private Original original() {
+        return parts.records().order(order.id()).orElse(order).source();
+    }
+
+    private OriginalVm there() {
+        return new OriginalVm(session, original());
+    }
+
+    /** Gives what makes the volumes ready. */
+    private List<Request> copy() throws InterruptedException {
+        add(order.volumes());
+        // Before the shutdown, because the guest is down from then on.
+        awaitOverlays();
+        if (original().baseline() == null) {
+            release();
+        }
+        if (order.atOnce()) {
+            there().requireReadable();
+            return List.of();
+        }
+        List<Request> requests = new ArrayList<>();
+        FullCopy copy = new FullCopy(parts.frame(), loop, parts.works().broken(), this::original);
+        for (Volume volume : order.volumes()) {
+            requests.add(copy.copy(
+                    requests.size(),
+                    volume,
+                    resumed,
+                    watcher(sizeBytes(order.volumes().subList(0, requests.size())))));
+        }
+        there().requireUnchanged(order.release());
+        return requests;
+    }
+
+    private void add(List<Volume> volumes) {
+        State state = loop.state();
+        List<Request> missing = volumes.stream()
+                .filter(volume -> !state.volumes().containsKey(volume.id()))
+                .<Request>map(Request.AddVolume::new)
+                .toList();
+        if (!missing.isEmpty()) {
+            store(missing);
         }
     }
 
-    private List<Request> copy(VsphereVm source) {
-        store(order.volumes().stream().<Request>map(Request.AddVolume::new).toList());
-        List<Request> requests = new ArrayList<>();
-        for (Volume volume : order.volumes()) {
-            long before = sizeBytes(order.volumes().subList(0, requests.size()));
-            source.read(requests.size(), content -> {
-                Request.FinishVolume made =
-                        reception.sendRawDisk(loop.state(), volume, content, sent -> copied(before + sent));
-                if (made.format() != volume.format()) {
-                    throw VsphereText.OLD_AGENT.refusal(volume.name());
+    private void awaitOverlays() throws InterruptedException {
+        for (Volume volume : order.atOnce() ? order.volumes() : List.<Volume>of()) {
+            while (!present(volume).readsBackup()) {
+                if (parts.maker().progress(volume.id()) instanceof VolumeMaker.Progress made
+                        && made.failure() instanceof ProblemException failure) {
+                    throw failure;
                 }
-                requests.add(made);
-            });
+                Thread.sleep(LOOK_MILLIS);
+            }
         }
-        source.checkUnchanged();
-        return requests;
+    }
+
+    private Volume present(Volume volume) {
+        if (loop.state().volumes().get(volume.id()) instanceof Volume now && now.stage() == Volume.Stage.CREATING) {
+            return now;
+        }
+        throw TaskText.VOLUME_GONE.refusal();
+    }
+
+    /** Brings the disks of the original to rest. */
+    private void release() throws InterruptedException {
+        if (order.release() == ImportOrder.Release.SNAPSHOT) {
+            there().takeSnapshot();
+            parts.records().change(order.id(), now -> now.with(new Original.Baseline("", -1)));
+            return;
+        }
+        if (order.release() == ImportOrder.Release.SHUT_DOWN && !there().off()) {
+            shutDown();
+        }
+        Original.Baseline baseline = there().baseline();
+        parts.records().change(order.id(), now -> now.with(baseline));
+    }
+
+    /** The limit counts from the request, so an order that an old database holds shuts nothing down. */
+    private void shutDown() throws InterruptedException {
+        progress = Progress.running(TaskText.SOURCE_STOPS.of());
+        boolean askedBefore = original().shutDown();
+        requireInTime();
+        parts.records().change(order.id(), Original::askedToShutDown);
+        try {
+            there().shutDown();
+        } catch (ProblemException refused) {
+            if (!askedBefore) {
+                throw refused;
+            }
+        }
+        while (!there().off()) {
+            requireInTime();
+            Thread.sleep(2 * LOOK_MILLIS);
+        }
+    }
+
+    private void requireInTime() {
+        if (parts.frame().wallMillis() - order.askedMillis() > OriginalVm.SHUTDOWN.toMillis()) {
+            throw VsphereText.NOT_DOWN.refusal(original().name(), OriginalVm.SHUTDOWN.toMinutes());
+        }
+    }
+
+    private FullCopy.Watcher watcher(long before) {
+        return new FullCopy.Watcher() {
+            /** An interrupt ends only a wait, and a fast copy may never wait. */
+            @Override
+            public void copied(long bytes) {
+                if (!cancelledBy.isEmpty()) {
+                    throw new CancellationException();
+                }
+                progress = Progress.running(TaskText.COPYING.of()).at(before + bytes, sizeBytes(order.volumes()));
+            }
+
+            @Override
+            public void heldUp(Words why) {
+                progress = progress.noting(why);
+            }
+        };
     }
 
     /** A conversion that fails does not cost the copy: the VM then comes as it was. */
@@ -206,13 +280,12 @@ final class VmImport implements Follower {
         if (drivers == null) {
             return new Made(copied, order.vm(), List.of(), null);
         }
-        percent = 0;
-        converting = true;
+        Progress converting = Progress.running(TaskText.DRIVERS.of());
+        progress = converting.at(0, 100);
         try {
-            store(drivers.targets().stream()
-                    .<Request>map(Request.AddVolume::new)
-                    .toList());
-            Vm vm = converter.convert(loop.state(), order.vm(), drivers, done -> percent = done);
+            add(drivers.targets());
+            Vm vm = parts.converter()
+                    .convert(loop.state(), order.vm(), drivers, done -> progress = converting.at(done, 100));
             List<Request> finished = drivers.targets().stream()
                     .<Request>map(made -> new Request.FinishVolume(made.id(), made.format(), made.sizeBytes(), ""))
                     .toList();
@@ -227,27 +300,64 @@ final class VmImport implements Follower {
         return volumes.stream().mapToLong(Volume::sizeBytes).sum();
     }
 
-    /** An interrupt ends only a wait, and a fast copy may never wait. */
-    private synchronized void copied(long bytes) {
-        if (!cancelledBy.isEmpty()) {
-            throw new CancellationException();
+    /** Gives the reason, with what a person must still do. */
+    private Words undo(Words why, boolean deletes) throws InterruptedException {
+        List<Volume> all = Stream.concat(order.converted().stream(), order.volumes().stream())
+                .toList();
+        if (deletes) {
+            all.forEach(this::discard);
         }
-        percent = (int) Math.min(100, 100 * bytes / Math.max(1, sizeBytes(order.volumes())));
+        State state = loop.state();
+        String left = all.stream()
+                .filter(volume ->
+                        state.volumes().get(volume.id()) instanceof Volume now && now.stage() != Volume.Stage.DELETING)
+                .map(Volume::name)
+                .collect(Collectors.joining(", "));
+        Words told = left.isEmpty() ? why : VsphereText.both(why, VsphereText.VOLUMES_STAY.of(left));
+        if (order.original() == null || !original().shutDown()) {
+            return told;
+        }
+        // Only with the volumes given up is it certain that no leader starts the VM here.
+        boolean runs = left.isEmpty() && powerOnAgain();
+        return VsphereText.both(
+                told,
+                (runs ? VsphereText.RUNS_AGAIN : VsphereText.STAYS_OFF)
+                        .of(original().name()));
     }
 
-    /** Whether the import was cancelled in time. */
-    private synchronized boolean endCopy() {
-        copier = null;
-        committing = true;
-        boolean _ = Thread.interrupted();
-        return !cancelledBy.isEmpty();
+    private boolean powerOnAgain() throws InterruptedException {
+        try {
+            long end = order.askedMillis() + OriginalVm.LATE_SHUTDOWN.toMillis();
+            while (original().baseline() == null
+                    && !there().off()
+                    && parts.frame().wallMillis() < end) {
+                Thread.sleep(5 * LOOK_MILLIS);
+            }
+            boolean off = there().off();
+            there().powerOn();
+            return off;
+        } catch (ProblemException failed) {
+            LOG.warn("{} can't be powered on again: {}", original().name(), failed.getMessage());
+            return false;
+        }
+    }
+
+    private Progress withoutSnapshot(Progress end) throws InterruptedException {
+        try {
+            there().deleteSnapshot();
+            return end;
+        } catch (ProblemException failed) {
+            Words advice = VsphereText.SNAPSHOT_STAYS.of(original().name(), OriginalVm.SNAPSHOT);
+            return end.endedAs(Progress.Stage.FAILED, VsphereText.both(advice, Words.of(failed)));
+        }
     }
 
     /** If a commit of unknown outcome has added the VM after all, the core refuses the first step. */
     private void discard(Volume volume) {
         try {
             store(List.of(new Request.DeleteVolume(volume.id())));
-            fileRemover.accept(volume);
+            parts.works().broken().drop(loop.state(), volume);
+            parts.works().removeFile(loop, volume);
             store(List.of(new Request.ForgetVolume(volume.id())));
         } catch (RuntimeException later) {
             LOG.info("Volume {} is left to be deleted: {}", volume.name(), later.getMessage());

@@ -1,5 +1,6 @@
 package io.holdfast.manager.vsphere;
 
+import io.holdfast.manager.pki.PemKeyStore;
 import io.holdfast.manager.pki.SystemTrust;
 import io.holdfast.manager.problem.ProblemException;
 import java.io.IOException;
@@ -10,9 +11,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,12 +31,12 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import javax.xml.XMLConstants;
 
-/**
- * Reads a vCenter by the vSphere Web Services API, version 6.5, which later ones speak too. It changes nothing there.
- */
+/** Speaks to a vCenter by the vSphere Web Services API, version 6.5, which later ones speak too. */
 final class VsphereClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int DEEPEST_FOLDER = 50;
+    private static final int PARTIAL = 206;
+    private static final int BAD_GATEWAY = 502;
     private static final int LARGEST_ANSWER_BYTES = 16 << 20;
 
     /** A cluster's ClusterConfigInfoEx, and the names of its VMs and hosts by their managed object ids. */
@@ -44,6 +47,8 @@ final class VsphereClient implements AutoCloseable {
     private final boolean pinned;
     private final VsphereData service;
     private String cookie = "";
+    /** Of the server, as PEM. */
+    private String certificate = "";
 
     /**
      * Signs in. The password goes only to a server whose certificate is trusted. Every failure is a ProblemException.
@@ -96,17 +101,79 @@ final class VsphereClient implements AutoCloseable {
         return String.join("/", names);
     }
 
-    /** Opens a disk's flat file through the datastore browser, as virt-v2v does. */
-    InputStream open(String datacenterPath, VsphereVm.FlatDisk disk) throws IOException {
-        HttpsURLConnection connection = connect("/folder/" + encoded(disk.file()) + "?dcPath=" + encoded(datacenterPath)
-                + "&dsName=" + encoded(disk.datastore()));
+    /** What the server has shown, and was believed. */
+    String certificate() {
+        return certificate;
+    }
+
+    /** Where the datastore browser has a file. */
+    static String path(String datacenterPath, String datastore, String file) {
+        return "/folder/" + encoded(file) + "?dcPath=" + encoded(datacenterPath) + "&dsName=" + encoded(datastore);
+    }
+
+    /** Opens a disk's flat file from this byte on, through the datastore browser, as virt-v2v does. */
+    InputStream open(String datacenterPath, VsphereVm.FlatDisk disk, long offset) throws IOException {
+        HttpsURLConnection connection = connect(path(datacenterPath, disk.datastore(), disk.file()));
+        if (offset > 0) {
+            connection.setRequestProperty("Range", "bytes=" + offset + "-");
+        }
         int status = connection.getResponseCode();
         long length = connection.getContentLengthLong();
-        if (status != 200 || (length >= 0 && length != disk.sizeBytes())) {
+        boolean rest = status == PARTIAL
+                && ("bytes " + offset + "-" + (disk.sizeBytes() - 1) + "/" + disk.sizeBytes())
+                        .equals(connection.getHeaderField("Content-Range"));
+        if (!rest && (status != 200 || (length >= 0 && length != disk.sizeBytes()))) {
             connection.disconnect();
-            throw VsphereText.DISK_UNREAD.refusal(disk.file(), "HTTP " + status + ", " + length + " B");
+            throw unread(disk.file(), status, "HTTP " + status + ", " + length + " B");
         }
-        return connection.getInputStream();
+        InputStream content = connection.getInputStream();
+        // A server without ranges sends it all again.
+        content.skipNBytes(rest ? 0 : offset);
+        return content;
+    }
+
+    /** Gives the length of a file of which the server serves parts. */
+    long probeRanges(String datacenterPath, String datastore, String file) {
+        try {
+            HttpsURLConnection connection = connect(path(datacenterPath, datastore, file));
+            connection.setRequestProperty("Range", "bytes=1-2");
+            int status = connection.getResponseCode();
+            String range = String.valueOf(connection.getHeaderField("Content-Range"));
+            connection.disconnect();
+            if (status != PARTIAL && status != 200) {
+                throw unread(file, status, "HTTP " + status);
+            }
+            if (status != PARTIAL || !range.matches("bytes 1-2/\\d{1,18}")) {
+                throw VsphereText.NO_RANGES.refusal(address);
+            }
+            return Long.parseLong(range.substring(range.indexOf('/') + 1));
+        } catch (IOException failed) {
+            throw VsphereText.UNREACHABLE.refusal(address, failed);
+        }
+    }
+
+    /** A vCenter answers so while it restarts, or while it lacks the ESXi host. */
+    private ProblemException unread(String file, int status, String how) {
+        return status >= BAD_GATEWAY
+                ? VsphereText.UNREACHABLE.refusal(address, how)
+                : VsphereText.DISK_UNREAD.refusal(file, how);
+    }
+
+    /** The key of the last event that tells of a start of this VM; -1: the server can't tell, as a bare ESXi. */
+    long lastStart(String vm) {
+        String kinds = Stream.of("VmPoweredOnEvent", "DrsVmPoweredOnEvent", "VmRestartedOnAlternateHostEvent")
+                .map(kind -> tag("eventTypeId", kind))
+                .collect(Collectors.joining());
+        String filter = "<filter><entity>" + reference("entity", "VirtualMachine", vm) + tag("recursion", "self")
+                + "</entity>" + kinds + "</filter>";
+        VsphereData answer = send("QueryEvents", "EventManager", service.text("eventManager"), filter)
+                .at("QueryEventsResponse");
+        return answer.present()
+                ? answer.all("returnval").stream()
+                        .mapToLong(event -> event.number("key"))
+                        .max()
+                        .orElse(0)
+                : -1;
     }
 
     private static String encoded(String path) {
@@ -153,21 +220,28 @@ final class VsphereClient implements AutoCloseable {
         }
     }
 
-    private VsphereData call(String method, String type, String id, String arguments) {
-        VsphereData body;
-        try {
-            body = post("<s:Envelope xmlns:s=\"http://schemas.xmlsoap.org/soap/envelope/\" xmlns:xsi=\""
-                    + XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI + "\"><s:Body><" + method + " xmlns=\"urn:vim25\">"
-                    + reference("_this", type, id) + arguments + "</" + method + "></s:Body></s:Envelope>");
-        } catch (SSLException untrusted) {
-            throw VsphereText.UNTRUSTED.refusal(address, String.valueOf(untrusted.getMessage()));
-        } catch (IOException | IllegalArgumentException failed) {
-            throw VsphereText.UNREACHABLE.refusal(address, failed);
+    VsphereData call(String method, String type, String id, String arguments) {
+        VsphereData body = send(method, type, id, arguments);
+        if (body.at("Fault", "detail", "ManagedObjectNotFoundFault").present()) {
+            throw VsphereText.GONE.refusal(body.text("Fault", "detail", "ManagedObjectNotFoundFault", "obj"));
         }
         if (!body.at(method + "Response").present()) {
             throw VsphereText.REFUSES.refusal(method, body.text("Fault", "faultstring"));
         }
         return body.at(method + "Response", "returnval");
+    }
+
+    private VsphereData send(String method, String type, String id, String arguments) {
+        try {
+            return post("<s:Envelope xmlns:s=\"http://schemas.xmlsoap.org/soap/envelope/\" xmlns:xsi=\""
+                    + XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI + "\"><s:Body><" + method + " xmlns=\"urn:vim25\">"
+                    + reference("_this", type, id) + arguments + "</" + method + "></s:Body></s:Envelope>");
+        } catch (IOException | IllegalArgumentException failed) {
+            // A link that breaks in the handshake is an SSLException too.
+            throw failed instanceof SSLException && failed.getCause() instanceof CertificateException
+                    ? VsphereText.UNTRUSTED.refusal(address, String.valueOf(failed.getMessage()))
+                    : VsphereText.UNREACHABLE.refusal(address, failed);
+        }
     }
 
     private HttpsURLConnection connect(String path) throws IOException {
@@ -192,6 +266,7 @@ final class VsphereClient implements AutoCloseable {
         connection.setRequestProperty("SOAPAction", "urn:vim25/6.5");
         connection.setDoOutput(true);
         try (OutputStream out = connection.getOutputStream()) {
+            certificate = pem(connection.getServerCertificates()[0]);
             out.write(envelope.getBytes(StandardCharsets.UTF_8));
         }
         int status = connection.getResponseCode();
@@ -208,11 +283,19 @@ final class VsphereClient implements AutoCloseable {
         }
     }
 
+    private static String pem(Certificate certificate) throws IOException {
+        try {
+            return PemKeyStore.block("CERTIFICATE", Base64.getEncoder().encodeToString(certificate.getEncoded()));
+        } catch (CertificateException unreadable) {
+            throw new IOException(unreadable);
+        }
+    }
+
     private static String reference(String name, String type, String id) {
         return "<" + name + " type=\"" + type + "\">" + escaped(id) + "</" + name + ">";
     }
 
-    private static String tag(String name, String text) {
+    static String tag(String name, String text) {
         return "<" + name + ">" + escaped(text) + "</" + name + ">";
     }
 

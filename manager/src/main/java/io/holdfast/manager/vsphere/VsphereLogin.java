@@ -5,7 +5,7 @@ import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.Fields;
 
 /**
- * How to reach a vCenter or an ESXi host. It lives in memory only, as long as its request or import.
+ * How to reach a vCenter or an ESXi host. Only a {@link StoredLogin} is ever stored.
  *
  * @param url such as {@code https://vc.example.com}
  * @param thumbprint SHA-256 of the server's certificate; empty: an authority of this machine must have signed it

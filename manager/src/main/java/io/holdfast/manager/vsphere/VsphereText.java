@@ -3,8 +3,10 @@ package io.holdfast.manager.vsphere;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What an import says, in English and Chinese. */
 enum VsphereText {
@@ -60,6 +62,62 @@ enum VsphereText {
     NETWORKS(
             "{0} has cards in the networks {1}. Name one network here for each card.",
             "{0} 的网卡位于网络 {1}。请为每块网卡指定一个本平台的网络。"),
+    GONE("vSphere does not know {0} any more.", "vSphere 中已不存在 {0}。"),
+    NO_TOOLS(
+            "{0} runs without VMware Tools, so vSphere can't shut it down. Shut it down yourself first.",
+            "{0} 未运行 VMware Tools，vSphere 无法将其关机。请先自行关机。"),
+    NOT_DOWN(
+            "{0} has not shut down within {1} minutes. Its power was not cut. Look at it in vSphere.",
+            "{0} 在 {1} 分钟内未能关机，也未被断电。请在 vSphere 中查看。"),
+    NO_RANGES(
+            "{0} does not serve parts of a file, so no VM can start from it at once. Ask its vCenter instead, or copy the VM in full.",
+            "{0} 不支持按范围读取文件，因此虚拟机无法从中立即启动。请改用其 vCenter，或完整复制该虚拟机。"),
+    NO_DIRECTORY(
+            "A VM starts at once only in a shared directory, and {0} is none. Choose one, and move the disks later. Or copy the VM in full.",
+            "只有共享目录上的虚拟机才能立即启动，而 {0} 不是。请选择共享目录，之后再迁移磁盘；或完整复制该虚拟机。"),
+    AT_ONCE_DRIVERS(
+            "Drivers can't be installed in a VM that starts at once. Install them in vSphere first, or copy the VM in full.",
+            "立即启动的虚拟机无法安装驱动。请先在 vSphere 中安装，或完整复制该虚拟机。"),
+    HOST_CANNOT_READ(
+            "Host {0} can't read from vSphere: {1}. Each host needs nbdkit and curl, and must reach the server by the name in its certificate.",
+            "主机 {0} 无法从 vSphere 读取：{1}。每台主机都需要 nbdkit 和 curl，并且必须能通过证书中的名称访问该服务器。"),
+    NO_SPACE(
+            "Datastore {0} can't spare the {1} GiB that these disks take in vSphere. Make room, or choose another one.",
+            "数据存储 {0} 腾不出这些磁盘在 vSphere 中占用的 {1} GiB。请清理空间，或另选数据存储。"),
+    NO_HOST("{0} Nothing was shut down.", "{0}未关闭任何虚拟机。"),
+    COPY_HELD_UP("The copy of {0} from vSphere is held up, and is tried again: {1}", "从 vSphere 复制 {0} 受阻，稍后将重试：{1}"),
+    RAN(
+            "The original {0} was started or changed in vSphere during the copy, so the rest of its disks is not read.",
+            "原虚拟机 {0} 在复制期间于 vSphere 中被启动或修改，因此不再读取其磁盘的其余部分。"),
+    NOT_WATCHED("No import from vSphere is under way for {0}.", "{0} 没有正在进行的 vSphere 导入。"),
+    RUNS_AGAIN("{0} runs in vSphere again.", "{0} 已在 vSphere 中重新运行。"),
+    STAYS_OFF("{0} may be off in vSphere: look there, and power it on.", "{0} 在 vSphere 中可能处于关机状态：请前往查看并开机。"),
+    SNAPSHOT_STAYS("Delete the snapshot \"{1}\" of {0} in vSphere.", "请在 vSphere 中删除 {0} 的快照“{1}”。"),
+    VOLUMES_STAY("The volumes {0} are left. Delete them.", "卷 {0} 仍然保留，请将其删除。"),
+    WAVE_SIZE("A wave has 1 to {0} VMs, each once.", "一个批次应包含 1 至 {0} 台虚拟机，且不得重复。"),
+    WAVE_TWICE("The wave names {0} twice. Take one out.", "批次中 {0} 出现了两次。请去掉一处。"),
+    WAVE_ORDER(
+            "{0} is to start after {1}, which is not in the wave, or itself starts after {0}. Correct the order.",
+            "{0} 要在 {1} 之后启动，但后者不在本批次中，或它自己要在 {0} 之后启动。请更正顺序。"),
+    WAVE_NO_DATASTORE(
+            "No datastore here is named for {0} of vSphere. Map it, or name a default.",
+            "未给 vSphere 的 {0} 指定本平台的数据存储。请设置映射或默认值。"),
+    WAVE_TEST_NETWORK(
+            "The test network {0} is one that the VMs really use. Name a network that leads nowhere, or none.",
+            "测试网络 {0} 是这些虚拟机实际使用的网络。请指定一个与外界隔离的网络，或不指定。"),
+    WAVE_BUSY(
+            "Wave {0} is being tested or cut over, or is done. End that first, or make another wave.",
+            "批次 {0} 正在测试、正在切换或已完成。请先结束该操作，或新建批次。"),
+    WAVE_NO_TEST("Wave {0} is not being tested.", "批次 {0} 不在测试中。"),
+    WAVE_NOT_CANCELLABLE(
+            "Wave {0} is not being cut over, or its VMs have begun to start here.", "批次 {0} 不在切换中，或其虚拟机已开始在本平台启动。"),
+    WAVE_IMPORT_FAILED("{0} has not come: {1}", "{0} 未能导入：{1}"),
+    WAVE_NOT_STARTED(
+            "{0} does not run, so the VMs after it were not started. Its events say why. Start them yourself.",
+            "{0} 未运行，因此其后的虚拟机均未启动。原因见其事件。请自行启动它们。"),
+    WAVE_HAS_RUN(
+            "{0} has run here, so the wave does not go back. Start the others yourself.",
+            "{0} 已在本平台运行过，因此批次不再回退。请自行启动其余虚拟机。"),
     OLD_AGENT("A host's agent is too old to convert {0}. Upgrade the hosts.", "主机代理版本过旧，无法转换 {0}。请升级主机。");
 
     private final String english;
@@ -78,8 +136,23 @@ enum VsphereText {
                 inChinese);
     }
 
+    String code() {
+        return "vsphere-" + Texts.code(this);
+    }
+
+    Words of(Object... arguments) {
+        return Words.fill(code(), english, chinese, arguments);
+    }
+
     ProblemException refusal(Object... arguments) {
-        return ProblemException.refused(
-                "vsphere-" + Texts.code(this), in(Locale.ENGLISH, arguments), in(Locale.CHINESE, arguments));
+        Words words = of(arguments);
+        return ProblemException.refused(code(), words.english(), words.chinese());
+    }
+
+    /** Whole sentences, one after the other, under the code of the first. */
+    static Words both(@Nullable Words first, Words second) {
+        return first == null
+                ? second
+                : new Words(first.code(), first.english() + " " + second.english(), first.chinese() + second.chinese());
     }
 }

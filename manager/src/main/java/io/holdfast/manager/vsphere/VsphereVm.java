@@ -2,96 +2,101 @@ package io.holdfast.manager.vsphere;
 
 import io.holdfast.api.Api;
 import io.holdfast.manager.view.DisplayNames;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A VM of vSphere that is powered off, and whose disks can be copied. Every refusal is a {@link ProblemException}. */
-public final class VsphereVm {
-    private static final String TYPE = "VirtualMachine";
-    private static final String POWER = "runtime.powerState";
-    private static final String CONNECTION = "runtime.connectionState";
+/** A VM of vSphere whose disks can be copied. Every refusal is a {@link ProblemException}. */
+final class VsphereVm {
+    static final String TYPE = "VirtualMachine";
+    static final String POWER = "runtime.powerState";
+    static final String CONNECTION = "runtime.connectionState";
+    private static final String TOOLS = "guest.toolsRunningStatus";
+    private static final String TAKEN = "summary.storage.committed";
+    private static final String FLAT = "-flat.vmdk";
     private static final Pattern DESCRIPTOR = Pattern.compile("\\[(.+?)] (.+)\\.vmdk");
 
     /** The file that holds a disk's bytes as the guest sees them. */
-    record FlatDisk(String datastore, String file, long sizeBytes) {}
+    record FlatDisk(String datastore, String file, long sizeBytes) {
+        /** The small file beside it, which vSphere serves also while the VM runs. */
+        String descriptor() {
+            return file.substring(0, file.length() - FLAT.length()) + ".vmdk";
+        }
+    }
 
-    private record Listed(String id, String name, String datacenter, boolean off) {}
-
-    private final VsphereLogin login;
-    private final Listed listed;
+    private final VsphereInventory.Listed listed;
     private final String datacenterPath;
+    private final VsphereData properties;
     private final VsphereData config;
     private final List<FlatDisk> disks;
     private final List<String> networks;
 
-    /** Reads the VM of this name or managed object id. */
-    public VsphereVm(VsphereLogin login, String asked) {
-        this.login = login;
-        try (VsphereClient client = new VsphereClient(login)) {
-            List<Listed> found = all(client).stream()
-                    .filter(vm -> vm.id().equals(asked) || vm.name().equals(asked))
-                    .toList();
-            if (found.size() != 1) {
-                throw VsphereText.WHICH_VM.refusal(asked, found.size());
-            }
-            listed = found.getFirst();
-            datacenterPath = client.path(listed.datacenter());
-            config = configWhileOff(client, listed, VsphereText.RUNS);
-            disks = disksOf(config);
-            Map<String, String> portGroups = client.names("Network");
-            networks = cards(config).stream()
-                    .map(card -> portGroups.getOrDefault(
-                            card.text("backing", "port", "portgroupKey"), card.text("backing", "deviceName")))
-                    .toList();
-        }
-    }
-
-    /** Every VM that the user sees, as the REST interface lists them. */
-    public static List<Api.VsphereVm> list(VsphereLogin login) {
-        try (VsphereClient client = new VsphereClient(login)) {
-            return all(client).stream().map(VsphereVm::item).toList();
-        }
+    /** @param portGroups names by their ids */
+    VsphereVm(VsphereClient client, VsphereInventory.Listed listed, Map<String, String> portGroups) {
+        this.listed = listed;
+        datacenterPath = client.path(listed.datacenter());
+        properties = client.object(TYPE, listed.id(), POWER, CONNECTION, TOOLS, TAKEN, "config");
+        config = properties.property("config");
+        disks = disksOf(config);
+        networks = cards(config).stream()
+                .map(card -> portGroups.getOrDefault(
+                        card.text("backing", "port", "portgroupKey"), card.text("backing", "deviceName")))
+                .toList();
     }
 
     /** This VM as the list shows it, with the networks of its cards. */
-    public Api.VsphereVm shown() {
-        return item(listed).networks(networks);
+    Api.VsphereVm shown() {
+        return listed.item().networks(networks);
     }
 
-    private static Api.VsphereVm item(Listed vm) {
-        return new Api.VsphereVm().id(vm.id()).name(vm.name()).off(vm.off());
+    /** Of its cards. */
+    List<String> networks() {
+        return networks;
     }
 
-    private static List<Listed> all(VsphereClient client) {
-        List<Listed> all = new ArrayList<>();
-        for (String datacenter : client.names("Datacenter").keySet()) {
-            client.within(TYPE, "Datacenter", datacenter, "name", POWER, CONNECTION)
-                    .forEach((id, vm) ->
-                            all.add(new Listed(id, vm.property("name").text(), datacenter, off(vm))));
-        }
-        all.sort(Comparator.comparing(Listed::name));
-        return all;
+    /** What its files take in vSphere, or else the size of its disks. */
+    long takenBytes() {
+        long whole = disks.stream().mapToLong(FlatDisk::sizeBytes).sum();
+        long taken = properties.property(TAKEN).number();
+        return taken == 0 ? whole : Math.min(taken, whole);
+    }
+
+    boolean off() {
+        return off(properties);
     }
 
     /** A vCenter that has lost a host shows old power states. */
-    private static boolean off(VsphereData vm) {
+    static boolean off(VsphereData vm) {
         return vm.property(POWER).text().equals("poweredOff")
                 && vm.property(CONNECTION).text().equals("connected");
     }
 
-    private static VsphereData configWhileOff(VsphereClient client, Listed vm, VsphereText otherwise) {
-        VsphereData now = client.object(TYPE, vm.id(), POWER, CONNECTION, "config");
-        if (!off(now)) {
-            throw otherwise.refusal(vm.name());
+    /** Throws unless its disks can come to rest in this way. */
+    void require(ImportOrder.Release release) {
+        boolean runs = properties.property(POWER).text().equals("poweredOn")
+                && properties.property(CONNECTION).text().equals("connected");
+        if (!off() && (release == ImportOrder.Release.OFF || !runs)) {
+            throw VsphereText.RUNS.refusal(listed.name());
         }
-        return now.property("config");
+        if (runs
+                && release == ImportOrder.Release.SHUT_DOWN
+                && !properties.property(TOOLS).text().equals("guestToolsRunning")) {
+            throw VsphereText.NO_TOOLS.refusal(listed.name());
+        }
+    }
+
+    Original original(StoredLogin login) {
+        return new Original(
+                login, listed.id(), listed.name(), datacenterPath, disks, false, null, Original.Trust.WATCHED);
+    }
+
+    List<FlatDisk> disks() {
+        return disks;
     }
 
     private static Stream<VsphereData> devices(VsphereData config) {
@@ -105,7 +110,7 @@ public final class VsphereVm {
                 .toList();
     }
 
-    private static List<FlatDisk> disksOf(VsphereData config) {
+    static List<FlatDisk> disksOf(VsphereData config) {
         return devices(config)
                 .filter(device -> device.type().equals("VirtualDisk"))
                 .map(VsphereVm::flat)
@@ -128,7 +133,7 @@ public final class VsphereVm {
         }
         return new FlatDisk(
                 file.group(1),
-                file.group(2) + "-flat.vmdk",
+                file.group(2) + FLAT,
                 Math.max(disk.number("capacityInBytes"), disk.number("capacityInKB") << 10));
     }
 
@@ -136,9 +141,10 @@ public final class VsphereVm {
      * The body of a request for the same VM here, with new disks, and with devices that need no extra drivers.
      *
      * @param name empty: as in vSphere
+     * @param datastores the one here for each of vSphere
      * @param chosen the network of each card; empty: networks of the same names
      */
-    public Api.NewVm definition(String name, String datastore, List<String> chosen) {
+    Api.NewVm definition(String name, UnaryOperator<String> datastores, List<String> chosen) {
         List<String> here = chosen.isEmpty() ? networks : chosen;
         if (here.size() != networks.size()) {
             throw VsphereText.NETWORKS.refusal(listed.name(), networks);
@@ -155,7 +161,9 @@ public final class VsphereVm {
             body.name(name.isEmpty() ? listed.name() : name);
         }
         List<Api.NewDisk> newDisks = disks.stream()
-                .map(disk -> new Api.NewDisk().datastore(datastore).sizeBytes(disk.sizeBytes()))
+                .map(disk -> new Api.NewDisk()
+                        .datastore(datastores.apply(disk.datastore()))
+                        .sizeBytes(disk.sizeBytes()))
                 .toList();
         List<Api.Nic> nics = new ArrayList<>();
         for (VsphereData card : cards(config)) {
@@ -169,31 +177,5 @@ public final class VsphereVm {
                         .windows(config.text("guestId").startsWith("win"))
                         .diskBus("sata")
                         .nicModel("e1000e"));
-    }
-
-    /** Takes the content of a disk. */
-    interface Copier {
-        void copy(InputStream content) throws IOException;
-    }
-
-    /** Signs in anew for each disk, because a session expires after half an hour. */
-    void read(int disk, Copier copier) {
-        try (VsphereClient client = new VsphereClient(login);
-                InputStream content = client.open(datacenterPath, disks.get(disk))) {
-            copier.copy(content);
-        } catch (IOException brokenOff) {
-            throw VsphereText.UNREACHABLE.refusal(login.url(), brokenOff);
-        }
-    }
-
-    /** Throws if the VM runs now, or if its configuration has another version than before the copy. */
-    void checkUnchanged() {
-        try (VsphereClient client = new VsphereClient(login)) {
-            VsphereData now = configWhileOff(client, listed, VsphereText.CHANGED);
-            if (!now.text("changeVersion").equals(config.text("changeVersion"))
-                    || !disksOf(now).equals(disks)) {
-                throw VsphereText.CHANGED.refusal(listed.name());
-            }
-        }
     }
 }

@@ -1,0 +1,59 @@
+package io.holdfast.manager.vsphere;
+
+import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.volumes.GuestConverter;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an import is to make. That of a VM in vSphere is stored, so that the next leader can go on.
+ *
+ * @param id also that of its task
+ * @param volumes one for each disk of the source, in their order
+ * @param later volumes that are made when the VM is there: its firmware volume
+ * @param vm with these volumes
+ * @param drivers null: the guest stays as it is
+ * @param original null: the volumes were uploaded
+ * @param start the VM starts as soon as it is there
+ */
+record ImportOrder(
+        String id,
+        ClusterId cluster,
+        String actor,
+        long askedMillis,
+        List<Volume> volumes,
+        List<Volume> later,
+        Vm vm,
+        GuestConverter.@Nullable Order drivers,
+        @Nullable Original original,
+        Release release,
+        boolean start) {
+    /** How the disks of the original come to rest. */
+    enum Release {
+        /** Somebody else has shut it down. */
+        OFF,
+        SHUT_DOWN,
+        /** For a test, beside which it runs on. */
+        SNAPSHOT
+    }
+
+    /** The VM does not wait for its data. */
+    boolean atOnce() {
+        return volumes.stream().anyMatch(Volume::overlay);
+    }
+
+    List<Volume> converted() {
+        return drivers == null ? List.of() : drivers.targets();
+    }
+
+    Original source() {
+        return Objects.requireNonNull(original, "it is an import from vSphere");
+    }
+
+    ImportOrder with(Original other) {
+        return new ImportOrder(id, cluster, actor, askedMillis, volumes, later, vm, drivers, other, release, start);
+    }
+}

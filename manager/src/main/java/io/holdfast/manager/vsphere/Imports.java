@@ -1,0 +1,182 @@
+package io.holdfast.manager.vsphere;
+
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeId;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.store.AuditedRequest;
+import io.holdfast.manager.tasks.Follower;
+import io.holdfast.manager.tasks.NewTask;
+import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Task;
+import io.holdfast.manager.tasks.TaskKind;
+import io.holdfast.manager.tasks.TaskStatus;
+import io.holdfast.manager.tasks.TaskText;
+import io.holdfast.manager.volumes.GuestConverter;
+import io.holdfast.manager.volumes.VolumeMaker;
+import io.holdfast.manager.volumes.VolumeWorks;
+import io.holdfast.manager.work.StandingAlarms;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The imports that this manager carries out. As the leader, it takes up those that a former one has left. */
+final class Imports implements Follower {
+    /** Of those whose bytes cross this manager, or that convert. */
+    private static final int MOST_RUNNING = 8;
+    /** The detail of a task whose order is stored. */
+    private static final String STORED = "vSphere";
+
+    record Parts(
+            Frame frame,
+            ImportRecords records,
+            RemoteDisks remotes,
+            VolumeWorks works,
+            VolumeMaker maker,
+            GuestConverter converter,
+            StandingAlarms alarms) {}
+
+    private final Parts parts;
+    private final Frame frame;
+    private final Map<String, VmImport> jobs = new ConcurrentHashMap<>();
+    /** In which the stored orders were last looked at. */
+    private volatile long lookedEpoch = -1;
+
+    Imports(Parts parts) {
+        this.parts = parts;
+        frame = parts.frame();
+    }
+
+    boolean busy() {
+        return jobs.values().stream().filter(job -> !job.order().atOnce()).count() >= MOST_RUNNING;
+    }
+
+    /** Throws while another import is to make a VM of this name. */
+    void requireFree(String name) {
+        if (frame
+                .tasks()
+                .list(task ->
+                        task.kind() == TaskKind.IMPORT && task.subject().name().equals(name))
+                .stream()
+                .anyMatch(each -> !each.over())) {
+            throw ProblemException.about("name", ProblemText.NAME_TAKEN, name);
+        }
+    }
+
+    /**
+     * Stores the order, and has its task stored.
+     *
+     * @param store stores the task, which then starts the work
+     */
+    void begin(ClusterLoop loop, ImportOrder order, BiConsumer<NewTask, Progress> store) {
+        VmImport job = new VmImport(parts, loop, order, false);
+        AtomicBoolean started = new AtomicBoolean();
+        jobs.put(order.id(), job);
+        try {
+            if (order.original() != null) {
+                AuditedRequest.firstStep(() -> {
+                    parts.records().put(order.id(), order);
+                    return true;
+                });
+            }
+            store.accept(task(job, started), job.progress());
+        } finally {
+            // Without a task, the next look forgets the order.
+            if (!started.get()) {
+                jobs.remove(order.id());
+            }
+        }
+    }
+
+    private NewTask task(VmImport job, AtomicBoolean started) {
+        ImportOrder order = job.order();
+        Object[] volumes = Stream.concat(order.volumes().stream(), order.converted().stream())
+                .map(volume -> volume.id().value())
+                .toArray();
+        return NewTask.of(TaskKind.IMPORT, Task.Subject.of(order.vm()), order.original() == null ? "" : STORED, volumes)
+                .runBy(order.id(), job, () -> {
+                    started.set(true);
+                    jobs.put(order.id(), job);
+                    frame.workers().once("import", () -> run(job));
+                });
+    }
+
+    private void run(VmImport job) throws InterruptedException {
+        try {
+            boolean _ = frame.tasks().end(job.order().id(), job.run());
+        } finally {
+            jobs.remove(job.order().id());
+        }
+    }
+
+    /** Goes on with the stored imports that have no work here, and forgets those that have ended. */
+    void resume() {
+        long epoch = frame.leadership().epoch();
+        for (ImportOrder order : parts.records().orders()) {
+            ClusterLoop loop = loop(order.cluster());
+            if (jobs.containsKey(order.id())
+                    || (loop != null && loop.state().stored().old())) {
+                continue;
+            }
+            TaskStatus task =
+                    frame.tasks().get(order.id()).filter(found -> !found.over()).orElse(null);
+            if (loop == null || (task == null && !needed(loop.state(), order))) {
+                parts.records().put(order.id(), null);
+            } else {
+                VmImport job = new VmImport(parts, loop, order, true);
+                if (task != null && !task.task().cancelledBy().isEmpty()) {
+                    job.cancel(task.task().cancelledBy());
+                }
+                String _ = frame.tasks().note(task(job, new AtomicBoolean()), loop.cluster());
+            }
+        }
+        lookedEpoch = epoch;
+    }
+
+    /** A VM still reads from its original. */
+    private static boolean needed(State state, ImportOrder order) {
+        return state.vms().containsKey(order.vm().id())
+                && order.volumes().stream()
+                        .anyMatch(volume -> state.volumes().get(volume.id()) instanceof Volume now && now.overlay());
+    }
+
+    /** Null: the cluster is gone. */
+    @Nullable
+    ClusterLoop loop(ClusterId cluster) {
+        return frame.clusters().all().stream()
+                .filter(loop -> loop.cluster().equals(cluster))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * How an import stands that has no work here. A database from a backup may not know the VM, so nothing is deleted.
+     */
+    @Override
+    public @Nullable Progress look(Task task, State state) {
+        if (task.detail().equals(STORED)
+                && (lookedEpoch != state.epoch() || parts.records().holds(task.id()))) {
+            return null;
+        }
+        if (state.vms().containsKey(new VmId(task.subject().id()))) {
+            return Progress.DONE;
+        }
+        String volumes = task.references().stream()
+                .map(id -> state.volumes().get(new VolumeId(id)))
+                .filter(Objects::nonNull)
+                .map(Volume::name)
+                .collect(Collectors.joining(", "));
+        return Progress.interrupted(
+                volumes.isEmpty() ? TaskText.INTERRUPTED.of() : TaskText.IMPORT_INTERRUPTED.of(volumes));
+    }
+}

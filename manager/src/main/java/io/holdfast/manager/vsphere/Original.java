@@ -1,0 +1,62 @@
+package io.holdfast.manager.vsphere;
+
+import io.holdfast.manager.store.SecretBox;
+import io.holdfast.protocol.agent.RemoteDisk;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an import stores of its VM in vSphere.
+ *
+ * @param id its managed object id
+ * @param shutDown the import has asked it to shut down
+ * @param baseline null: its disks are not yet known to rest
+ */
+record Original(
+        StoredLogin login,
+        String id,
+        String name,
+        String datacenterPath,
+        List<VsphereVm.FlatDisk> disks,
+        boolean shutDown,
+        @Nullable Baseline baseline,
+        Trust trust) {
+    /** How it was when its disks came to rest. See {@link VsphereClient#lastStart}. */
+    record Baseline(String changeVersion, long lastStart) {}
+
+    /** Whether its disks are read. */
+    enum Trust {
+        WATCHED,
+        /** It has run, so its disks don't fit the blocks that were copied. */
+        SPOILT,
+        /** A person has said that its disks are as they were. */
+        VOUCHED_FOR
+    }
+
+    Original askedToShutDown() {
+        return new Original(login, id, name, datacenterPath, disks, true, baseline, trust);
+    }
+
+    Original with(Baseline resting) {
+        return new Original(login, id, name, datacenterPath, disks, shutDown, resting, trust);
+    }
+
+    Original with(Trust other) {
+        return new Original(login, id, name, datacenterPath, disks, shutDown, baseline, other);
+    }
+
+    Original with(StoredLogin other) {
+        return new Original(other, id, name, datacenterPath, disks, shutDown, baseline, trust);
+    }
+
+    /** One of its files, for a host. */
+    RemoteDisk remote(String datastore, String file, SecretBox box) {
+        return RemoteDisk.newBuilder()
+                .setUrl(login.url() + VsphereClient.path(datacenterPath, datastore, file))
+                .setUser(login.user())
+                .setPassword(login.open(box).password())
+                .setCertificate(login.certificate())
+                .setWithdrawn(trust == Trust.SPOILT ? VsphereText.RAN.of(name).english() : "")
+                .build();
+    }
+}

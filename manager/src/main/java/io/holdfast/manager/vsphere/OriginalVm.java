@@ -1,0 +1,174 @@
+package io.holdfast.manager.vsphere;
+
+import io.holdfast.manager.problem.ProblemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/** All that is done to a VM in vSphere. Its power is never cut, and its disks are never written. */
+record OriginalVm(VsphereSession session, Original original) {
+    static final String SNAPSHOT = "Holdfast test boot";
+    static final Duration SHUTDOWN = Duration.ofMinutes(30);
+    /** A guest that was asked may still be on its way down when the cut-over is given up. */
+    static final Duration LATE_SHUTDOWN = Duration.ofMinutes(2);
+
+    private static final String TYPE = VsphereVm.TYPE;
+    private static final long LOOK_MILLIS = 500;
+    /** An hour: deleting a snapshot merges what was written since. */
+    private static final int TASK_LOOKS = 7200;
+
+    private VsphereData read(String... more) throws InterruptedException {
+        String[] properties = Stream.concat(Stream.of(VsphereVm.POWER, VsphereVm.CONNECTION), Stream.of(more))
+                .toArray(String[]::new);
+        return session.ask(client -> {
+            VsphereData vm = client.object(TYPE, original.id(), properties);
+            // An expired session may get an answer without values.
+            if (!vm.property(VsphereVm.POWER).present()) {
+                throw VsphereText.REFUSES.refusal(VsphereVm.POWER, original.name());
+            }
+            return vm;
+        });
+    }
+
+    boolean off() throws InterruptedException {
+        return VsphereVm.off(read());
+    }
+
+    /** Asks the guest, and returns at once. */
+    void shutDown() throws InterruptedException {
+        AtomicBoolean lost = new AtomicBoolean();
+        var _ = session.ask(client -> {
+            try {
+                return client.call("ShutdownGuest", TYPE, original.id(), "");
+            } catch (ProblemException failed) {
+                // A guest that has heard an earlier try refuses this one.
+                if (VsphereSession.unreachable(failed) || !lost.get()) {
+                    lost.compareAndSet(false, VsphereSession.unreachable(failed));
+                    throw failed;
+                }
+                return VsphereData.MISSING;
+            }
+        });
+    }
+
+    void powerOn() throws InterruptedException {
+        if (off()) {
+            carryOut("PowerOnVM_Task", TYPE, original.id(), "");
+        }
+    }
+
+    /** With a snapshot, vSphere writes to other files, and the flat ones rest. */
+    void takeSnapshot() throws InterruptedException {
+        if (snapshot().isEmpty()) {
+            carryOut(
+                    "CreateSnapshot_Task",
+                    TYPE,
+                    original.id(),
+                    VsphereClient.tag("name", SNAPSHOT)
+                            + VsphereClient.tag("memory", "false")
+                            + VsphereClient.tag("quiesce", "false"));
+        }
+    }
+
+    void deleteSnapshot() throws InterruptedException {
+        // A request that was repeated may have made two.
+        for (String snapshot : snapshot()) {
+            carryOut(
+                    "RemoveSnapshot_Task",
+                    "VirtualMachineSnapshot",
+                    snapshot,
+                    VsphereClient.tag("removeChildren", "false"));
+        }
+    }
+
+    private List<String> snapshot() throws InterruptedException {
+        return read("snapshot").property("snapshot").all("rootSnapshotList").stream()
+                .flatMap(OriginalVm::withChildren)
+                .filter(each -> each.text("name").equals(SNAPSHOT))
+                .map(each -> each.text("snapshot"))
+                .toList();
+    }
+
+    private static Stream<VsphereData> withChildren(VsphereData snapshot) {
+        return Stream.concat(
+                Stream.of(snapshot), snapshot.all("childSnapshotList").stream().flatMap(OriginalVm::withChildren));
+    }
+
+    private void carryOut(String method, String type, String id, String arguments) throws InterruptedException {
+        String task =
+                session.ask(client -> client.call(method, type, id, arguments)).text();
+        for (int look = 0; look < TASK_LOOKS; look++) {
+            VsphereData info =
+                    session.ask(client -> client.object("Task", task, "info")).property("info");
+            if (info.text("state").equals("success")) {
+                return;
+            }
+            if (info.text("state").equals("error")) {
+                throw VsphereText.REFUSES.refusal(method, info.text("error", "localizedMessage"));
+            }
+            Thread.sleep(LOOK_MILLIS);
+        }
+        throw VsphereText.REFUSES.refusal(method, task);
+    }
+
+    /** Throws unless it is off, with the disks that were planned. */
+    Original.Baseline baseline() throws InterruptedException {
+        VsphereData vm = read("config");
+        if (!VsphereVm.off(vm)) {
+            throw VsphereText.RUNS.refusal(original.name());
+        }
+        if (!VsphereVm.disksOf(vm.property("config")).equals(original.disks())) {
+            throw VsphereText.CHANGED.refusal(original.name());
+        }
+        return new Original.Baseline(vm.property("config").text("changeVersion"), lastStart());
+    }
+
+    private long lastStart() throws InterruptedException {
+        return session.ask(client -> client.lastStart(original.id()));
+    }
+
+    /** Throws unless parts of each disk can be read now. */
+    void requireReadable() throws InterruptedException {
+        for (VsphereVm.FlatDisk disk : original.disks()) {
+            long length =
+                    session.ask(client -> client.probeRanges(original.datacenterPath(), disk.datastore(), disk.file()));
+            if (length != disk.sizeBytes()) {
+                throw VsphereText.DISK_UNREAD.refusal(disk.file(), length + " B");
+            }
+        }
+    }
+
+    /** For the end of a full copy, which nobody depends on yet: so any change counts. */
+    void requireUnchanged(ImportOrder.Release release) throws InterruptedException {
+        VsphereData vm = read("config");
+        boolean same = release == ImportOrder.Release.SNAPSHOT
+                ? !snapshot().isEmpty()
+                : VsphereVm.off(vm)
+                        && vm.property("config")
+                                .text("changeVersion")
+                                .equals(Objects.requireNonNull(original.baseline())
+                                        .changeVersion())
+                        && VsphereVm.disksOf(vm.property("config")).equals(original.disks());
+        if (!same) {
+            throw VsphereText.CHANGED.refusal(original.name());
+        }
+    }
+
+    /**
+     * Whether its disks are known to have been written. A guest may depend on them, so neither a new name nor a lost
+     * host counts.
+     *
+     * @param events also look for a start between two looks, which costs vSphere more
+     */
+    boolean hasRun(ImportOrder.Release release, boolean events) throws InterruptedException {
+        if (release == ImportOrder.Release.SNAPSHOT) {
+            return snapshot().isEmpty();
+        }
+        long before = original.baseline() == null ? -1 : original.baseline().lastStart();
+        return List.of("poweredOn", "suspended")
+                        .contains(read().property(VsphereVm.POWER).text())
+                || (events && before >= 0 && lastStart() > before);
+    }
+}

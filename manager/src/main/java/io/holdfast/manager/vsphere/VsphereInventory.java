@@ -1,0 +1,65 @@
+package io.holdfast.manager.vsphere;
+
+import io.holdfast.api.Api;
+import io.holdfast.manager.problem.ProblemException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The VMs that a user of vSphere sees, read within one request. */
+final class VsphereInventory implements AutoCloseable {
+    record Listed(String id, String name, String datacenter, boolean off) {
+        Api.VsphereVm item() {
+            return new Api.VsphereVm().id(id).name(name).off(off);
+        }
+    }
+
+    private final VsphereClient client;
+    private final List<Listed> all = new ArrayList<>();
+    private @Nullable Map<String, String> portGroups;
+
+    VsphereInventory(VsphereLogin login) {
+        client = new VsphereClient(login);
+        try {
+            for (String datacenter : client.names("Datacenter").keySet()) {
+                client.within(VsphereVm.TYPE, "Datacenter", datacenter, "name", VsphereVm.POWER, VsphereVm.CONNECTION)
+                        .forEach((id, vm) ->
+                                all.add(new Listed(id, vm.property("name").text(), datacenter, VsphereVm.off(vm))));
+            }
+        } catch (ProblemException failed) {
+            client.close();
+            throw failed;
+        }
+        all.sort(Comparator.comparing(Listed::name));
+    }
+
+    VsphereClient client() {
+        return client;
+    }
+
+    /** As the REST interface lists them. */
+    List<Api.VsphereVm> items() {
+        return all.stream().map(Listed::item).toList();
+    }
+
+    /** Reads the VM of this name or managed object id. */
+    VsphereVm vm(String asked) {
+        List<Listed> found = all.stream()
+                .filter(vm -> vm.id().equals(asked) || vm.name().equals(asked))
+                .toList();
+        if (found.size() != 1) {
+            throw VsphereText.WHICH_VM.refusal(asked, found.size());
+        }
+        if (portGroups == null) {
+            portGroups = client.names("Network");
+        }
+        return new VsphereVm(client, found.getFirst(), portGroups);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,139 @@
+package io.holdfast.manager.vsphere;
+
+import io.holdfast.api.Api;
+import io.holdfast.core.State;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.http.Directory;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.view.Fields;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whether each VM of a wave can come, and whether all can together. It changes nothing. */
+final class WaveCheck {
+    private static final String TEST = "-test";
+
+    private final ImportPlans plans;
+    private final Imports imports;
+    private final ClusterLoop loop;
+    private final Wave wave;
+    private final String actor;
+    private final Map<ImportOrder, Long> orders = new LinkedHashMap<>();
+    private final List<Wave.Move> moves = new ArrayList<>();
+    private final List<Api.WaveCheck.VmsItem> lines = new ArrayList<>();
+    private @Nullable ProblemException first;
+    private @Nullable ProblemException ofAll;
+
+    /** @param test for the copies that a test boots, in the place of the VMs */
+    WaveCheck(ImportPlans plans, Imports imports, ClusterLoop loop, Wave wave, String actor, boolean test)
+            throws InterruptedException {
+        this.plans = plans;
+        this.imports = imports;
+        this.loop = loop;
+        this.wave = wave;
+        this.actor = actor;
+        VsphereLogin login = wave.login().open(plans.parts().frame().box());
+        try (VsphereInventory inventory = new VsphereInventory(login)) {
+            StoredLogin present = StoredLogin.of(
+                    login,
+                    inventory.client().certificate(),
+                    plans.parts().frame().box());
+            State later = loop.state();
+            Map<String, Integer> groups = wave.plan().groups();
+            for (WavePlan.Member member : wave.plan().vms()) {
+                int group = groups.getOrDefault(member.vm(), 1);
+                Api.WaveCheck.VmsItem line =
+                        new Api.WaveCheck.VmsItem().vm(member.vm()).group(group);
+                try {
+                    VsphereVm source = inventory.vm(member.vm());
+                    ImportOrder order = order(later, source, source.original(present), member, test);
+                    later = ImportPlans.after(later, ImportPlans.adding(order));
+                    orders.put(order, source.takenBytes());
+                    moves.add(new Wave.Move(
+                            member.vm(), group, order.vm().name(), order.vm().id(), order.id(), Map.of()));
+                    lines.add(line.name(order.vm().name())
+                            .startsAtOnce(order.atOnce())
+                            .sizeBytes(order.volumes().stream()
+                                    .mapToLong(Volume::sizeBytes)
+                                    .sum()));
+                } catch (ProblemException refused) {
+                    first = Objects.requireNonNullElse(first, refused);
+                    lines.add(line.refusal(Words.of(refused).text()));
+                }
+            }
+            checkTogether(inventory.client());
+        }
+    }
+
+    private void checkTogether(VsphereClient client) throws InterruptedException {
+        try {
+            if (!orders.isEmpty()) {
+                plans.requireStart(loop.state(), client, orders);
+            }
+        } catch (ProblemException refused) {
+            ofAll = refused;
+        }
+    }
+
+    private ImportOrder order(State state, VsphereVm source, Original original, WavePlan.Member member, boolean test) {
+        WavePlan plan = wave.plan();
+        if (orders.keySet().stream().anyMatch(other -> other.source().id().equals(original.id()))) {
+            throw VsphereText.WAVE_TWICE.refusal(original.name());
+        }
+        List<String> networks = source.networks().stream()
+                .map(there -> plan.networks().getOrDefault(there, there))
+                .toList();
+        if (networks.contains(plan.testNetwork())) {
+            throw VsphereText.WAVE_TEST_NETWORK.refusal(plan.testNetwork());
+        }
+        boolean atOnce = !plan.fullCopy()
+                && source.disks().stream()
+                        .allMatch(disk -> ImportPlans.startsAtOnce(
+                                Directory.datastoreIn(state, "datastores", plan.datastoreFor(disk.datastore()))));
+        Api.NewVm definition = definition(source, member, member.name(), networks);
+        source.require(test ? ImportOrder.Release.SNAPSHOT : ImportOrder.Release.SHUT_DOWN);
+        if (test) {
+            String name =
+                    plans.read(Fields.of(definition.toString()), state).vm().name() + TEST;
+            definition = definition(source, member, name, Collections.nCopies(networks.size(), plan.testNetwork()))
+                    .displayName(null);
+            if (plan.testNetwork().isEmpty()) {
+                definition.nics(null);
+            }
+        }
+        // The wave itself shuts the originals down, and starts the VMs, in its order.
+        ImportOrder.Release release = test && !source.off() ? ImportOrder.Release.SNAPSHOT : ImportOrder.Release.OFF;
+        ImportOrder order = plans.order(
+                loop, state, original, definition, new ImportPlans.Way(actor, release, atOnce, false, false, null));
+        imports.requireFree(order.vm().name());
+        return order;
+    }
+
+    private Api.NewVm definition(VsphereVm source, WavePlan.Member member, String name, List<String> networks) {
+        Api.NewVm plain = source.definition(name, wave.plan()::datastoreFor, networks)
+                .folder(wave.plan().folder());
+        return ImportPlans.withDevices(plain, member.diskBus(), member.nicModel());
+    }
+
+    Api.WaveCheck view() {
+        return new Api.WaveCheck()
+                .ready(first == null && ofAll == null)
+                .vms(lines)
+                .refusal(ofAll == null ? null : Words.of(ofAll).text());
+    }
+
+    /** @throws ProblemException the first thing that speaks against it */
+    Wave begin(Wave.Stage stage, long now) {
+        if (first != null || ofAll != null) {
+            throw Objects.requireNonNullElse(first, ofAll);
+        }
+        return wave.begun(stage, now, List.copyOf(orders.keySet()), moves);
+    }
+}

@@ -1,0 +1,83 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.manager.volumes.Checksum;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarFile;
+import org.junit.jupiter.api.Test;
+
+/** The ways out: an OVA, and changed blocks for other backup products. */
+class ExportRoutesTest extends BackupRoutesRig {
+    private static final String EXPORTS = "/vms/web/disk-exports";
+
+    private void runs() {
+        manager.post("/vms/web/actions/start", "");
+        until(() -> cluster.vm("web").path("state").asText().equals("running"));
+    }
+
+    @Test
+    void anOvaDescribesItsVmAndEndsWithItsManifest() throws Exception {
+        send(200, "PATCH", "/vms/web", "{'displayName': 'Shop <&> Co'}");
+        byte[] ova = send(200, "GET", "/vms/web/ova/content", "")
+                .path("text")
+                .asText()
+                .getBytes(StandardCharsets.UTF_8);
+
+        Map<String, byte[]> members = new LinkedHashMap<>();
+        try (TarFile tar = new TarFile(ova)) {
+            for (TarArchiveEntry member : tar.getEntries()) {
+                members.put(member.getName(), tar.getInputStream(member).readAllBytes());
+            }
+        }
+        assertThat(members.keySet()).containsExactly("web.ovf", "web-disk0.vmdk", "web.mf");
+        assertThat(new String(members.get("web.mf"), StandardCharsets.UTF_8))
+                .contains("SHA256(web-disk0.vmdk)= " + Checksum.of(members.get("web-disk0.vmdk"), 64));
+        String parts = "[{'file': 'web.ova', 'sizeBytes': " + ova.length + ", 'offset': 0, 'data': '"
+                + Base64.getEncoder().encodeToString(ova) + "'}]";
+        JsonNode read = send(200, "POST", "/imports/files/preview", "{'files': ['web.ova'], 'parts': " + parts + "}")
+                .at("/vms/0");
+        assertThat(read.toString()).contains("Shop <&> Co", "\"cpuCores\":2", "67108864", "\"uefi\"", "business");
+        assertThat(text("/audit")).contains("/ova/content");
+        runs();
+        assertThat(manager.get("/vms/web/ova/content").code()).isEqualTo("export-not-off");
+    }
+
+    @Test
+    void anExportNamesTheChangesSinceItsClientsLastOne() {
+        assertThat(send(409, "POST", EXPORTS, "{'client': 'other'}").toString()).contains("disk-export-not-running");
+        runs();
+        JsonNode first = send(201, "POST", EXPORTS, "{'client': 'other'}");
+        String checkpoint = first.path("checkpoint").asText();
+        assertThat(first.at("/disks/0").toString())
+                .contains("nbds://", ":10809/disk0")
+                .doesNotContain("changes");
+        assertThat(send(409, "POST", EXPORTS, "{'client': 'third'}").toString()).contains(checkpoint);
+        send(204, "POST", EXPORTS + "/" + checkpoint + "/actions/close", "");
+
+        JsonNode second = send(201, "POST", EXPORTS, "{'client': 'other', 'since': '" + checkpoint + "'}");
+
+        assertThat(second.at("/disks/0/changes").asText()).endsWith(checkpoint);
+        assertThat(second.path("authority")).isNotEqualTo(first.path("authority"));
+        assertThat(text("/audit")).contains("disk-exports").doesNotContain("PRIVATE KEY");
+    }
+
+    @Test
+    void anExportWhoseVmHasStoppedDoesNotCloseWell() {
+        runs();
+        String checkpoint = send(201, "POST", EXPORTS, "{'client': 'other'}")
+                .path("checkpoint")
+                .asText();
+        manager.post("/vms/web/actions/stop", "{\"force\": true}");
+        until(() -> cluster.vm("web").path("state").asText().equals("stopped"));
+
+        assertThat(send(409, "POST", EXPORTS + "/" + checkpoint + "/actions/close", "")
+                        .toString())
+                .contains("Drop what was read");
+    }
+}
