@@ -23,7 +23,7 @@
           <excludes>
             <exclude>**/Pair*Test.java</exclude><exclude>**/Installation*Test.java</exclude><exclude>**/ButtonsTest.java</exclude>
             <exclude>**/AgentServiceTest.java</exclude><exclude>**/HaEnableTest.java</exclude><exclude>**/InstalledPairTest.java</exclude>
-            <exclude>**/DailyTasksTest.java</exclude><exclude>**/GuestProofsTest.java</exclude>
+            <exclude>**/DailyTasksTest.java</exclude><exclude>**/GuestProofsTest.java</exclude><exclude>**/ImportTest.java</exclude>
           </excludes>
           <!-- The real java, inside a lab's own namespaces. -->
           <jvm>${project.basedir}/src/test/lab-jvm/bin/java</jvm>
@@ -65,7 +65,7 @@
             <id>installation</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <includes><include>**/Installation*Test.java</include><include>**/DailyTasksTest.java</include><include>**/GuestProofsTest.java</include></includes>
+              <includes><include>**/Installation*Test.java</include><include>**/DailyTasksTest.java</include><include>**/GuestProofsTest.java</include><include>**/ImportTest.java</include></includes>
               <excludes combine.self="override"/>
               <jvm>${java.home}/bin/java</jvm>
               <systemPropertyVariables><holdfast.home>${maven.multiModuleProjectDirectory}</holdfast.home></systemPropertyVariables>

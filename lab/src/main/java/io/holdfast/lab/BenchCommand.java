@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
             BenchCommand.Migration.class,
             PlanesBench.class,
             BackupBench.class,
+            ImportBench.class,
             StorageBench.class,
             SizesBench.class,
             BenchCommand.ManagementFaults.class

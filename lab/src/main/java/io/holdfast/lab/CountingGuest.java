@@ -43,6 +43,14 @@ final class CountingGuest {
             + "666a0066531e576a016a1089e6" // disk: push a packet for one sector, number ebx, at di; si = sp
             + "b000b280cd1383c410c3"; // al = 0; dl = 0x80; int 0x13; drop the packet; ret
 
+    /** What a system reads before it writes. */
+    static final int BOOT_MEBIBYTES = 128;
+
+    private static final String BOOT = "31c08ed88ed0bc007cfb66bb00080000" // ds = ss = 0; sp = 0x7c00; sti; ebx = 2048
+            + "666a0066536800106a006a406a1089e6" // more: push a packet for 64 sectors, number ebx, at 0x10000; si = sp
+            + "b442b280cd1383c410" // ah = read; dl = 0x80; int 0x13; drop the packet
+            + "6683c3406681fb0008040072da"; // ebx += 64; if ebx < 2048 + 128 MiB goto more
+
     private final Path lun;
     private final long offset;
     private final AtomicInteger falls = new AtomicInteger();
@@ -54,17 +62,22 @@ final class CountingGuest {
 
     /** Makes its disk in this folder, as a QCOW2. */
     static Path disk(Path folder) throws IOException {
-        Path raw = Files.write(folder.resolve("counter.raw"), firstCluster());
+        Path raw = Files.write(folder.resolve("counter.raw"), firstCluster(CODE));
         Path disk = folder.resolve("counter.qcow2");
         Shell.run("qemu-img", "convert", "-f", "raw", "-O", "qcow2", raw.toString(), disk.toString());
         Shell.run("qemu-img", "resize", "-q", disk.toString(), String.valueOf(DISK_BYTES));
         return disk;
     }
 
-    private static byte[] firstCluster() {
+    /** The beginning of a disk whose guest first reads {@link #BOOT_MEBIBYTES}, in pieces of 32 KiB. */
+    static byte[] afterBoot() {
+        return firstCluster(BOOT + CODE);
+    }
+
+    private static byte[] firstCluster(String code) {
         return ByteBuffer.allocate(CLUSTER)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .put(HexFormat.of().parseHex(CODE))
+                .put(HexFormat.of().parseHex(code))
                 .putShort(SECTOR - 2, (short) 0xaa55)
                 .putLong(SECTOR, MARK)
                 .array();

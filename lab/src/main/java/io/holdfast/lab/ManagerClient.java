@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.api.Api;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -14,6 +15,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,26 +167,33 @@ public final class ManagerClient {
 
     /** Sends a volume its content from a file, or with {@code GET} fetches it into that file. */
     void content(String method, String volume, Path file) {
+        transfer(method, "/volumes/" + volume + "/content", file);
+    }
+
+    /** Fetches what is at the path into a file, or sends a file there. */
+    void transfer(String method, String path, Path file) {
         try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + "/volumes/" + volume + "/content"))
-                    .header("Authorization", RootKey.header());
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(URI.create(base + path)).header("Authorization", RootKey.header());
             if (!method.equals("GET")) {
                 request.header("Content-Type", "application/octet-stream")
                         .method(method, HttpRequest.BodyPublishers.ofFile(file));
             }
-            HttpResponse<byte[]> response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-            if (response.statusCode() >= 300) {
-                throw new LabException(
-                        method + " of " + volume + ": " + new String(response.body(), StandardCharsets.UTF_8));
-            }
-            if (method.equals("GET")) {
-                Files.write(file, response.body());
+            HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            try (InputStream body = response.body()) {
+                if (response.statusCode() >= 300) {
+                    throw new LabException(
+                            method + " " + path + ": " + new String(body.readAllBytes(), StandardCharsets.UTF_8));
+                }
+                if (method.equals("GET")) {
+                    Files.copy(body, file, StandardCopyOption.REPLACE_EXISTING);
+                }
             }
         } catch (IOException e) {
-            throw new LabException(method + " of " + volume + " broke off: " + e, e);
+            throw new LabException(method + " " + path + " broke off: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LabException("interrupted during " + method + " of " + volume, e);
+            throw new LabException("interrupted during " + method + " " + path, e);
         }
     }
 

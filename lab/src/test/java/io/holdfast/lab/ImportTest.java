@@ -1,0 +1,34 @@
+package io.holdfast.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** These commands build their own labs, so this test begins outside of one. */
+@Tag("long")
+final class ImportTest {
+    private final Path home = Programs.here().home();
+
+    @Test
+    void aGuestWritesWithinAMinuteOfItsShutdownAndAllOfItsDiskComes(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("import.json");
+
+        LabCommand.run(home, Stream.of("bench", "import", "--gibibytes", "1", "--json", file.toString()));
+
+        JsonNode result = new ObjectMapper().readTree(file.toFile());
+        assertThat(result.path("downtimeMillis")).hasSize(1);
+        assertThat(result.path("checksumsEqual").asBoolean()).isTrue();
+    }
+
+    @Test
+    void importsOutlastFailuresAndDisksLeaveAgain() throws Exception {
+        assertThat(LabCommand.run(home, Stream.of("bench", "import", "--stories")))
+                .contains("A wave was tested");
+    }
+}
