@@ -51,7 +51,7 @@ record WaveReport(Session session) {
                 .add("problem", new Cell(session.words().text(wave.failure()), Style.BAD))
                 .print();
         session.terminal().line("");
-        Table table = session.table(">group", "vm", "here", "needs", "state", ">copied", ">downtime", "importNote");
+        Table table = session.table(">group", "vm", "here", "waveNeeds", "state", ">copied", ">downtime", "importNote");
         wave.vms().stream()
                 .sorted(Comparator.comparingLong(Api.WaveVm::group))
                 .forEach(vm -> table.row(
