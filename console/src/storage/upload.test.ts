@@ -70,6 +70,11 @@ it.each([lost, [502], refused("not-leader", 503), [504], refused("upload-broke-o
   },
 );
 
+it("a request that the browser has repeated by itself, with an old offset, is resumed", async () => {
+  const { outcome, puts } = await upload([lost, [400, { field: "offset" }], ready], [held(4), held(7)]);
+  expect([outcome, puts[2]]).toEqual(["ready", "format=raw&offset=7 +3"]);
+});
+
 it("the question is repeated while the manager is away, and a whole file is finished with an empty body", async () => {
   const { outcome, puts } = await upload([lost, ready], [lost, refused("not-leader", 503), held(10)]);
   expect([outcome, puts[1], puts.length]).toEqual(["ready", "format=raw&offset=10 +0", 2]);

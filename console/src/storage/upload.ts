@@ -19,6 +19,8 @@ const codeOf = (problem: unknown) => (problem instanceof ApiError ? problem.prob
 
 function mayPass(problem: unknown): boolean {
   if (!(problem instanceof ApiError)) return problem instanceof TypeError || problem instanceof DOMException;
+  // After a reset, Chromium may send the request again by itself, and the host is further by then.
+  if (problem.problem?.field === "offset") return true;
   return (
     [0, 502, 503, 504].includes(problem.status) ||
     ["upload-broke-off", "volume-no-host"].includes(codeOf(problem) ?? "")
