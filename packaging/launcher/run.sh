@@ -206,7 +206,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
   ./holdfast COMMAND …         each with --help; --json for programs:
       health       check, alarm, task, event, failover, performance, availability, forecast, what-if, drill, balance
       services     service, verify
-      machines     vm, folder, snapshot, volume, image, import, rule, policy, search
+      machines     vm, folder, snapshot, volume, image, import, wave, rule, policy, search
       cluster      cluster, host, qualify, datastore, switch, port-group
       backups      repository, vm-backup, vm-backup-policy, site-backup, recovery-plan
       management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, notify, support

@@ -1339,7 +1339,7 @@ paths:
         - {name: checksum, in: query, required: false, schema: {type: string}, description: 'The SHA-1, SHA-256 or SHA-512 that the file must have, in hexadecimal digits'}
         - {name: format, in: query, required: false, schema: {type: string, enum: [raw, split-vmdk]}, description: '`raw`: the guest sees just these bytes. `split-vmdk`: they are sparse extents, one after the other. Default: the first bytes tell'}
         - {name: pieces, in: query, required: false, schema: {type: string}, description: 'Lengths of the files that the body joins, such as `3x2048,512`'}
-        - {name: offset, in: query, required: false, schema: {type: integer, format: int64}, description: 'Makes it resumable. 0 at first; after a break, what `resume-upload` says. The body is then the rest of the file, and all else in the query stays the same'}
+        - {name: offset, in: query, required: false, schema: {type: integer, format: int64}, description: 'Makes it resumable. 0 at first; after a break, what `resume-upload` says. The body is then the rest of the file, and all else in the query stays the same. 0 is refused once a host holds a part'}
         - {name: piecesChecksum, in: query, required: false, schema: {type: string}, description: 'The checksum of the binary checksums of the pieces, one after the other, all by one algorithm'}
       requestBody:
         required: true

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Imports through failures, a wave, and the ways out, with real hosts. Each throws when a promise is broken. */
 record ImportStories(ImportSite site, Cluster cluster, Terminal terminal) {
@@ -130,6 +131,8 @@ record ImportStories(ImportSite site, Cluster cluster, Terminal terminal) {
         site.api.post("/imports/moved/actions/resume", Map.of("unchanged", true));
         awaitAlarm(false);
         String host = site.api.vm("moved").host().name();
+        // Longer than a read is tried, so the guest is paused in its next boot.
+        site.vsphere.ask("break", 8 * ImportSite.MIB, 30_000);
         site.lab.host(host).powerCut();
         Waiting.until(
                 () -> site.api.vm("moved").state().equals("running")
@@ -138,11 +141,15 @@ record ImportStories(ImportSite site, Cluster cluster, Terminal terminal) {
                 LIMIT_MILLIS,
                 () -> "the VM does not come back: " + site.api.vm("moved"));
         require(site.api.get("/imports/moved").path("state").asText().equals("running"), "the copy was over too soon");
+        var _ = CountingGuest.writingTo(volume);
+        site.lab.apply(new Fault.Call(
+                Fault.AGENT_KILL, Optional.of(site.api.vm("moved").host().name()), Optional.empty()));
         site.await("moved", 100, _ -> {});
         var _ = CountingGuest.writingTo(volume);
         site.powerOff("moved");
         require(ImportSite.equal(volume, raw), "the disk differs after the failover");
-        return "A VM that started at once outlasted a killed manager, a start of its original, and its host's power cut.";
+        return "A VM that started at once outlasted a killed manager, a start of its original, its host's power cut,"
+                + " 30 s without vSphere, and a killed agent.";
     }
 
     private void awaitAlarm(boolean stands) {

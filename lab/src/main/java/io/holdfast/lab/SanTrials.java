@@ -22,6 +22,7 @@ final class SanTrials implements AutoCloseable {
             "san-thin",
             "san-move",
             "san-volumes",
+            "san-upload",
             "san-power-cut",
             "san-backup",
             "san-import");
@@ -205,7 +206,7 @@ final class SanTrials implements AutoCloseable {
             case "san-path", "san-reserved-path" -> onePath(guest, host, PATHS[trial % 2]);
             case "san-import" -> importAll(guest);
             case "san-no-path" -> noPath(guest, host);
-            case "san-thin", "san-move", "san-volumes", "san-backup" ->
+            case "san-thin", "san-move", "san-volumes", "san-upload", "san-backup" ->
                 new SanVolumeTrials(this, lab, hosts, terminal).run(name, guest, trial);
             default -> new StorageTrials.Result(guest.longestPause(() -> failOver(host, host::close)), "no writes");
         };

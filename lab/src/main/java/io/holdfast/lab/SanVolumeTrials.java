@@ -23,6 +23,7 @@ final class SanVolumeTrials {
             + " 'global/system_id_source=\"lvmlocal\" local/system_id=\"holdfast\" global/activation=0' ";
 
     private final SanTrials bench;
+    private final Lab lab;
     private final Path folder;
     private final Cluster cluster;
     private final ManagerClient api;
@@ -31,6 +32,7 @@ final class SanVolumeTrials {
 
     SanVolumeTrials(SanTrials bench, Lab lab, List<SanHost> hosts, Terminal terminal) {
         this.bench = bench;
+        this.lab = lab;
         this.hosts = hosts;
         this.terminal = terminal;
         folder = lab.paths().root();
@@ -42,6 +44,11 @@ final class SanVolumeTrials {
         return switch (name) {
             case "san-thin" -> thin(guest);
             case "san-move" -> moves(trial);
+            case "san-upload" ->
+                UploadTrial.run(
+                        lab,
+                        api.vm(VM).disks().getFirst().datastore().name(),
+                        script -> hosts.forEach(host -> host.run(script)));
             case "san-volumes" -> volumes(guest, trial);
             default -> backup(guest);
         };

@@ -27,6 +27,7 @@ final class StorageTrials {
             "work-manager-kill",
             "snapshot",
             "backup",
+            "upload",
             "storage-cut",
             "power-and-bmc",
             "storage-host",
@@ -78,6 +79,11 @@ final class StorageTrials {
             case "work-manager-kill" -> brokenWork(trial, false);
             case "snapshot" -> snapshot();
             case "backup" -> backup(trial);
+            case "upload" ->
+                UploadTrial.run(
+                        lab,
+                        api.vm(ON_CEPH).disks().getFirst().datastore().name(),
+                        script -> lab.hosts().forEach(host -> host.run("sh", "-c", script)));
             case "storage-cut" -> failover(false);
             case "power-and-bmc" -> failover(true);
             case "import" -> importAll();

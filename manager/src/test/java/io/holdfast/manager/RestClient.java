@@ -1,9 +1,13 @@
 package io.holdfast.manager;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -114,6 +118,25 @@ class RestClient implements AutoCloseable {
         } catch (InterruptedException stop) {
             throw new IllegalStateException(method + " " + path, stop);
         }
+    }
+
+    /** Announces all of a file, and sends only so many bytes. It breaks off when the wait has returned. */
+    void breakOff(String path, String file, int sent, Runnable wait) {
+        InputStream beginning = new SequenceInputStream(
+                new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8), 0, sent), new InputStream() {
+                    @Override
+                    public int read() {
+                        wait.run();
+                        return -1;
+                    }
+                });
+        HttpRequest request = request("/api/v1" + path)
+                .header("Content-Type", "application/octet-stream")
+                .PUT(HttpRequest.BodyPublishers.fromPublisher(
+                        HttpRequest.BodyPublishers.ofInputStream(() -> beginning), file.length()))
+                .build();
+        assertThatThrownBy(() -> client.send(request, HttpResponse.BodyHandlers.discarding()))
+                .isInstanceOf(IOException.class);
     }
 
     @Override

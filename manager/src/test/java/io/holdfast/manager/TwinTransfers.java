@@ -57,6 +57,10 @@ final class TwinTransfers {
         this.files = files;
     }
 
+    boolean holdsBytes() {
+        return received.values().stream().anyMatch(content -> !content.isEmpty());
+    }
+
     boolean takes(String host, Command command, AgentListener manager) {
         Carried greeting =
                 Carried.newBuilder().setSessionId(command.getOperationId()).build();

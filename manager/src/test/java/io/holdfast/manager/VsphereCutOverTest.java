@@ -7,9 +7,10 @@ import io.holdfast.protocol.agent.RemoteDisk;
 import io.holdfast.protocol.agent.ServedDisk;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One VM leaves vSphere: at once, or by a copy that breaks off. */
+/** One VM leaves vSphere: at once, or by a copy or an upload that breaks off. */
 class VsphereCutOverTest extends VsphereRig {
     private static final String IMPORT = "/imports/web";
 
@@ -145,5 +146,36 @@ class VsphereCutOverTest extends VsphereRig {
         until(IMPORT, "/state", "done");
         assertThat(vsphere.ask("served")).isEqualTo("0");
         assertThat(manager.get("/vms/web").body().path("state").asText()).isEqualTo("stopped");
+    }
+
+    @Test
+    void anUploadGoesOnUnderTheNextLeaderOnlyWhereItsHostIs() {
+        String content = "/volumes/data/content?format=raw&offset=";
+        String[] binary = {"Content-Type", "application/octet-stream"};
+        accepted(manager.post(
+                "/volumes",
+                "{\"datastore\": \"shared\", \"name\": \"data\", \"sizeBytes\": 600000, \"upload\": true}"));
+        String file = "a".repeat(300_000) + "b".repeat(300_000);
+        manager.breakOff(content + 0, file, 400_000, () -> await().atMost(SOON).until(agents.transfers::holdsBytes));
+        restart();
+        await().atMost(SOON)
+                .until(() -> manager.post("/volumes/data/actions/resume-upload", "")
+                                .body()
+                                .path("offset")
+                                .asInt()
+                        > 0);
+
+        int offset = accepted(manager.post("/volumes/data/actions/resume-upload", ""))
+                .path("offset")
+                .asInt();
+
+        assertThat(manager.send("PUT", content + 0, "c", binary).code()).isEqualTo("upload-broke-off");
+        assertThat(manager.send("PUT", content + 599_999, "c", binary).code()).isEqualTo("field-value");
+        var sent = CompletableFuture.supplyAsync(
+                () -> manager.send("PUT", content + offset, file.substring(offset), binary));
+        TwinTransfers.Arrival whole = await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
+        assertThat(whole.content().toStringUtf8()).isEqualTo(file);
+        whole.answer().run();
+        assertThat(accepted(sent.join()).path("stage").asText()).isEqualTo("ready");
     }
 }

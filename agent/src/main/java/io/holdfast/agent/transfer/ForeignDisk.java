@@ -5,11 +5,13 @@ import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.UnknownDriver;
 import io.holdfast.protocol.disk.Vmdk;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ForeignDisk {
 
     private static final int VDI_MARK_AT = 64;
+    private static final int BOOT_MARK_AT = 510;
     private static final String VDI_MARK = "\177\020\332\276";
     private static final String QCOW_MARK = "QFI\373";
 
@@ -34,6 +37,16 @@ final class ForeignDisk {
         if (format != null) {
             convert(file, format);
         }
+    }
+
+    /** Whether a file that begins so is a raw disk with a boot record or a partition table, and no disc. */
+    static boolean plainlyRaw(byte[] first) {
+        String head = new String(first, StandardCharsets.ISO_8859_1);
+        return head.startsWith("\125\252", BOOT_MARK_AT)
+                && Stream.of(Vmdk.DESCRIPTOR_MARK, Vmdk.SPARSE_MARK, "COWD", "vhdxfile", "conectix", QCOW_MARK)
+                        .noneMatch(head::startsWith)
+                && !head.startsWith(VDI_MARK, VDI_MARK_AT)
+                && !head.startsWith("\1CD001", WholeDisk.ISO_DESCRIPTOR_AT);
     }
 
     /** Makes this file a QCOW2. The format is QEMU's name, and is never guessed. */

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.holdfast.agent.backup.Nbd;
 import io.holdfast.agent.backup.OpenImage;
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Packing;
@@ -35,12 +36,14 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
     CommandResult receive(InputStream bytes) {
         try {
             CheckedUpload checked = new CheckedUpload(bytes, asked);
-            PushbackInputStream in = new PushbackInputStream(checked, SECTOR);
-            byte[] first = in.readNBytes(SECTOR);
+            PushbackInputStream in = new PushbackInputStream(checked, Nbd.BLOCK);
+            byte[] first = in.readNBytes(Nbd.BLOCK);
             in.unread(first);
             boolean straight =
                     asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0 && Nbd.installed();
-            if (straight && asked.getRawDisk()) {
+            // In a directory, a file that is stored is the volume already.
+            boolean spooled = Drivers.of(asked.getDatastore()).directory().isEmpty();
+            if (straight && (asked.getRawDisk() || (spooled && ForeignDisk.plainlyRaw(first)))) {
                 return fill(Math.ceilDiv(asked.getSizeBytes(), SECTOR) * SECTOR, checked, disk -> pour(in, disk));
             }
             if (straight && VmdkStream.is(first)) {

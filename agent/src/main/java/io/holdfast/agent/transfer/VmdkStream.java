@@ -52,10 +52,10 @@ final class VmdkStream {
         void write(long offset, byte[] data, int length) throws IOException;
     }
 
-    /** Whether a file with this first sector can be read from front to end. QEMU reads all others. */
+    /** Whether a file that begins so can be read from front to end. QEMU reads all others. */
     static boolean is(byte[] first) {
         ByteBuffer header = ByteBuffer.wrap(first).order(LITTLE_ENDIAN);
-        return first.length == SECTOR
+        return first.length >= SECTOR
                 && new String(first, StandardCharsets.ISO_8859_1).startsWith(Vmdk.SPARSE_MARK)
                 && (header.getInt(FLAGS_AT) & COMPRESSED_WITH_MARKERS) == COMPRESSED_WITH_MARKERS
                 && header.getLong(DIRECTORY_AT) == DIRECTORY_AT_END

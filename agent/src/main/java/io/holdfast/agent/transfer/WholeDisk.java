@@ -29,7 +29,7 @@ final class WholeDisk {
     private static final int VHDX_REGIONS_AT = 192 << 10;
     private static final int VHDX_PRESENT = 6;
 
-    private static final int ISO_DESCRIPTOR_AT = 32768;
+    static final int ISO_DESCRIPTOR_AT = 32768;
     /** Copies of a disc often lack the 150 empty blocks at its end, and two more. */
     private static final long ISO_PADDING = 152 * 2048;
 

@@ -53,6 +53,8 @@ class UploadTest {
     /** A manager's end of a call. */
     private static final class Sender extends VolumeFilesTest.SilentCall {
         private final Semaphore asked = new Semaphore(0);
+
+        @SuppressWarnings("NullAway.Init")
         private Inflow.Call call;
 
         void dial(Inflow.Call made) {

@@ -38,13 +38,7 @@ public record BrokenUploads(HostCalls hosts, Workers workers) {
         while (true) {
             State state = now.get();
             Map<Host, HostCalls.Work> answers = ask(state, volume, false);
-            Optional<Held> held = answers.entrySet().stream()
-                    .flatMap(each -> each.getValue() instanceof HostCalls.Work.Done(CommandResult result)
-                            ? Stream.of(Map.entry(each.getKey(), result))
-                            : Stream.empty())
-                    // Every host sees a file that is whole, but only the one that made it knows its checksum.
-                    .min(Comparator.comparing(each -> each.getValue().hasDiskContent()))
-                    .map(each -> new Held(each.getKey(), each.getValue().getUploadOffset()));
+            Optional<Held> held = held(answers);
             boolean allAsked = state.hosts().values().stream()
                     .filter(host -> host.admin() != AdminState.MAINTENANCE
                             && host.datastores().contains(volume.datastore()))
@@ -54,6 +48,21 @@ public record BrokenUploads(HostCalls hosts, Workers workers) {
             }
             Thread.sleep(1000);
         }
+    }
+
+    /** How many bytes a host holds that answers now. */
+    long heldBytes(State state, Volume volume) {
+        return held(ask(state, volume, false)).map(Held::offset).orElse(0L);
+    }
+
+    private static Optional<Held> held(Map<Host, HostCalls.Work> answers) {
+        return answers.entrySet().stream()
+                .flatMap(each -> each.getValue() instanceof HostCalls.Work.Done(CommandResult result)
+                        ? Stream.of(Map.entry(each.getKey(), result))
+                        : Stream.empty())
+                // Every host sees a file that is whole, but only the one that made it knows its checksum.
+                .min(Comparator.comparing(each -> each.getValue().hasDiskContent()))
+                .map(each -> new Held(each.getKey(), each.getValue().getUploadOffset()));
     }
 
     /** Has the hosts let go of what has come. One that misses this does so by itself later. */

@@ -203,6 +203,13 @@ public final class VolumeWorks {
         }
         long size = Math.max(0, offset) + length;
         UploadForm form = UploadForm.of(context, size);
+        // A browser repeats a request by itself when its connection is reset.
+        if (offset == 0 && broken.heldBytes(loop.state(), volume) > 0) {
+            throw ProblemException.refused(
+                    ProblemText.UPLOAD_BROKE_OFF.code(),
+                    "A host holds the beginning of " + volume.name() + ". Resume that upload, or delete the volume.",
+                    "主机上已有 " + volume.name() + " 的开头部分。请续传，或删除该卷。");
+        }
         Reception.Start start = new Reception.Start(offset >= 0, offset > 0 ? held(loop, volume) : null);
         if (offset > 0 && (start.offset() != offset || size != volume.sizeBytes())) {
             throw ProblemException.about(

@@ -51,7 +51,10 @@ final class CopyBehind {
                 if (volumes.stream().noneMatch(Volume::overlay)) {
                     return volumes.size() == begun.volumes().size()
                             ? Progress.running(TaskText.COPYING_BEHIND.of()).endedAs(Progress.Stage.DONE, null)
-                            : Progress.cancelled(TaskText.VOLUME_GONE.of());
+                            : Progress.cancelled(
+                                    state.vms().containsKey(begun.vm().id())
+                                            ? TaskText.VOLUME_GONE.of()
+                                            : TaskText.GONE.of(begun.vm().name()));
                 }
                 shown.accept(progress(volumes));
                 if (look % LOOKS_PER_WATCH == 0) {

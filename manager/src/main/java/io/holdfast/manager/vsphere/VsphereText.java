@@ -40,7 +40,9 @@ enum VsphereText {
     WHICH_CLUSTER(
             "Name one cluster of the vCenter, by id or name. This user sees {0}.",
             "请用编号或名称指定 vCenter 中的一个集群。该用户可见：{0}。"),
-    WHICH_VM("vSphere has {1} VMs named {0}. List them, and use an id.", "vSphere 中有 {1} 台名为 {0} 的虚拟机。请先列出，再使用编号。"),
+    WHICH_VM(
+            "vSphere has {1} VMs named {0}. List its VMs, and use a name or an id from there.",
+            "vSphere 中有 {1} 台名为 {0} 的虚拟机。请先列出虚拟机，再使用其中的名称或编号。"),
     MAPPING(
             "{0}={1} must name a VM or host of vSphere, and then one here.",
             "{0}={1} 的左侧应为 vSphere 中的虚拟机或主机，右侧应为本平台中的对应对象。"),

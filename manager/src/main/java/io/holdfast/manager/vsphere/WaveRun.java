@@ -274,7 +274,7 @@ final class WaveRun {
                     .toList();
             boolean here = state.vms().containsKey(move.id());
             boolean works = task != null && !task.over();
-            if (works && task.cancellable()) {
+            if (task != null && task.cancellable()) {
                 frame.tasks().cancel(move.order(), wave.order(move).actor());
             } else if (here) {
                 remove(move, new Request.RemoveVm(move.id()));
