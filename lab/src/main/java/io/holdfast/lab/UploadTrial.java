@@ -48,12 +48,12 @@ final class UploadTrial {
                         "image",
                         true));
         long begun = System.nanoTime();
-        api.transfer("PUT", "/volumes/upload/content?offset=0", sent);
+        api.transfer("PUT", "/volumes/straight/content?offset=0", sent);
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
         onEachHost.accept("umount " + SPOOL);
-        api.content("GET", "upload", fetched);
+        api.content("GET", "straight", fetched);
         Shell.run("qemu-img", "compare", "-f", "raw", sent.toString(), fetched.toString());
-        api.delete("/volumes/upload");
+        api.delete("/volumes/straight");
         return new StorageTrials.Result(
                 millis, "upload of " + MEBIBYTES + " MiB without a spool; the volume holds the same");
     }
