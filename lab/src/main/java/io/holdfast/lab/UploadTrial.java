@@ -40,7 +40,7 @@ final class UploadTrial {
                         "datastore",
                         datastore,
                         "name",
-                        "upload",
+                        "straight",
                         "sizeBytes",
                         disk.length,
                         "upload",
