@@ -90,6 +90,14 @@ class WaveTest extends VsphereRig {
         vsphere.ask("off", "web");
         accepted(act("cut-over"));
         await().atMost(SOON).until(() -> agents.transfers.arrivals.size() == 2);
+        assertThat(manager.post(
+                                "/imports",
+                                withLogin(
+                                        "'vm': 'web', 'name': 'twin', 'datastore': 'shared', 'networks': ['business']"))
+                        .code())
+                .isEqualTo("vsphere-taken");
+        agents.transfers.arrivals.remove().answer().run();
+        await().atMost(SOON).until(() -> manager.get("/vms").items().size() == 1);
 
         accepted(act("cancel"));
 

@@ -291,7 +291,11 @@ final class ServedDisks {
             if (new DirtyBitmaps(vms.hypervisor(), uuid, "").copiesBack()) {
                 copy.movedNanos = System.nanoTime();
             } else {
-                virsh.run("blockpull", uuid, file, "--bandwidth=" + (copy.boots() ? HEAD_START_MIB_PER_SECOND : 0));
+                if (copy.boots()) {
+                    virsh.run("blockpull", uuid, file, "--bandwidth=" + HEAD_START_MIB_PER_SECOND);
+                } else {
+                    virsh.run("blockpull", uuid, file);
+                }
                 copy.tries++;
             }
         }

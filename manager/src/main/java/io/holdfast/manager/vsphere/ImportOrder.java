@@ -53,6 +53,13 @@ record ImportOrder(
         return Objects.requireNonNull(original, "it is an import from vSphere");
     }
 
+    boolean sharesOriginalWith(ImportOrder other) {
+        return original != null
+                && other.original != null
+                && original.id().equals(other.original.id())
+                && original.login().certificate().equals(other.original.login().certificate());
+    }
+
     ImportOrder with(Original other) {
         return new ImportOrder(id, cluster, actor, askedMillis, volumes, later, vm, drivers, other, release, start);
     }

@@ -227,7 +227,7 @@ final class ImportRoutes {
         if (frame.writes().replayed(context)) {
             return; // It was sent twice at once.
         }
-        imports.requireFree(order.vm().name());
+        imports.requireFree(order);
         if (!order.atOnce() && imports.busy()) {
             throw ProblemException.of(ProblemText.BUSY);
         }

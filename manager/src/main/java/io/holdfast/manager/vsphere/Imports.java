@@ -61,8 +61,9 @@ final class Imports implements Follower {
         return jobs.values().stream().filter(job -> !job.order().atOnce()).count() >= MOST_RUNNING;
     }
 
-    /** Throws while another import is to make a VM of this name. */
-    void requireFree(String name) {
+    /** Throws while another import is to make a VM of the same name, or has its original. */
+    void requireFree(ImportOrder order) {
+        String name = order.vm().name();
         if (frame
                 .tasks()
                 .list(task ->
@@ -70,6 +71,18 @@ final class Imports implements Follower {
                 .stream()
                 .anyMatch(each -> !each.over())) {
             throw ProblemException.about("name", ProblemText.NAME_TAKEN, name);
+        }
+        // One that fails would power the original on under the other one. Plain copies change nothing there.
+        Stream<ImportOrder> running = parts.records().orders().stream()
+                .filter(other ->
+                        other.release() != ImportOrder.Release.OFF || order.release() != ImportOrder.Release.OFF)
+                .filter(other -> frame.tasks()
+                        .get(other.id())
+                        .filter(task -> !task.over())
+                        .isPresent());
+        if (Stream.concat(running, parts.records().waves().stream().flatMap(wave -> wave.orders().stream()))
+                .anyMatch(order::sharesOriginalWith)) {
+            throw VsphereText.TAKEN.refusal(order.source().name());
         }
     }
 

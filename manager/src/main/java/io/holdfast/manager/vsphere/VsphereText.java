@@ -91,6 +91,7 @@ enum VsphereText {
     RAN(
             "The original {0} was started or changed in vSphere during the copy, so the rest of its disks is not read.",
             "原虚拟机 {0} 在复制期间于 vSphere 中被启动或修改，因此不再读取其磁盘的其余部分。"),
+    TAKEN("Another import or wave is at work on {0}. Wait for its end, or end it.", "另一个导入或批次正在处理 {0}。请等待其结束，或先将其结束。"),
     NOT_WATCHED("No import from vSphere is under way for {0}.", "{0} 没有正在进行的 vSphere 导入。"),
     RUNS_AGAIN("{0} runs in vSphere again.", "{0} 已在 vSphere 中重新运行。"),
     STAYS_OFF("{0} may be off in vSphere: look there, and power it on.", "{0} 在 vSphere 中可能处于关机状态：请前往查看并开机。"),

@@ -112,7 +112,7 @@ final class WaveCheck {
         ImportOrder.Release release = test && !source.off() ? ImportOrder.Release.SNAPSHOT : ImportOrder.Release.OFF;
         ImportOrder order = plans.order(
                 loop, state, original, definition, new ImportPlans.Way(actor, release, atOnce, false, false, null));
-        imports.requireFree(order.vm().name());
+        imports.requireFree(order);
         return order;
     }
 

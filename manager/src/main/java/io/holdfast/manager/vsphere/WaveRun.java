@@ -276,9 +276,8 @@ final class WaveRun {
             boolean works = task != null && !task.over();
             if (task != null && task.cancellable()) {
                 frame.tasks().cancel(move.order(), wave.order(move).actor());
-            } else if (here) {
-                remove(move, new Request.RemoveVm(move.id()));
             } else {
+                remove(move, new Request.RemoveVm(move.id()));
                 volumes.stream()
                         .filter(volume -> volume.stage() != Volume.Stage.DELETING)
                         .forEach(volume -> remove(move, new Request.DeleteVolume(volume.id())));
@@ -293,7 +292,7 @@ final class WaveRun {
         return gone;
     }
 
-    /** A VM is removed only when its last run is proven to have ended. */
+    /** A VM is removed only when its last run is proven to have ended, and a volume only when no VM has it. */
     private void remove(Wave.Move move, Request request) {
         if (RequestPreview.refusal(loop.state(), request) == null) {
             commit(move, List.of(request));
@@ -340,6 +339,10 @@ final class WaveRun {
             }
             former = move.group();
             try {
+                if (!move.has(Wave.Step.DOWN) && !there(move).off()) {
+                    // It may still be on its way down.
+                    left = VsphereText.both(left, VsphereText.STAYS_OFF.of(move.vm()));
+                }
                 there(move).powerOn();
             } catch (ProblemException failed) {
                 left = VsphereText.both(left, VsphereText.STAYS_OFF.of(move.vm()));
