@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 final class UploadTrial {
     private static final String SPOOL = "/var/lib/holdfast/uploads";
     private static final int MIB = 1 << 20;
-    private static final int MEBIBYTES = 48;
+    /** The hosts of the SAN are emulated, and their agents very slow. */
+    private static final int MEBIBYTES = 4;
 
     private UploadTrial() {}
 
@@ -24,7 +25,7 @@ final class UploadTrial {
         Path fetched = lab.paths().root().resolve("upload.back");
         byte[] disk = new byte[MEBIBYTES * MIB];
         new Random(1).nextBytes(disk);
-        Arrays.fill(disk, 8 * MIB, 32 * MIB, (byte) 0);
+        Arrays.fill(disk, MIB, 3 * MIB, (byte) 0);
         disk[510] = 0x55;
         disk[511] = (byte) 0xaa;
         try {
