@@ -304,7 +304,9 @@ class ParkingTest {
 
         manager.ask(wake(generation), SOON);
 
-        assertThat(awaitState(VmState.VM_ENDED).getEndCause()).isEqualTo(EndCause.END_CAUSE_SUPERSEDED);
+        assertThat(awaitState(VmState.VM_ENDED).getEndCause())
+                .as("it was no second writer")
+                .isEqualTo(EndCause.END_CAUSE_SELF_FENCED);
         assertThat(host.guestCount()).isEqualTo(count);
     }
 

@@ -257,7 +257,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                 runs.all().stream()
                         .filter(each -> RunId.of(each).equals(RunId.of(run)))
                         .toList(),
-                EndCause.END_CAUSE_SUPERSEDED,
+                // A later start beside a parked run shows no wrong proof.
+                parking.parked(run) ? EndCause.END_CAUSE_SELF_FENCED : EndCause.END_CAUSE_SUPERSEDED,
                 "the ownership record shows run " + by.run() + " of host " + by.hostId());
     }
 }

@@ -102,7 +102,7 @@ public final class Waking {
             Welcome keys = welcome.get();
             if (keys.getSlotKey().getNumber() == 0
                     || owner.signedBy(keys.getMailboxKey().toByteArray())) {
-                parts.ends().kill(run, EndCause.END_CAUSE_SUPERSEDED, why);
+                parts.ends().kill(run, EndCause.END_CAUSE_SELF_FENCED, why);
             }
             throw new Admission.Refusal("ownership", why);
         }

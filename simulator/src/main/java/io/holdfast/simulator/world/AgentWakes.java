@@ -43,7 +43,7 @@ final class AgentWakes {
                             wake.vm(),
                             owner -> agent.receive(() -> {
                                 if (owner.start() && owner.run() > process.run && !process.dying) {
-                                    host.kill(process, EndCause.SUPERSEDED, 20 * MILLI);
+                                    host.kill(process, EndCause.SELF_FENCED, 20 * MILLI);
                                 }
                                 next(manager, wake, datastore + 1);
                             }),
