@@ -481,14 +481,15 @@ public final class Injector {
 
     /**
      * A database that was put back knows nothing of later lock-outs. Whoever puts it back looks at the storage's access
-     * list, and lets those in again on which nothing runs.
+     * list, and lets those in again on which nothing runs with a disk there.
      */
     private void letInForgottenHosts() {
         for (SimHost host : world.hosts()) {
             HostFacts facts = world.database.stored().facts().get(host.id);
-            boolean idle = !host.processes().iterator().hasNext();
-            if (idle && facts != null && facts.lockOuts().isEmpty()) {
-                world.storages().forEach(storage -> storage.letInByHand(host.index));
+            if (facts != null && facts.lockOuts().isEmpty()) {
+                world.storages().stream()
+                        .filter(storage -> !host.uses(storage))
+                        .forEach(storage -> storage.letInByHand(host.index));
             }
         }
     }

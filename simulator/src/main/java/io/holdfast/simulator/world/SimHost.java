@@ -553,6 +553,11 @@ public final class SimHost {
         return true;
     }
 
+    /** Some process has a writable disk there, parked or not. */
+    public boolean uses(SimStorage storage) {
+        return processes.values().stream().anyMatch(process -> process.writable.contains(storage.id));
+    }
+
     /** Parked runs do not count, here and below. */
     boolean anyOn(SimStorage storage) {
         for (SimProcess process : processes.values()) {

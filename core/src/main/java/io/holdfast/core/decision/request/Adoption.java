@@ -60,9 +60,9 @@ final class Adoption {
     /**
      * A process that a host reports.
      *
-     * @param handedOver a live move has brought its memory, and its guest waits to be let go
+     * @param state INCOMING: a live move has brought its memory, and its guest waits to be let go
      */
-    private record Found(HostId host, long run, boolean handedOver) {}
+    private record Found(HostId host, long run, VmState state) {}
 
     private Adoption() {}
 
@@ -174,9 +174,9 @@ final class Adoption {
             for (VmStatus status : report == null || !health.reporting() ? List.<VmStatus>of() : report.vms()) {
                 highest.merge(status.vm(), status.run(), Math::max);
                 if (status.state() == VmState.INCOMING) {
-                    incoming.put(status.vm(), new Found(health.host(), status.run(), true));
+                    incoming.put(status.vm(), new Found(health.host(), status.run(), status.state()));
                 } else if (status.state() != VmState.ENDED && !givenUp(turn, status)) {
-                    Found other = found.put(status.vm(), new Found(health.host(), status.run(), false));
+                    Found other = found.put(status.vm(), new Found(health.host(), status.run(), status.state()));
                     if (other != null) {
                         return reject(
                                 Rejected.Code.CONFLICT,
@@ -230,11 +230,24 @@ final class Adoption {
             }
             if (vm == null) {
                 leaveOut(turn, host, run.getKey());
-            } else if (HostCapacity.heldGenerations(turn.health(host), vm) == null) {
+            } else if (generations(turn, vm, run.getValue()) == null) {
                 return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_ADOPT_NO_LEASE, vm.name(), turn.name(host));
             }
         }
         return null;
+    }
+
+    /**
+     * Null: the run lacks a lease. A parked one needs none, for its host may be locked out until this adoption. It gets
+     * the first generations, and its wake the real ones.
+     */
+    private static @Nullable List<LeaseGeneration> generations(StepDraft turn, Vm vm, Found found) {
+        List<LeaseGeneration> held = HostCapacity.heldGenerations(turn.health(found.host()), vm);
+        return held != null || found.state() != VmState.PARKED
+                ? held
+                : vm.writableDatastores().stream()
+                        .map(datastore -> new LeaseGeneration(datastore, 1))
+                        .toList();
     }
 
     private static void leaveOut(StepDraft turn, HostId host, VmId vm) {
@@ -254,8 +267,8 @@ final class Adoption {
     }
 
     /**
-     * A storage may refuse a host since, and only this database would let it in again. Nothing is alive where a lease
-     * is not held: else it would not have been adopted.
+     * A storage may refuse a host since, and only this database would let it in again. Nothing writes where a lease is
+     * not held: else it would not have been adopted.
      */
     private static void letIn(StepDraft turn, Host host) {
         HostFacts facts = turn.facts().get(host.id());
@@ -287,7 +300,7 @@ final class Adoption {
         } else {
             GuestFences.forget(turn, vm.id());
             HostHealth health = turn.health(host);
-            List<LeaseGeneration> generations = Objects.requireNonNull(HostCapacity.heldGenerations(health, vm));
+            List<LeaseGeneration> generations = Objects.requireNonNull(generations(turn, vm, found));
             String boot = Objects.requireNonNull(health.hello()).bootId();
             turn.adopt(new Placement(vm.id(), found.run(), host, boot, generations, List.of(), next, null), word);
         }
@@ -298,7 +311,7 @@ final class Adoption {
             turn.tell(Message.VM_LEFT_STOPPED, About.of(vm.id()), vm.name());
         }
         turn.removeMove(vm.id());
-        if (found != null && found.handedOver()) {
+        if (found != null && found.state() == VmState.INCOMING) {
             turn.put(Move.wanted(vm.id(), Move.Why.OPERATOR, host, turn.wall())
                     .to(Move.Stage.RESUMING, host, turn.nextOperation(), turn.wall()));
         }
