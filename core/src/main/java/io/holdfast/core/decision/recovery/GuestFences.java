@@ -85,6 +85,11 @@ public final class GuestFences {
         put(turn, of(turn, vm));
     }
 
+    /** Changes the order alone. The end that an adoption assumes must not be stored while the VM is unverified. */
+    public static void reorder(StepDraft turn, VmId vm, GuestFence.@Nullable Order order) {
+        put(turn, GuestFence.of(vm, turn.stored().fences().get(vm), null).with(order));
+    }
+
     /** Stores the record, and tells what has come of an order. */
     public static void put(StepDraft turn, GuestFence fence) {
         VmId vm = fence.vm();

@@ -90,7 +90,7 @@ final class FenceRequests {
             return Rejected.unknown(id);
         }
         GuestFence fence = GuestFences.of(turn, id);
-        GuestFences.put(turn, fence.with(null));
+        GuestFences.reorder(turn, id, null);
         boolean starts = fence.order() instanceof GuestFence.Order order
                 && order.restarts()
                 && vm.requested() == RequestedState.STOPPED;
@@ -109,7 +109,7 @@ final class FenceRequests {
     static void stopped(StepDraft turn, VmId vm) {
         GuestFence fence = GuestFences.of(turn, vm);
         if (fence.order() instanceof GuestFence.Order order) {
-            GuestFences.put(turn, fence.with(order.restarting(false)));
+            GuestFences.reorder(turn, vm, order.restarting(false));
         }
     }
 }
