@@ -188,4 +188,9 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
         }
         return false;
     }
+
+    /** The keeper writes the slot by itself, and so knows nothing of the planes. */
+    public boolean withoutAgent() {
+        return newest.stream().anyMatch(seen -> seen.observation.management() == PlaneState.UNKNOWN);
+    }
 }

@@ -175,6 +175,8 @@ final class GrantSabotages {
 
     /** No witness tells that it was away itself. */
     static final class NoHomecoming extends ProductRules {
+        private static final long MANY_RENEWALS = 1000;
+
         @Override
         public Step step(State state, Event event) {
             return super.step(
@@ -183,7 +185,15 @@ final class GrantSabotages {
 
         private static LeaseStatus steady(LeaseStatus lease) {
             LeaseLegs legs = lease.legs();
-            return lease.with(
+            LeaseStatus old = new LeaseStatus(
+                    lease.datastore(),
+                    lease.generation(),
+                    lease.sequence() + MANY_RENEWALS,
+                    lease.ageMillis(),
+                    lease.held(),
+                    lease.error(),
+                    lease.lastWriteMillis());
+            return old.with(
                     new LeaseLegs(legs.two(), legs.storageSilent(), 0, legs.full(), legs.unboundedWrites()),
                     lease.readAfter());
         }

@@ -51,6 +51,107 @@ class SparedGuestsTest {
                         + "business-cut@306662+48263:0.0");
     }
 
+    @Test
+    void hostThatComesBackWithAFullDiskCountsAsComingBack() {
+        harmless(
+                6803,
+                "667833/both-networks-cut@83467+17486:0.1," + "storage-take-over@96239+84700:1.0,"
+                        + "disk-full@122058+68363:0.1");
+    }
+
+    @Test
+    void agentThatHangsAtTheHandOverIsWaitedForWhileMostHostsAreSilent() {
+        harmless(
+                18655,
+                "880437/both-switches-down@358135+78940:0.1," + "host-enrolled@367267+39064:0.0,"
+                        + "operator-confirms-hastily@368566+0:2.1," + "power-off@694370+13835:1.1,"
+                        + "operator-maintenance@703035+35225:0.0," + "agent-stopped@713592+15418:0.0");
+    }
+
+    @Test
+    void oneLateReportAfterAFullStorageCostsNoParkedGuest() {
+        harmless(
+                20255,
+                "685056/managers-apart@134400+29105:0.1," + "arbiter-down@134854+45055:0.0,"
+                        + "agent-killed@151394+0:2.1," + "manager-stops-before-sending@173348+27239:0.1,"
+                        + "bmc-dead@342317+43816:1.1," + "storage-full@445879+34862:1.1,"
+                        + "both-switches-down@446922+31901:0.0," + "management-slow@456845+31703:0.0");
+    }
+
+    @Test
+    void parkedGuestsOfAHostWhoseLockOutIsForgottenAreAdopted() {
+        harmless(
+                7330,
+                "620827/disk-full@403952+46423:0.1," + "both-networks-cut@422152+25600:2.1,"
+                        + "database-restored@436016+0:0.1");
+    }
+
+    @Test
+    void hostWithAnOlderKeeperIsNotLeftWhileTheSwitchBringsItsPortsUp() {
+        harmless(48189, "775355/storage-switch-down@213338+4627:0.1");
+    }
+
+    @Test
+    void oldDatabaseIsShownByARunThatOnlyTheKeeperLists() {
+        harmless(
+                25839,
+                "614975/manager-stops-before-commit@48762+22480:0.1," + "storage-switch-down@56135+31675:0.0,"
+                        + "program-fences@327316+56443:3.1," + "database-restored@327800+0:0.0,"
+                        + "agent-broken@327947+16340:2.1");
+    }
+
+    @Test
+    void guestThatHasLeftLiveIsNotStoppedForTheRebootOfItsFormerHost() {
+        harmless(
+                57716,
+                "779596/host-unseen@271332+10973:1.0," + "operator-moves@540483+0:0.1,"
+                        + "manager-dies-after-commit@550663+0:1.1," + "operator-reboots@560214+44072:2.0");
+    }
+
+    @Test
+    void releaseOfAnUnverifiedVmDeclaresNoEnd() {
+        harmless(59216, "664100/program-fences@84987+44658:3.0," + "database-restored@92322+0:0.1");
+    }
+
+    @Test
+    void handOverCountsAlsoWhenItsHostHasBootedSince() {
+        harmless(
+                71006,
+                "901480/keeper-stopped@173794+13469:1.0," + "arbiter-down@206592+54381:0.0,"
+                        + "commit-lands-late@211079+0:1.0," + "operator-moves@305260+0:2.1,"
+                        + "manager-side-cut@306419+32433:0.1," + "host-frozen@310676+18326:0.1");
+    }
+
+    @Test
+    void handOverInTheSlotCountsBeforeItsHostIsHeldForDead() {
+        harmless(
+                71006,
+                "901480/keeper-stopped@173794+13469:1.0," + "commit-lands-late@211079+0:1.0,"
+                        + "operator-moves@305260+0:2.1," + "manager-side-cut@306419+32433:0.1,"
+                        + "host-frozen@310676+18326:0.1");
+    }
+
+    @Test
+    void hostThatBootedDuringAnOutageIsNoWitnessThatOthersAreAlone() {
+        harmless(
+                74623,
+                "835778/both-switches-down@178306+64577:0.0," + "host-frozen@178790+12382:1.0,"
+                        + "both-switches-down@232519+51667:0.1");
+    }
+
+    @Test
+    void parkedGuestsAreKeptWhileOtherHostsComeBackToTheLeader() {
+        harmless(14480, "781125/both-switches-down@532725+71465:0.1," + "management-cut@598446+32063:2.1");
+    }
+
+    @Test
+    void newLeaderEndsNoMovedGuestForAReportOfBeforeTheMove() {
+        harmless(
+                85679,
+                "642668/host-reset@70768+0:0.1," + "operator-maintenance@369173+33145:2.0,"
+                        + "host-unseen@371179+25215:0.1," + "manager-killed@383346+13502:0.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

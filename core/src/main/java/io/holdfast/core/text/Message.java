@@ -92,8 +92,8 @@ public enum Message implements Wording {
     RUNG_PROCESS_ENDED("the agent reports that the process of {0} run {1} has ended", "代理上报 {0} 第 {1} 次运行的进程已结束"),
     RUNG_NEW_BOOT("the host has been booted anew since", "主机此后已重新启动"),
     RUNG_NEW_GENERATION(
-            "the host's lease is of a later generation, which begins only after {0} run {1} was reaped",
-            "主机的租约已进入新的代次，而新代次只在 {0} 第 {1} 次运行的进程被回收后才开始"),
+            "the host's lease is of a later generation, which begins only after {0} run {1} was reaped or parked",
+            "主机的租约已进入新的代次，而新代次只在 {0} 第 {1} 次运行的进程被回收或冻结后才开始"),
     RUNG_SLOT_ENDED("the host's lease slot says that {0} run {1} has ended", "主机的租约槽位表明 {0} 第 {1} 次运行已结束"),
     RUNG_START_REFUSED(
             "the agent is certain that {0} run {1} does not live and never will", "代理确定 {0} 第 {1} 次运行没有进程，今后也不会有"),

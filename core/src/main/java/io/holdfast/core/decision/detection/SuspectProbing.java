@@ -82,6 +82,7 @@ public final class SuspectProbing {
         SignsOfLife.tellContradictions(turn, host, leases);
         askPeers(turn, host);
         CephLockOutTiming.watchPools(turn, host, leases);
+        IsolationProofs.endHandedOver(turn, host);
         HostVerdicts.judge(turn, host, leases);
         IsolationProofs.seek(turn, host, leases);
         PowerFencing.consider(turn, host, leases);

@@ -6,6 +6,8 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.health.Verdict;
+import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.HostId;
 import java.util.List;
@@ -49,6 +51,9 @@ public final class Homecoming {
                 continue;
             }
             long storageBack = storageBack(witness, shared);
+            if (lastWord != 0) {
+                storageBack = Math.max(storageBack, generationBegun(turn, witness, shared));
+            }
             // An older keeper tells of no pause, so only the gap in its host's reports counts.
             if ((storageBack <= lastWord
                             && shared.stream().allMatch(lease -> lease.legs().two() && lease.renews()))
@@ -69,6 +74,21 @@ public final class Homecoming {
                 && turn.nanos() - first < ClusterSettings.MOST_STORAGE_WAITS * waitNanos;
     }
 
+    /**
+     * The suspect has been out of reach for the wait, and no other host has come back in it. While the leader reaches
+     * hardly any host, the fault is its own. Then, and while hosts come and go, it waits ten times as long.
+     */
+    static boolean missedAlone(StepDraft turn, Suspicion suspicion) {
+        long waitMillis = turn.settings().storageWaitMillis();
+        long missedMillis = turn.now.millisSince(suspicion.sinceNanos());
+        return missedMillis >= ClusterSettings.MOST_STORAGE_WAITS * waitMillis
+                || (missedMillis >= waitMillis
+                        && suspicion.verdict() != Verdict.MANAGER_SIDE
+                        && turn.health.values().stream()
+                                .filter(HostHealth::reporting)
+                                .allMatch(other -> turn.now.millisSince(other.steadySinceNanos()) >= waitMillis));
+    }
+
     /** The host still lacked a datastore when it last spoke, and other hosts are only now coming back to that one. */
     private static boolean waitsForItsStorage(StepDraft turn, HostHealth health) {
         Report last = health.report();
@@ -80,7 +100,11 @@ public final class Homecoming {
         for (LeaseStatus lease : last.leases()) {
             long returned = turn.leases.returnedNanos(lease.datastore());
             long pauseShown = health.heardNanos() - MILLI * (lease.ageMillis() - pausedMillis);
-            if (lease.ageMillis() >= pausedMillis && returned > pauseShown && turn.nanos() - returned < waitNanos) {
+            // A generation that has yet to begin has no age.
+            boolean lacked = lease.ageMillis() < 0
+                    ? last.vms().stream().anyMatch(vm -> vm.state() == VmState.PARKED)
+                    : lease.ageMillis() >= pausedMillis && returned > pauseShown;
+            if (lacked && turn.nanos() - returned < waitNanos) {
                 return true;
             }
         }
@@ -102,6 +126,17 @@ public final class Homecoming {
         return leases.stream()
                 .filter(lease -> lease.legs().sincePauseMillis() > 0)
                 .mapToLong(lease -> witness.heardNanos() - MILLI * lease.legs().sincePauseMillis())
+                .max()
+                .orElse(Long.MIN_VALUE);
+    }
+
+    /** A host that has booted during the outage tells of no pause, but its leases are young. */
+    private static long generationBegun(StepDraft turn, HostHealth witness, List<LeaseStatus> leases) {
+        long renewNanos = MILLI * turn.settings().lease().renewMillis();
+        return leases.stream()
+                .filter(lease ->
+                        lease.legs().two() && lease.renews() && lease.legs().sincePauseMillis() == 0)
+                .mapToLong(lease -> witness.heardNanos() - renewNanos * lease.sequence())
                 .max()
                 .orElse(Long.MIN_VALUE);
     }

@@ -16,7 +16,6 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
-import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
@@ -53,7 +52,6 @@ public final class IsolationProofs {
         Proof whole = poweredOff(turn, host, leases);
         // A look at all observers costs much in a large cluster, and a dead host is pursued for as long as it is dead.
         LeaseView runs = turn.liveOn(host).isEmpty() ? leases : LeaseView.withRuns(turn, host);
-        endHandedOver(turn, host, runs);
         for (VmId vm : turn.liveOn(host)) {
             Placement placement = turn.liveHere(vm, host);
             boolean off = whole != null && SignsOfLife.unseen(turn, placement, leases) == null;
@@ -216,8 +214,7 @@ public final class IsolationProofs {
 
     /**
      * A run that is listed under a later generation is parked. It can never write again unless its placement gets that
-     * generation. Waking is better than restarting, so this counts only when the leader can't reach the host. When it
-     * reaches hardly any, the fault is its own, and it waits longer.
+     * generation. Waking is better than restarting, so this counts only when the leader can't reach the host.
      */
     private static boolean parkedOutOfReach(StepDraft turn, Placement placement) {
         HostId host = placement.host();
@@ -228,9 +225,7 @@ public final class IsolationProofs {
                 && suspicion != null
                 && Grants.parks(turn, host)
                 && !turn.haPaused()
-                && turn.now.millisSince(suspicion.sinceNanos())
-                        >= (suspicion.verdict() == Verdict.MANAGER_SIDE ? ClusterSettings.MOST_STORAGE_WAITS : 1L)
-                                * turn.settings().storageWaitMillis()
+                && Homecoming.missedAlone(turn, suspicion)
                 && !Homecoming.awaits(turn, host)
                 && RestartPlanning.anotherHostTakes(turn, vm, host);
     }
@@ -244,17 +239,17 @@ public final class IsolationProofs {
                 && move.stage() == Move.Stage.MIGRATING
                 && !source.host().equals(move.target())
                 && turn.health(source.host()).suspicion() instanceof Suspicion suspicion
-                && suspicion.verdict() == Verdict.AGENT_DOWN
+                && (suspicion.verdict() == Verdict.AGENT_DOWN || leases.withoutAgent())
                 && turn.now.millisSince(suspicion.sinceNanos()) < HAND_OVER_WAIT_MILLIS
                 && !leases.stale(LeaseInForce.of(turn, source.host()).lossMillis());
     }
 
-    /** Such an end is no failure: the guest waits at the target of its live move. */
-    private static void endHandedOver(StepDraft turn, HostId host, LeaseView runs) {
+    /** Such an end is no failure, and must be known before a verdict: the guest waits at the target of its move. */
+    public static void endHandedOver(StepDraft turn, HostId host) {
         for (VmId vm : turn.liveOn(host)) {
             Placement whole = turn.placements().get(vm);
             if (whole != null && whole.migrating() && whole.servingHost().equals(host)) {
-                Proof.ProcessEnded ended = endedBySlot(turn, whole.sourceOnly(), runs);
+                Proof.ProcessEnded ended = endedBySlot(turn, whole.sourceOnly(), LeaseView.withRuns(turn, host));
                 if (ended != null && ended.cause() == EndCause.MIGRATED) {
                     RunEnds.end(turn, whole.sourceOnly(), List.of(ended), EndCause.MIGRATED);
                 }
@@ -279,7 +274,9 @@ public final class IsolationProofs {
         boolean watchdog = watchdogCounts(turn, placement.host());
         if (seen == null
                 || !(watchdog || turn.settings().acceptLeaseWithoutWatchdog())
-                || (turn.health(placement.host()).suspicion() != null && Homecoming.awaits(turn, placement.host()))) {
+                || (turn.health(placement.host()).suspicion() != null
+                        && (SuddenSilence.mayEnd(turn, placement.host())
+                                || Homecoming.awaits(turn, placement.host())))) {
             return null;
         }
         return new Proof.LeaseExpired(

@@ -33,6 +33,11 @@ public final class SuddenSilence {
         return hurries(turn, host) && turn.nanos() >= over && peers.askedNanos() < over;
     }
 
+    /** The silence is still one that is forgiven. A host with parked guests may have a lease that expired before it. */
+    static boolean mayEnd(StepDraft turn, HostId host) {
+        return applies(turn, host) && turn.nanos() < forgivenUntil(turn, host);
+    }
+
     /**
      * No peer has reached the suspect, also after that, and its leases have stood still in front of hosts that renew.
      */

@@ -391,7 +391,10 @@ public final class LiveMigrations {
         Placement placement = Objects.requireNonNull(turn.placements().get(here.vm()));
         Move move = turn.moves().get(here.vm());
         boolean wanted = placement.migrating() || (move != null && move.stage() == Move.Stage.RESUMING);
-        if (!wanted && !turn.stops.containsKey(RunKey.of(here))) {
+        // What a host said before it heard of this leader may be older than the end of the move.
+        boolean fresh =
+                turn.health(here.host()).report() instanceof Report report && report.highestEpoch() >= turn.epoch();
+        if (!wanted && fresh && !turn.stops.containsKey(RunKey.of(here))) {
             giveUpMemory(turn, placement);
         }
     }

@@ -229,7 +229,11 @@ public final class Shutdowns {
         Shutdown order = of(turn, run);
         if (order != null && cause == EndCause.MIGRATED && awaitsMove(turn, run.vm())) {
             long next = Objects.requireNonNull(turn.placements().get(run.vm())).run();
-            store(turn, run.vm(), new Shutdown(next, order.graceMillis(), false, order.forWork(), 0));
+            if (order.forWork()) {
+                leftLive(turn, run.vm());
+            } else {
+                store(turn, run.vm(), new Shutdown(next, order.graceMillis(), false, false, 0));
+            }
             HostWork frozen = turn.frozenWith(run.vm());
             if (frozen != null) {
                 turn.put(frozen.settled(run.vm()));
@@ -238,6 +242,14 @@ public final class Shutdowns {
             store(turn, run.vm(), null);
         }
         return order != null && order.sinceWallMillis() != 0;
+    }
+
+    /** The guest has left the host that is worked on, so it need not end. */
+    private static void leftLive(StepDraft turn, VmId vm) {
+        store(turn, vm, null);
+        if (turn.recoveries.get(vm) instanceof Recovery recovery && recovery.failover() == null) {
+            turn.removeRecovery(vm);
+        }
     }
 
     private static String seconds(int millis) {

@@ -50,6 +50,11 @@ public final class StorageLoss {
                 // No restart could help. The waiting begins when there is room again.
                 turn.leases = turn.leases.withReturn(lease.datastore(), turn.nanos());
             } else if (!fresh(turn, lease)) {
+                if (last != null
+                        && at < last.leases().size()
+                        && readsAgain(turn, last.leases().get(at), lease)) {
+                    turn.leases = turn.leases.withReturn(lease.datastore(), turn.nanos());
+                }
                 judge(turn, host, lease);
             } else if (last == null
                     || at >= last.leases().size()
@@ -63,6 +68,14 @@ public final class StorageLoss {
 
     private static boolean fresh(StepDraft turn, LeaseStatus lease) {
         return lease.renews() && lease.ageMillis() < turn.settings().lease().pausedMillis();
+    }
+
+    /** A host that can't begin a generation, for example with a full disk, shows its return only by its reads. */
+    private static boolean readsAgain(StepDraft turn, LeaseStatus before, LeaseStatus lease) {
+        return !lease.held()
+                && before.readAfter().epoch() == turn.epoch()
+                && lease.readAfter().nanos() - before.readAfter().nanos()
+                        >= MILLI * turn.settings().lease().pausedMillis();
     }
 
     private static void judge(StepDraft turn, HostId host, LeaseStatus lease) {
@@ -128,9 +141,8 @@ public final class StorageLoss {
         boolean noWay = lease.noCarrier() || (!lease.paths().isEmpty() && lease.pathsUp() == 0);
         return noWay
                 && lease.ageMillis() >= NO_CARRIER_MILLIS
-                && (lease.legs().two()
-                        ? calmMillis >= lease.ageMillis()
-                        : lease.held() && lease.ageMillis() <= ONE_LEG_UNTIL_MILLIS);
+                && calmMillis >= lease.ageMillis()
+                && (lease.legs().two() || (lease.held() && lease.ageMillis() <= ONE_LEG_UNTIL_MILLIS));
     }
 
     /** A third host comes and goes, while another one has renewed without a pause for many waits. */

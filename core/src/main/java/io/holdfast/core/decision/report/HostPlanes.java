@@ -81,7 +81,10 @@ public final class HostPlanes {
         for (VmId vm : turn.liveOn(host)) {
             Placement placement = turn.liveHere(vm, host);
             long generation = placement.generationOn(lease.datastore());
-            if (generation == 0 || lease.generation() <= generation || listed(report, placement)) {
+            if (generation == 0
+                    || lease.generation() <= generation
+                    || listed(report, placement)
+                    || RunReports.handedOver(report, placement)) {
                 continue;
             }
             Recoveries.affect(turn, vm, host, Verdict.STORAGE_LOST, lostEvidence(turn, host, lease));

@@ -132,7 +132,7 @@ public final class HostReports {
         if (report != null) {
             // Not at the Hello: the first report may show that the database is an old one, and that the VMs live
             // elsewhere.
-            endOlderBoots(turn, host, hello.bootId());
+            endOlderBoots(turn, host, hello.bootId(), report);
         }
     }
 
@@ -147,10 +147,10 @@ public final class HostReports {
         return hello != null && known != null && !known.bootId().equals(hello.bootId());
     }
 
-    private static void endOlderBoots(StepDraft turn, HostId host, String bootId) {
+    private static void endOlderBoots(StepDraft turn, HostId host, String bootId, Report report) {
         for (VmId vm : turn.liveOn(host)) {
             Placement placement = turn.liveHere(vm, host);
-            if (!placement.hostBootId().equals(bootId)) {
+            if (!placement.hostBootId().equals(bootId) && !RunReports.handedOver(report, placement)) {
                 Evidence evidence = new Evidence(
                         host, Evidence.Plane.MANAGEMENT, turn.wall(), 0, Message.SEEN_NEW_BOOT, List.of(bootId));
                 Recoveries.affect(turn, vm, host, Verdict.REBOOTED, List.of(evidence));

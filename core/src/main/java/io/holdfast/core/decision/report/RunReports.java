@@ -157,6 +157,15 @@ public final class RunReports {
         }
     }
 
+    /** The guest waits at the target of its move, so no weaker proof of this run's end may come first. */
+    static boolean handedOver(Report report, Placement run) {
+        return report.vms().stream()
+                .anyMatch(status -> status.vm().equals(run.vm())
+                        && status.run() == run.run()
+                        && status.state() == VmState.ENDED
+                        && status.endCause() == EndCause.MIGRATED);
+    }
+
     private static boolean named(Report report, Placement placement) {
         for (VmStatus status : report.vms()) {
             if (status.vm().equals(placement.vm()) && status.run() == placement.run()) {
