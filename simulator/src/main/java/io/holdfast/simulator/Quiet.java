@@ -27,8 +27,9 @@ final class Quiet {
             return false;
         }
         for (SimHost host : world.hosts()) {
-            boolean quiet =
-                    host.power() ? lives(host) : leader.state().liveOn(host.id).isEmpty();
+            boolean quiet = host.power()
+                    ? lives(world, host)
+                    : leader.state().liveOn(host.id).isEmpty();
             if (!quiet) {
                 return false;
             }
@@ -50,8 +51,10 @@ final class Quiet {
                 && leader.state().health().values().stream().allMatch(HostHealth::reporting);
     }
 
-    private static boolean lives(SimHost host) {
+    /** A lease outlasts a lock-out by F, and its loss is still to come. */
+    private static boolean lives(World world, SimHost host) {
         return !host.frozen()
+                && world.storages().stream().noneMatch(storage -> storage.refuses(host.index))
                 && !host.anyParked()
                 && host.agent().works()
                 && host.keeper().works()

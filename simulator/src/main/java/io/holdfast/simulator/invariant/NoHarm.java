@@ -49,6 +49,10 @@ public final class NoHarm implements Invariant {
     public void calm(World world) {
         askedVms.clear();
         askedHosts.clear();
+        // Work that a paused HA holds back is still asked for.
+        world.database.stored().hostWork().values().stream()
+                .filter(work -> !work.back())
+                .forEach(work -> askedHosts.add(work.host()));
         restored = false;
     }
 

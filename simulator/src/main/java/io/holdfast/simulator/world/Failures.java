@@ -1,6 +1,7 @@
 package io.holdfast.simulator.world;
 
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.VmId;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,9 @@ public final class Failures {
     /** A host whose networks are back has reached the leader by then. */
     private static final long DIALLING = 2000 * MILLI;
 
+    /** A shorter cut of the management network may pass between two reports. */
+    private static final long RETURN_AFTER = 2500 * MILLI;
+
     /** One host's way to one datastore. */
     private static final class Path {
         /** Start of the latest renewal that was answered. */
@@ -42,6 +46,10 @@ public final class Failures {
     private static final class Record {
         final List<Path> paths = new ArrayList<>();
         long unheard = NEVER;
+        long heard;
+        /** The last instant at which its management network was not cut. */
+        long connected;
+
         long businessDown = NEVER;
         /** Its keeper has forgotten the pauses before this instant. */
         long keeperStarted = NEVER;
@@ -61,6 +69,8 @@ public final class Failures {
     private final TreeMap<VmId, String> excuses = new TreeMap<>();
 
     private long judged;
+    /** The last instant at which the leader reached no host, or one got its management network back. */
+    private long lastReturn;
 
     Failures(World world) {
         this.world = world;
@@ -166,6 +176,12 @@ public final class Failures {
         }
         boolean heard = heard(host, leader);
         record.unheard = heard ? record.unheard : now;
+        record.heard = heard ? now : record.heard;
+        boolean isolated = world.network.isolated(host.index);
+        if (leader == null || !reachesAny(leader) || (!isolated && judged - record.connected > RETURN_AFTER)) {
+            lastReturn = now;
+        }
+        record.connected = isolated ? record.connected : now;
         if (!heard && faulty) {
             host.disk.unacknowledged.forEach((vm, end) -> {
                 if (end.cause() == EndCause.MIGRATED) {
@@ -204,6 +220,16 @@ public final class Failures {
         return true;
     }
 
+    private boolean aloneUnheard(Record record) {
+        return world.now() - Math.max(record.heard, lastReturn) >= earliest(storageWait())
+                || world.now() - record.heard >= earliest(ClusterSettings.MOST_STORAGE_WAITS * storageWait());
+    }
+
+    private boolean reachesAny(SimManager leader) {
+        return world.hosts.stream()
+                .anyMatch(host -> host.agent.works() && world.link(host, leader).sound());
+    }
+
     private @Nullable String failure(SimHost host, Record record) {
         if (host.frozen) {
             return "it hangs";
@@ -216,6 +242,9 @@ public final class Failures {
         }
         if (record.cutOffFor > BOTH_NETWORKS && aloneCutOff(host, record)) {
             return "it alone is without both networks";
+        }
+        if (host.anyParked() && aloneUnheard(record)) {
+            return "its guests are parked, and it alone is without its management network";
         }
         for (int storage = 0; storage < record.paths.size(); storage++) {
             Path path = record.paths.get(storage);

@@ -104,7 +104,7 @@ final class Migration {
     private boolean path() {
         return world.network.bothWays(source.index, target.index)
                 && source.power
-                && target.power
+                && target.booted
                 && target.boot == targetBoot;
     }
 

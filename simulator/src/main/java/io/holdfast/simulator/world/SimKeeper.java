@@ -7,6 +7,7 @@ import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.settings.LeaseProfile;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -190,20 +191,28 @@ public final class SimKeeper extends Actor {
             postedAt = world.now();
             return posted;
         }
+        List<SlotVm> listed = announced();
         if (world.now() - postedAt <= AGENT_AWAY) {
             return new SlotContent(
-                    generation,
-                    sequence,
-                    posted.management(),
-                    posted.business(),
-                    posted.mailboxAcknowledged(),
-                    posted.vms());
+                    generation, sequence, posted.management(), posted.business(), posted.mailboxAcknowledged(), listed);
         }
-        List<SlotVm> runs = posted.vms().stream()
+        List<SlotVm> runs = listed.stream()
                 .map(run -> new SlotVm(run.vm(), run.run(), world.rules.endedWithoutAgent(gone(run)), run.handedOver()))
                 .toList();
         return new SlotContent(
                 generation, sequence, PlaneState.UNKNOWN, PlaneState.UNKNOWN, posted.mailboxAcknowledged(), runs);
+    }
+
+    /** The agent announces a run before its process exists, so one that came since the last renewal is listed too. */
+    private List<SlotVm> announced() {
+        List<SlotVm> runs = new ArrayList<>(posted.vms());
+        for (SimProcess process : host.processes()) {
+            boolean known = runs.stream().anyMatch(run -> run.vm().equals(process.vm.id()) && run.run() == process.run);
+            if (!known && !process.incoming) {
+                runs.add(new SlotVm(process.vm.id(), process.run, false));
+            }
+        }
+        return runs;
     }
 
     private boolean gone(SlotVm run) {
