@@ -95,6 +95,20 @@ class ParkingTest {
     }
 
     @Test
+    void aShortSilenceCostsNoParkedGuestWhoseLeaseExpiredBefore() {
+        host.bmcDead = true;
+        networks(host, false);
+        world.run(5000);
+        host.managementCut = false;
+        world.run(10_000);
+        host.managementCut = true;
+        world.run(1500);
+        assertThat(host.parked).contains(vm);
+        networks(host, true);
+        world.until(3000, world::firstRunsGoOn);
+    }
+
+    @Test
     void aLostWakeIsSentAgain() {
         everythingAwayForAMinute();
         world.lost = command -> command instanceof Command.WakeVm;

@@ -72,6 +72,24 @@ class StorageLossTest {
     }
 
     @Test
+    void aThirdHostThatComesAndGoesHoldsGuestsUpForTenWaitsAlsoWhereTheLeaseHasNoAge() {
+        VmId vm = world.on(1).getFirst();
+        host.bmcDead = true;
+        host.storageCut = true;
+        host.managementCut = true;
+        world.run(4000);
+        host.managementCut = false;
+        host.neverRenewed = true;
+        for (int second = 0; second < 330; second += 21) {
+            assertThat(host.parked.contains(vm)).as("after %d s", second).isEqualTo(second < 300);
+            world.at(2).storageCut = true;
+            world.run(4000);
+            world.at(2).storageCut = false;
+            world.run(17_000);
+        }
+    }
+
+    @Test
     void oneLostCommandOnASanEndsNoGuest() {
         host.paths = List.of(new LunPath("fabric-a", "port-1", true), new LunPath("fabric-b", "port-2", true));
         host.storageCut = true;

@@ -152,6 +152,22 @@ class SparedGuestsTest {
                         + "host-unseen@371179+25215:0.1," + "manager-killed@383346+13502:0.0");
     }
 
+    @Test
+    void parkedGuestThatIsToLeaveGetsItsStopFromANewLeader() {
+        harmless(
+                80895,
+                "858659/management-cut-in@463573+24913:2.1," + "storage-unplugged@464289+39130:2.0,"
+                        + "manager-stops-after-commit@464818+16046:0.1");
+    }
+
+    @Test
+    void forgottenVmOfAHostThatIsOffDoesNotUndoAnAdoption() {
+        harmless(
+                10431,
+                "738136/management-slow@79835+58838:2.1," + "database-restored@270654+0:0.1,"
+                        + "storage-switch-down@564567+53171:0.0," + "power-off@587708+10690:0.1");
+    }
+
     private static void harmless(long seed, String schedule) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

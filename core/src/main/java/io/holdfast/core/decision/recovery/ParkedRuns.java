@@ -9,6 +9,7 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LockOut;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
@@ -30,10 +31,9 @@ public final class ParkedRuns {
     public static void reported(StepDraft turn, Placement here) {
         HostId host = here.host();
         turn.raise(Message.ALARM_PARKED, host.value(), List.of(turn.name(host)));
-        Recovery recovery = turn.recoveries.get(here.vm());
         LeaderMemory.Stop stop = turn.stops.get(RunKey.of(here));
         // A guest that is only asked to shut down must be awake for it.
-        if ((stop != null && stop.force()) || (recovery != null && recovery.leaving() && recovery.failover() != null)) {
+        if ((stop != null && stop.force()) || leaves(turn, here.vm())) {
             return;
         }
         if (Objects.requireNonNull(turn.placements().get(here.vm())).migrating()) {
@@ -58,6 +58,13 @@ public final class ParkedRuns {
             turn.tell(Message.VM_WOKEN, About.of(host, here.vm()), turn.name(here.vm()), turn.name(host));
         }
         turn.commands.add(new Command.WakeVm(turn.nextOperation(), turn.epoch(), host, here.vm(), here.run(), present));
+    }
+
+    /** A failover takes this VM off its host, so a parked run of it is never woken. */
+    static boolean leaves(StepDraft turn, VmId vm) {
+        return turn.recoveries.get(vm) instanceof Recovery recovery
+                && recovery.leaving()
+                && recovery.failover() != null;
     }
 
     private static void giveUpMove(StepDraft turn, Placement here) {

@@ -162,7 +162,8 @@ public final class Shutdowns {
             }
         } else if (!stop.force() && order != null && status.state() != VmState.STOPPING) {
             // An agent kills a parked run on any StopVm.
-            if (since > AGAIN_NANOS && status.state() != VmState.PARKED) {
+            boolean wakes = status.state() == VmState.PARKED && !ParkedRuns.leaves(turn, run.vm());
+            if (since > AGAIN_NANOS && !wakes) {
                 turn.stop(run, false, stop.graceMillis());
             }
         } else if (since > AGAIN_NANOS + stop.graceMillis() * 1_000_000L) {

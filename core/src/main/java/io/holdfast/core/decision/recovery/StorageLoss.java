@@ -109,7 +109,7 @@ public final class StorageLoss {
         } else if (renewing > 0
                 && lease.legs().two()
                 && silentMillis >= (mayHangAlone(turn, lease) ? 2 * waitMillis : waitMillis)
-                && (calmMillis >= waitMillis || waitedLongEnough(turn, lease, waitMillis))) {
+                && (calmMillis >= waitMillis || waitedLongEnough(turn, lease, silentMillis))) {
             leave(turn, host, lease.datastore(), Message.SEEN_STORAGE_SILENT);
         }
     }
@@ -146,9 +146,10 @@ public final class StorageLoss {
     }
 
     /** A third host comes and goes, while another one has renewed without a pause for many waits. */
-    private static boolean waitedLongEnough(StepDraft turn, LeaseStatus lease, long waitMillis) {
-        long limitMillis = ClusterSettings.MOST_STORAGE_WAITS * waitMillis;
-        return lease.ageMillis() >= limitMillis
+    private static boolean waitedLongEnough(StepDraft turn, LeaseStatus lease, long silentMillis) {
+        long limitMillis =
+                (long) ClusterSettings.MOST_STORAGE_WAITS * turn.settings().storageWaitMillis();
+        return silentMillis >= limitMillis
                 && turn.health.values().stream().anyMatch(other -> {
                     LeaseStatus its = other.reporting() ? other.lease(lease.datastore()) : null;
                     return its != null

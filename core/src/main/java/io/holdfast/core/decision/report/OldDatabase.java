@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
 import org.pcollections.TreePSet;
 
 /**
@@ -272,10 +273,15 @@ public final class OldDatabase {
                 return true;
             }
             Report report = health.report();
+            PSortedMap<RunKey, Long> unknown = turn.unknownVms;
             if (report != null
                     && ((known && commit(turn, health.host(), report.highestCommit()))
                             || shownBy(turn, health.host(), report, null))) {
                 return true;
+            }
+            if (!health.reporting()) {
+                // The last words of a host that is off are no sighting of an unknown VM.
+                turn.unknownVms = unknown;
             }
         }
         return false;
