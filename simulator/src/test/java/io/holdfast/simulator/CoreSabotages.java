@@ -241,7 +241,7 @@ final class CoreSabotages {
     }
 
     /** Changes every lease observation that reaches the core. */
-    private abstract static class FalseObservations extends ProductRules {
+    abstract static class FalseObservations extends ProductRules {
         private final UnaryOperator<LeaseObservation> change;
 
         FalseObservations(UnaryOperator<LeaseObservation> change) {

@@ -111,15 +111,22 @@ enum Sabotage {
     WAKE_IN_ANY_GENERATION(GrantSabotages.WakeInAnyGeneration::new),
     WAKE_BEFORE_THE_PLACEMENT_IS_STORED(GrantSabotages.WakeBeforeStoring::new, BOTH_SWITCHES_DOWN),
     PARKED_RUNS_ARE_NEVER_WOKEN(GrantSabotages.NeverWake::new, BOTH_SWITCHES_DOWN),
+    LOST_STOP_OF_A_PARKED_RUN_IS_NOT_SENT_AGAIN(GrantSabotages.StopParkedOnce::new),
     // Proofs for guests.
     LOCK_OUT_ENDS_THE_GUEST(FenceSabotages.LockOutEndsTheGuest::new, HOST_FROZEN, KEEPER_STOPPED, MANAGEMENT_CUT),
     LIVE_MOVE_ENDS_THE_GUEST(FenceSabotages.MoveEndsTheGuest::new, OPERATOR_MOVES),
 
     // Patience. These come last.
-    NO_HOMECOMING(GrantSabotages.NoHomecoming::new),
-    RELOCATION_DURING_A_GENERAL_OUTAGE(GrantSabotages.RelocateInOutage::new),
-    LAST_HOST_BACK_IS_NOT_WAITED_FOR(GrantSabotages.ForgetReturns::new),
-    PAUSE_OF_TWO_SECONDS_COUNTS_AS_DEATH(GrantSabotages.BlinkIsDeath::new, BOTH_NETWORKS_BLINK);
+    NO_HOMECOMING(PatienceSabotages.NoHomecoming::new),
+    RELOCATION_DURING_A_GENERAL_OUTAGE(PatienceSabotages.RelocateInOutage::new),
+    LAST_HOST_BACK_IS_NOT_WAITED_FOR(PatienceSabotages.ForgetReturns::new),
+    PAUSE_OF_TWO_SECONDS_COUNTS_AS_DEATH(PatienceSabotages.BlinkIsDeath::new, BOTH_NETWORKS_BLINK),
+    SHORT_PAUSES_OF_OTHER_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookShortPauses::new),
+    HOST_THAT_ONLY_READS_HAS_NOT_COME_BACK(PatienceSabotages.OverlookReads::new),
+    HOST_THAT_HAS_JUST_BOOTED_IS_A_STEADY_WITNESS(PatienceSabotages.TrustBootedWitness::new),
+    PARKED_GUESTS_ARE_GIVEN_UP_WHILE_HOSTS_COME_BACK(PatienceSabotages.ForgetGapsInReports::new),
+    HAND_OVER_IN_THE_SLOT_IS_OVERLOOKED(PatienceSabotages.OverlookHandOver::new),
+    AGENT_THAT_HANGS_AT_THE_HAND_OVER_IS_NOT_WAITED_FOR(PatienceSabotages.OverlookHangingAgent::new);
 
     private final Supplier<ProductRules> rules;
     private final List<FaultKind> faults;

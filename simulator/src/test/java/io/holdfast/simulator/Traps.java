@@ -66,6 +66,24 @@ final class Traps {
             case NO_HOMECOMING -> faults("both-switches-down@40003+60000:0.0");
             case RELOCATION_DURING_A_GENERAL_OUTAGE -> faults("storage-take-over@40000+60000:0.0");
             case LAST_HOST_BACK_IS_NOT_WAITED_FOR -> faults("storage-take-over@40003+90000:0.0");
+            case LOST_STOP_OF_A_PARKED_RUN_IS_NOT_SENT_AGAIN ->
+                faults("both-networks-cut@40000+5000:2.0,storage-cut@40000+60000:2.0", each("vm-stuck@60000+30000", 5));
+            case SHORT_PAUSES_OF_OTHER_HOSTS_ARE_OVERLOOKED ->
+                faults("storage-silent@40000+43000:1.0,storage-slow@41800+58000:0.0");
+            case HOST_THAT_ONLY_READS_HAS_NOT_COME_BACK ->
+                faults("both-networks-cut@23467+17486:0.1,storage-take-over@36239+84700:1.0,disk-full@62058+68363:0.1");
+            case HOST_THAT_HAS_JUST_BOOTED_IS_A_STEADY_WITNESS ->
+                faults(
+                        "both-switches-down@30306+64577:0.0,host-frozen@30790+12382:1.0",
+                        "both-switches-down@84519+51667:0.1");
+            case PARKED_GUESTS_ARE_GIVEN_UP_WHILE_HOSTS_COME_BACK ->
+                faults("both-switches-down@22725+71465:0.1,management-cut@88446+32063:2.1");
+            case HAND_OVER_IN_THE_SLOT_IS_OVERLOOKED ->
+                faults("operator-maintenance@40000+60000:0.0,host-unseen@40500+60000:0.0");
+            case AGENT_THAT_HANGS_AT_THE_HAND_OVER_IS_NOT_WAITED_FOR ->
+                faults(
+                        "operator-maintenance@40000+60000:0.0,agent-stopped@40500+30000:0.0",
+                        "host-unseen@40500+30000:0.0");
             default -> null;
         };
     }
