@@ -129,6 +129,18 @@ class ParkingTest {
     }
 
     @Test
+    void aManagerThatHasNeverHeardTheHostTakesNoListedRunForParked() {
+        everythingAwayForAMinute();
+        world.hosts.values().forEach(each -> networks(each, true));
+        host.managementCut = true;
+        world.restartManager();
+        world.run(400_000);
+        assertThat(world.database.proofs).isEmpty();
+        host.managementCut = false;
+        world.until(3000, world::firstRunsGoOn);
+    }
+
+    @Test
     void aHostThatDiesUnderALaterGenerationStillExpires() {
         everythingAwayForAMinute();
         world.hosts.values().forEach(each -> networks(each, true));

@@ -223,6 +223,8 @@ public final class IsolationProofs {
         Vm vm = turn.vms().get(placement.vm());
         return vm != null
                 && suspicion != null
+                // An old database may have forgotten a wake. Only a report of the host itself would have shown that.
+                && health.report() != null
                 && Grants.parks(turn, host)
                 && !turn.haPaused()
                 && Homecoming.missedAlone(turn, suspicion)
