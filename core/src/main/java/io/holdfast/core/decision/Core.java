@@ -183,6 +183,7 @@ public final class Core {
         DiskWork.resume(turn);
         Recoveries.resume(turn);
         LiveMigrations.resume(turn, null);
+        LiveMigrations.cancelUnknown(turn);
         GuestHeartbeats.restore(turn);
         turn.planDue = true;
     }

@@ -47,6 +47,10 @@ public final class Homecoming {
         long latest = Long.MIN_VALUE;
         for (HostHealth witness : turn.health.values()) {
             List<LeaseStatus> shared = witness.host().equals(suspect) ? List.of() : shared(turn, witness, suspect);
+            if (!shared.isEmpty()) {
+                // A host that can't begin a generation is no witness, but has come back all the same.
+                latest = Math.max(latest, witness.steadySinceNanos());
+            }
             if (shared.stream().noneMatch(LeaseStatus::renews)) {
                 continue;
             }

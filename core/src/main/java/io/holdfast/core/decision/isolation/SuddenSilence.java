@@ -35,7 +35,9 @@ public final class SuddenSilence {
 
     /** The silence is still one that is forgiven. A host with parked guests may have a lease that expired before it. */
     static boolean mayEnd(StepDraft turn, HostId host) {
-        return applies(turn, host) && turn.nanos() < forgivenUntil(turn, host);
+        return turn.health(host).heardNanos() != 0
+                && Grants.parks(turn, host)
+                && turn.nanos() < forgivenUntil(turn, host);
     }
 
     /**

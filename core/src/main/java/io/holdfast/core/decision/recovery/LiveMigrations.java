@@ -522,6 +522,32 @@ public final class LiveMigrations {
         }
     }
 
+    /**
+     * A new leader gives up the moves that it does not know. An adoption keeps the source of such a move, and may not
+     * know its target. So nobody would let the guest run there.
+     */
+    public static void cancelUnknown(StepDraft turn) {
+        for (HostHealth health : turn.health.values()) {
+            Report report = health.report();
+            for (VmStatus status : report == null ? List.<VmStatus>of() : report.vms()) {
+                if (status.state() == VmState.MIGRATING
+                        && turn.live(status.vm(), health.host(), status.run()) != null
+                        && turn.placements().get(status.vm()) instanceof Placement whole
+                        && !whole.migrating()) {
+                    to(
+                            turn,
+                            new Command.CancelMigration(
+                                    turn.nextOperation(),
+                                    turn.epoch(),
+                                    health.host(),
+                                    status.vm(),
+                                    status.run(),
+                                    whole.highestRun()));
+                }
+            }
+        }
+    }
+
     /** After a failed attempt: the next one is later each time, and not always to the same host. */
     static void backOff(StepDraft turn, Move move, HostId target) {
         long seconds = Math.min(300, 10L << Math.min(5, Math.max(0, move.failures() - 1)));

@@ -60,10 +60,11 @@ public final class ParkedRuns {
         turn.commands.add(new Command.WakeVm(turn.nextOperation(), turn.epoch(), host, here.vm(), here.run(), present));
     }
 
-    /** A failover takes this VM off its host, so a parked run of it is never woken. */
+    /** A failover takes this VM off its host, so its parked run there is never woken. Its next run is. */
     static boolean leaves(StepDraft turn, VmId vm) {
         return turn.recoveries.get(vm) instanceof Recovery recovery
                 && recovery.leaving()
+                && Recoveries.isolating(recovery)
                 && recovery.failover() != null;
     }
 

@@ -76,7 +76,7 @@ public final class Recoveries {
         return true;
     }
 
-    private static boolean isolating(Recovery recovery) {
+    static boolean isolating(Recovery recovery) {
         return recovery.stage() == Stage.ISOLATING || recovery.stage() == Stage.AFFECTED;
     }
 

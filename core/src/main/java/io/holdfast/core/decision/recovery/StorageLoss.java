@@ -6,6 +6,8 @@ import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -72,10 +74,14 @@ public final class StorageLoss {
 
     /** A host that can't begin a generation, for example with a full disk, shows its return only by its reads. */
     private static boolean readsAgain(StepDraft turn, LeaseStatus before, LeaseStatus lease) {
-        return !lease.held()
-                && before.readAfter().epoch() == turn.epoch()
-                && lease.readAfter().nanos() - before.readAfter().nanos()
-                        >= MILLI * turn.settings().lease().pausedMillis();
+        if (lease.held() || lease.readAfter().epoch() != turn.epoch()) {
+            return false;
+        }
+        long pausedNanos = MILLI * turn.settings().lease().pausedMillis();
+        // A host that was without grants could not tell when it read.
+        return before.readAfter().epoch() == turn.epoch()
+                ? lease.readAfter().nanos() - before.readAfter().nanos() >= pausedNanos
+                : turn.nanos() - lease.readAfter().nanos() < pausedNanos;
     }
 
     private static void judge(StepDraft turn, HostId host, LeaseStatus lease) {
@@ -94,7 +100,7 @@ public final class StorageLoss {
             }
             if (its != null && fresh(turn, its) && !its.noCarrier()) {
                 renewing++;
-            } else if (its != null) {
+            } else if (its != null || cannotTell(other, lease.datastore())) {
                 failing++;
             }
         }
@@ -112,6 +118,13 @@ public final class StorageLoss {
                 && (calmMillis >= waitMillis || waitedLongEnough(turn, lease, silentMillis))) {
             leave(turn, host, lease.datastore(), Message.SEEN_STORAGE_SILENT);
         }
+    }
+
+    /** The host lives and does not report. It may have been without its carrier too. */
+    private static boolean cannotTell(HostHealth health, DatastoreId datastore) {
+        return health.suspicion() instanceof Suspicion suspicion
+                && suspicion.verdict() != Verdict.DEAD
+                && health.lease(datastore) != null;
     }
 
     /**
