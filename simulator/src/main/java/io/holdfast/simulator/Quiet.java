@@ -56,6 +56,7 @@ final class Quiet {
         return !host.frozen()
                 && world.storages().stream().noneMatch(storage -> storage.refuses(host.index))
                 && !host.anyParked()
+                && !host.anyIncoming()
                 && host.agent().works()
                 && host.keeper().works()
                 && host.keeper().holdsAll();

@@ -168,6 +168,85 @@ class SparedGuestsTest {
                         + "storage-switch-down@564567+53171:0.0," + "power-off@587708+10690:0.1");
     }
 
+    @Test
+    void hostThatComesBackFromBothNetworksWithAFullDiskCountsAsComingBack() {
+        harmless(103765, "897418/disk-full@101966+71915:2.1," + "both-switches-down@103899+58739:0.0");
+    }
+
+    @Test
+    void targetOfACrashedSourceIsEndedByTheSecondNewLeader() {
+        harmless(
+                108076,
+                "838654/manager-stops-before-commit@202216+18930:0.1," + "migration-breaks@203694+0:1.1,"
+                        + "manager-dies-after-commit@204107+0:1.0");
+    }
+
+    @Test
+    void failedHandOverIsNotTriedAgainUnderTheSameRun() {
+        harmless(
+                115819,
+                "883418/operator-confirms-hastily@173890+0:2.0," + "management-lossy@265174+28238:1.1,"
+                        + "operator-moves@576749+0:3.0," + "agent-stopped@576829+34503:2.1,"
+                        + "management-cut-out@577077+25220:1.1");
+    }
+
+    @Test
+    void restartOfAnAgentCostsNoParkedGuestWhereNobodyGetsGrants() {
+        harmless(
+                128611,
+                "874463/operator-reboots@74149+11261:0.1," + "storage-silent@585579+46114:0.1,"
+                        + "host-updated@609555+0:0.1");
+    }
+
+    @Test
+    void wokenGuestIsNotTakenForParkedByADatabaseThatForgotTheWake() {
+        harmless(
+                129253,
+                "820570/both-switches-down@99060+56987:0.0," + "database-restored@461122+0:0.0,"
+                        + "management-cut-out@461437+52299:0.0");
+    }
+
+    @Test
+    void guestThatIsParkedWhileItStartsOnItsNextHostIsWoken() {
+        harmless(142349, "686838/storage-unplugged@111178+10059:0.0," + "both-switches-down@114212+78076:0.1");
+    }
+
+    @Test
+    void moveToAHostThatAnOldDatabaseLacksIsCancelledByTheAdoption() {
+        harmless(
+                218591,
+                "943158/host-enrolled@59750+30747:2.1," + "both-networks-cut@87354+33315:0.1,"
+                        + "management-cut@92173+55995:2.0," + "management-switch-down@241894+32856:0.0,"
+                        + "managers-apart@243228+36887:0.1," + "operator-changes-lease@253013+17422:0.1,"
+                        + "keeper-killed@494043+0:1.1," + "operator-maintenance@494723+24591:1.0,"
+                        + "database-restored@494889+0:0.0");
+    }
+
+    @Test
+    void targetWithoutAgentIsNotResetForAnIncomingRunThatHasEnded() {
+        harmless(
+                249162,
+                "948198/host-replaced@498335+10131:0.0," + "operator-maintenance@738548+38315:1.1,"
+                        + "agent-broken@739453+75673:0.0," + "both-switches-down@743102+35447:0.1");
+    }
+
+    @Test
+    void hostThatReadsAgainAfterATimeWithoutGrantsCountsAsComingBack() {
+        harmless(
+                269147,
+                "883155/management-lossy@271590+15044:2.0," + "commit-lands-late@307330+0:0.0,"
+                        + "disk-full@403980+44675:0.0," + "both-networks-cut@405112+31913:0.0,"
+                        + "storage-silent@418152+32444:1.1");
+    }
+
+    @Test
+    void hostIsNotAloneWithoutCarrierWhileAnotherCannotTellOfItsOwn() {
+        harmless(
+                271952,
+                "943926/storage-repeats@272544+30834:1.1," + "management-cut-out@368074+34051:2.0,"
+                        + "storage-switch-down@370027+2624:0.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

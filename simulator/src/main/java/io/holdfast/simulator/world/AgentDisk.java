@@ -30,8 +30,8 @@ final class AgentDisk {
     final TreeMap<VmId, Incoming> incoming = new TreeMap<>();
     /** Runs whose hand-over was begun and not seen to fail. */
     final TreeMap<VmId, Long> handingOver = new TreeMap<>();
-    /** Highest target run to which a migration from here has been cancelled. */
-    final TreeMap<VmId, Long> cancelledTargets = new TreeMap<>();
+    /** Highest target run to which a migration from here has been tried or cancelled. */
+    final TreeMap<VmId, Long> spentTargets = new TreeMap<>();
 
     final TreeMap<DatastoreId, Long> generations = new TreeMap<>();
 
@@ -93,7 +93,7 @@ final class AgentDisk {
         highestEpoch = 0;
         highestCommit = 0;
         mailboxHandled = 0;
-        List.of(endedRuns, unacknowledged, started, incoming, handingOver, cancelledTargets, generations)
+        List.of(endedRuns, unacknowledged, started, incoming, handingOver, spentTargets, generations)
                 .forEach(TreeMap::clear);
     }
 

@@ -49,7 +49,6 @@ final class AgentMigrations {
         heardOf.clear();
         for (SimProcess process : List.copyOf(host.processes.values())) {
             if (process.migration != null) {
-                host.disk.cancelledTargets.merge(process.vm.id(), process.migration.targetRun, Math::max);
                 process.migration.cancel();
             }
             refuseUnaccepted(process);
@@ -156,9 +155,9 @@ final class AgentMigrations {
                 && process.migration == null;
         String lease =
                 process != null && runs ? acceptance.leaseRefusal(process.writable, migrate.generations()) : null;
-        boolean cancelled = migrate.targetRun() <= host.disk.cancelledTargets.getOrDefault(vm, 0L);
-        if (process == null || !runs || lease != null || cancelled) {
-            String why = !runs ? "it does not run here" : cancelled ? "cancelled" : String.valueOf(lease);
+        boolean spent = migrate.targetRun() <= host.disk.spentTargets.getOrDefault(vm, 0L);
+        if (process == null || !runs || lease != null || spent) {
+            String why = !runs ? "it does not run here" : spent ? "cancelled, or tried before" : String.valueOf(lease);
             result(manager, migrate, Outcome.REFUSED, why, false);
             return;
         }
@@ -169,6 +168,7 @@ final class AgentMigrations {
         VmId vm = migrate.vm();
         int life = agent.starts();
         host.disk.handingOver.put(vm, migrate.run());
+        host.disk.spentTargets.put(vm, migrate.targetRun());
         world.say(host.id.value(), "migrates " + vm + " run " + migrate.run() + " to " + migrate.target());
         new Migration(
                 world,
@@ -237,7 +237,7 @@ final class AgentMigrations {
     }
 
     void cancel(SimManager manager, Command.CancelMigration cancel) {
-        host.disk.cancelledTargets.merge(cancel.vm(), cancel.targetRun(), Math::max);
+        host.disk.spentTargets.merge(cancel.vm(), cancel.targetRun(), Math::max);
         SimProcess process = host.process(cancel.vm());
         if (process != null && process.migration != null && process.migration.targetRun <= cancel.targetRun()) {
             process.migration.cancel();

@@ -45,6 +45,9 @@ public final class Failures {
 
     private static final class Record {
         final List<Path> paths = new ArrayList<>();
+        /** Guests whose hand-over is in no slot yet, and the earliest instant at which its agent could tell of it. */
+        final TreeMap<VmId, Long> untold = new TreeMap<>();
+
         long unheard = NEVER;
         long heard;
         /** The last instant at which its management network was not cut. */
@@ -103,6 +106,14 @@ public final class Failures {
         for (VmId vm : host.disk.incoming.keySet()) {
             failed(host, vm, how);
         }
+        records.get(host.index).untold.keySet().stream()
+                .filter(host.disk.unacknowledged::containsKey)
+                .forEach(vm -> failed(host, vm, how));
+    }
+
+    /** The guest is lost with its source, until that has told the leader or its slot. */
+    void handedOver(SimHost host, VmId vm) {
+        records.get(host.index).untold.put(vm, world.now());
     }
 
     void failed(SimHost host, VmId vm, String how) {
@@ -123,6 +134,9 @@ public final class Failures {
         }
         path.answered = world.now();
         path.renewed = Math.max(path.renewed, began);
+        if (!records.get(host).untold.isEmpty()) {
+            records.get(host).untold.values().removeIf(since -> since < began);
+        }
     }
 
     /** The least silence that every clock measures as a pause. */
@@ -173,6 +187,9 @@ public final class Failures {
                 path.withoutCarrier = now;
             }
             renews &= path.renewed > path.faulty;
+        }
+        if (!host.agent.works()) {
+            record.untold.replaceAll((_, _) -> now + LOOK);
         }
         boolean heard = heard(host, leader);
         record.unheard = heard ? record.unheard : now;

@@ -265,7 +265,7 @@ public final class SimAgent extends Actor {
     }
 
     void reaped(SimProcess process) {
-        host.keeper.reaped();
+        host.keeper.reaped(process);
         reportSoon();
     }
 

@@ -352,6 +352,8 @@ public final class SimHost {
             boolean certain = agent.up() && agent.starts() == agentLife;
             if (!certain) {
                 world.failures.failed(this, process.vm.id(), "its agent died during the hand-over");
+            } else {
+                world.failures.handedOver(this, process.vm.id());
             }
             if (agent.up()) {
                 EndCause cause = certain ? EndCause.MIGRATED : EndCause.CRASHED;
@@ -437,6 +439,10 @@ public final class SimHost {
             }
         }
         return false;
+    }
+
+    public boolean anyIncoming() {
+        return processes.values().stream().anyMatch(SimProcess::incoming);
     }
 
     boolean hasClone() {

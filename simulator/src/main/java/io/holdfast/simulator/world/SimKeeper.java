@@ -5,11 +5,13 @@ import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.SlotVm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.settings.LeaseProfile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * The lease keeper of one host: renews the leases, parks or kills VMs without one, and feeds the watchdog. It needs no
@@ -42,6 +44,9 @@ public final class SimKeeper extends Actor {
     private final long[] recordStart;
     /** The storage refused the latest renewal because it is full. */
     final boolean[] full;
+
+    /** The latest run of each VM whose process has ended since this keeper started. */
+    private final TreeMap<VmId, Long> seenToEnd = new TreeMap<>();
 
     /** Of the last Welcome, which lies on the host's disk. */
     private LeaseProfile wanted;
@@ -78,6 +83,7 @@ public final class SimKeeper extends Actor {
             return;
         }
         begin();
+        seenToEnd.clear();
         if (host.frozen) {
             pause();
         }
@@ -177,11 +183,12 @@ public final class SimKeeper extends Actor {
         after(times.renewNanos(), this::cycle);
     }
 
-    /** A run counts from its announcement on, also without a process. Only the agent can take it back. */
+    /** A run counts from its announcement on, until the agent takes it back or its process is seen to end. */
     private boolean guards(SimStorage storage) {
         return host.anyOn(storage)
                 || (!host.disk.incoming.isEmpty()
                         && host.disk.incoming.values().stream()
+                                .filter(run -> seenToEnd.getOrDefault(run.vm().id(), 0L) != run.run())
                                 .anyMatch(run -> run.vm().writableDatastores().contains(storage.id)));
     }
 
@@ -362,7 +369,8 @@ public final class SimKeeper extends Actor {
         return world.dice().between(5 * MILLI, times.killNanos() * 8 / 10);
     }
 
-    void reaped() {
+    void reaped(SimProcess process) {
+        seenToEnd.put(process.vm.id(), process.run);
         if (works()) {
             evaluate();
         }

@@ -260,7 +260,7 @@ public final class SimManager extends Actor {
             lead(new LeadershipEvent.OutcomeInDoubt(state.epoch(), localNow()));
             return;
         }
-        if (world.leaseChanged && state.leading() && leadership.mayAct(localNow())) {
+        if (state.leading() && leadership.mayAct(localNow())) {
             welcome(step, event);
         }
         if (!world.rules.journalFirst() || step.commands().isEmpty()) {
@@ -279,15 +279,18 @@ public final class SimManager extends Actor {
                 || world.dice().percent(1);
     }
 
-    /** Tells the lease profile to a host that connects, and to all hosts when it may have changed. */
+    /** Tells epoch and lease profile to a host that connects, and to all hosts when they may have changed. */
     private void welcome(Step step, Event event) {
+        if (!world.leaseChanged && !(event instanceof Event.BecameLeader || event instanceof Event.HostConnected)) {
+            return;
+        }
         boolean all = event instanceof Event.BecameLeader
                 || step.changes().stream().anyMatch(Change.PutCluster.class::isInstance);
         State told = state;
         for (SimHost host : world.hosts) {
-            if (all
-                    || (event instanceof Event.HostConnected connected
-                            && connected.host().equals(host.id))) {
+            boolean connects = event instanceof Event.HostConnected connected
+                    && connected.host().equals(host.id);
+            if ((all || connects) && (world.leaseChanged || host.anyIncoming())) {
                 world.link(host, this).down(() -> host.agent.receive(() -> host.agent.welcomed(told)));
             }
         }

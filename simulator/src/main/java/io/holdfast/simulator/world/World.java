@@ -27,7 +27,7 @@ public final class World {
     final ProductRules rules;
     final StoredState start;
 
-    /** Until then a Welcome has nothing to tell, and none is played. */
+    /** Until then a Welcome is played only for the target of a live move, whose word counts by its epoch. */
     boolean leaseChanged;
 
     final Trace trace;
