@@ -53,6 +53,7 @@ class AgentLinkServerTest {
     private LazyAuthority kept;
     private volatile String reachedAt = "";
     private volatile Duration ahead = Duration.ZERO;
+    private volatile boolean clockRead;
     private volatile long certificateEnds;
     private volatile boolean enrolledAnew;
 
@@ -134,11 +135,13 @@ class AgentLinkServerTest {
         kept = new LazyAuthority(
                 directory, InstantSource.system(), () -> System.currentTimeMillis() + ahead.toMillis());
         server = new AgentLinkServer(
-                new InetSocketAddress("127.0.0.1", 0),
-                kept,
-                List.of("127.0.0.1"),
-                new Listener(),
-                () -> System.currentTimeMillis() + ahead.toMillis());
+                new InetSocketAddress("127.0.0.1", 0), kept, List.of("127.0.0.1"), new Listener(), this::serverClock);
+    }
+
+    private long serverClock() {
+        long now = System.currentTimeMillis() + ahead.toMillis();
+        clockRead = true;
+        return now;
     }
 
     @AfterEach
@@ -217,6 +220,8 @@ class AgentLinkServerTest {
         young.onNext(hello("h1"));
         young.onNext(report(1));
         assertThat(early.next()).isInstanceOf(ManagerMessage.class);
+        // The server looks at the certificate on a thread of its own, and must do so before the time passes.
+        await().until(() -> clockRead);
         ahead = Duration.ofDays(250);
         Client late = new Client();
         var old = open(present, late);
