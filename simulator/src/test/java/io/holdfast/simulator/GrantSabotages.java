@@ -12,6 +12,7 @@ import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.placement.LeaseGeneration;
+import io.holdfast.core.recovery.Recovery;
 import io.holdfast.simulator.world.ProductRules;
 import java.util.List;
 import org.pcollections.TreePMap;
@@ -161,6 +162,20 @@ final class GrantSabotages {
                             && state.working.stops().containsKey(new RunKey(stop.vm(), stop.run()))
                             && reported.report().vms().stream()
                                     .anyMatch(run -> run.vm().equals(stop.vm()) && run.state() == VmState.PARKED)))
+                    .toList();
+            return new Step(step.state(), step.changes(), kept, step.rejected());
+        }
+    }
+
+    /** A VM that leaves its host is not woken on the next one either. */
+    static final class NeverWakeAfterLeaving extends ProductRules {
+        @Override
+        public Step step(State state, Event event) {
+            Step step = super.step(state, event);
+            List<Command> kept = step.commands().stream()
+                    .filter(command -> !(command instanceof Command.WakeVm wake
+                            && step.state().recoveries().get(wake.vm()) instanceof Recovery recovery
+                            && recovery.leaving()))
                     .toList();
             return new Step(step.state(), step.changes(), kept, step.rejected());
         }

@@ -1,6 +1,7 @@
 package io.holdfast.simulator;
 
 import io.holdfast.core.Change;
+import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.Now;
 import io.holdfast.core.Request;
@@ -18,6 +19,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.simulator.world.ProductRules;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The core is kept from seeing that a machine is not the host, or that its database is an old one. */
 final class IdentitySabotages {
@@ -147,6 +149,38 @@ final class IdentitySabotages {
                     report.cpuLoadCores(),
                     report.memoryUsedBytes(),
                     report.inventoryComplete());
+        }
+    }
+
+    /** A suspect that this manager has never heard counts as one whose report has shown no forgotten run. */
+    static final class BelieveSlotAlone extends ProductRules {
+        private @Nullable Report empty;
+
+        @Override
+        public Step step(State state, Event event) {
+            if (empty == null && event instanceof Event.HostReported first) {
+                empty = Copies.with(Reports.withVms(first.report(), List.of()), "observations", List.of());
+            }
+            return super.step(
+                    Reports.remembered(
+                            state,
+                            known -> known.suspicion() != null && known.report() == null && empty != null
+                                    ? Copies.with(known, "report", empty)
+                                    : known),
+                    event);
+        }
+    }
+
+    /** A live move that the database does not know is not given up. */
+    static final class LetUnknownMovesRun extends ProductRules {
+        @Override
+        public Step step(State state, Event event) {
+            Step step = super.step(state, event);
+            List<Command> kept = step.commands().stream()
+                    .filter(command -> !(command instanceof Command.CancelMigration cancel
+                            && !step.state().moves().containsKey(cancel.vm())))
+                    .toList();
+            return new Step(step.state(), step.changes(), kept, step.rejected());
         }
     }
 }

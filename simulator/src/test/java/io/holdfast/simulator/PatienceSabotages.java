@@ -9,10 +9,11 @@ import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PlaneState;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.health.SlotVm;
-import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.health.VmState;
 import io.holdfast.simulator.world.ProductRules;
-import java.util.TreeMap;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.pcollections.TreePMap;
 
@@ -32,6 +33,10 @@ final class PatienceSabotages {
 
     private static LeaseStatus longHeld(LeaseStatus lease) {
         return Copies.with(lease, "sequence", lease.sequence() + MANY_RENEWALS);
+    }
+
+    private static HostHealth alwaysHeard(HostHealth health) {
+        return Copies.with(health, "steadySinceNanos", 1L);
     }
 
     /** Falsifies every lease in every report. */
@@ -128,9 +133,7 @@ final class PatienceSabotages {
     static final class ForgetGapsInReports extends ProductRules {
         @Override
         public Step step(State state, Event event) {
-            TreeMap<HostId, HostHealth> health = new TreeMap<>(state.health());
-            health.replaceAll((_, known) -> Copies.with(known, "steadySinceNanos", 1L));
-            return super.step(Copies.with(state, "health", TreePMap.from(health)), event);
+            return super.step(Reports.remembered(state, PatienceSabotages::alwaysHeard), event);
         }
     }
 
@@ -155,6 +158,89 @@ final class PatienceSabotages {
         OverlookHangingAgent() {
             super(seen ->
                     seen.management() == PlaneState.UNKNOWN ? Copies.with(seen, "management", PlaneState.OK) : seen);
+        }
+    }
+
+    /** Only a host that renews counts as one that has come back to the leader. */
+    static final class OverlookReturnWithoutLease extends ProductRules {
+        @Override
+        public Step step(State state, Event event) {
+            return super.step(
+                    Reports.remembered(
+                            state,
+                            known -> known.reporting()
+                                            && state.datastores().keySet().stream()
+                                                    .noneMatch(known::renews)
+                                    ? alwaysHeard(known)
+                                    : known),
+                    event);
+        }
+    }
+
+    /** A host that can't report counts as one that has no such datastore. */
+    static class OverlookUnheardHosts extends ProductRules {
+        @Override
+        public Step step(State state, Event event) {
+            if (!(event instanceof Event.HostReported reported)
+                    || reported.report().leases().stream().noneMatch(LeaseStatus::noCarrier)) {
+                return super.step(state, event);
+            }
+            UnaryOperator<Report> bare = last -> Copies.with(last, "leases", List.of());
+            return super.step(
+                    Reports.remembered(
+                            state, known -> known.suspicion() == null ? known : Reports.withLast(known, bare)),
+                    event);
+        }
+    }
+
+    /** The leader also forgets that a host's report before had no carrier. */
+    static final class OverlookCarrierReturn extends OverlookUnheardHosts {
+        @Override
+        public Step step(State state, Event event) {
+            if (!(event instanceof Event.HostReported reported)) {
+                return super.step(state, event);
+            }
+            UnaryOperator<Report> plugged =
+                    last -> Reports.withLeases(last, lease -> Copies.with(lease, "noCarrier", false));
+            return super.step(
+                    Reports.remembered(
+                            state,
+                            known -> known.host().equals(reported.host()) ? Reports.withLast(known, plugged) : known),
+                    event);
+        }
+    }
+
+    /** The silence of a host with parked guests counts as older than what is forgiven. */
+    static final class ForgiveNoParkedHost extends ProductRules {
+        private static final long LONGER_THAN_FORGIVEN_NANOS = 3_000_000_000L;
+
+        @Override
+        public Step step(State state, Event event) {
+            long before = event.now().monotonicNanos() - LONGER_THAN_FORGIVEN_NANOS;
+            return super.step(
+                    Reports.remembered(
+                            state,
+                            known -> known.suspicion() != null && known.heardNanos() > before && parks(known)
+                                    ? Copies.with(known, "heardNanos", before)
+                                    : known),
+                    event);
+        }
+
+        private static boolean parks(HostHealth health) {
+            return health.report() instanceof Report last
+                    && last.vms().stream().anyMatch(run -> run.state() == VmState.PARKED);
+        }
+    }
+
+    /** A new leader takes what it heard as a standby for answers to itself. */
+    static final class BelieveReportsOfBefore extends ProductRules {
+        @Override
+        public Step step(State state, Event event) {
+            if (!(event instanceof Event.BecameLeader leader)) {
+                return super.step(state, event);
+            }
+            UnaryOperator<Report> fresh = last -> Copies.with(last, "highestEpoch", leader.epoch());
+            return super.step(Reports.remembered(state, known -> Reports.withLast(known, fresh)), event);
         }
     }
 }

@@ -1,13 +1,18 @@
 package io.holdfast.simulator;
 
 import io.holdfast.core.Event;
+import io.holdfast.core.State;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmStatus;
+import io.holdfast.core.inventory.HostId;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.pcollections.TreePMap;
 
 /** Falsifies one part of a report, and keeps all others. */
 final class Reports {
@@ -18,6 +23,18 @@ final class Reports {
         return event instanceof Event.HostReported reported
                 ? new Event.HostReported(reported.now(), reported.host(), change.apply(reported.report()))
                 : event;
+    }
+
+    /** Falsifies what a manager remembers of each host. */
+    static State remembered(State state, UnaryOperator<HostHealth> change) {
+        TreeMap<HostId, HostHealth> health = new TreeMap<>(state.health());
+        health.replaceAll((_, known) -> change.apply(known));
+        return Copies.with(state, "health", TreePMap.from(health));
+    }
+
+    /** Falsifies a host's last report, if there is one. */
+    static HostHealth withLast(HostHealth health, UnaryOperator<Report> change) {
+        return health.report() instanceof Report last ? Copies.with(health, "report", change.apply(last)) : health;
     }
 
     static Report withLeases(Report report, UnaryOperator<LeaseStatus> change) {

@@ -98,6 +98,8 @@ enum Sabotage {
             MANAGEMENT_CUT),
     HOST_THAT_JOINED_AFTER_THE_BACKUP_IS_OVERLOOKED(
             IdentitySabotages.OverlookStrangers::new, DATABASE_RESTORED, OPERATOR_MOVES),
+    WOKEN_GUEST_IS_TAKEN_FOR_PARKED_AFTER_A_RESTORE(IdentitySabotages.BelieveSlotAlone::new),
+    MOVE_THAT_AN_ADOPTION_DOES_NOT_KNOW_RUNS_ON(IdentitySabotages.LetUnknownMovesRun::new),
     // The second leg.
     GRANT_COUNTS_FROM_ITS_ARRIVAL(GrantSabotages.CountFromArrival::new),
     PROOF_IGNORES_GRANTS(GrantSabotages.IgnoreGrants::new),
@@ -112,6 +114,7 @@ enum Sabotage {
     WAKE_BEFORE_THE_PLACEMENT_IS_STORED(GrantSabotages.WakeBeforeStoring::new, BOTH_SWITCHES_DOWN),
     PARKED_RUNS_ARE_NEVER_WOKEN(GrantSabotages.NeverWake::new, BOTH_SWITCHES_DOWN),
     LOST_STOP_OF_A_PARKED_RUN_IS_NOT_SENT_AGAIN(GrantSabotages.StopParkedOnce::new),
+    GUEST_THAT_IS_PARKED_ON_ITS_NEXT_HOST_IS_NOT_WOKEN(GrantSabotages.NeverWakeAfterLeaving::new),
     // Proofs for guests.
     LOCK_OUT_ENDS_THE_GUEST(FenceSabotages.LockOutEndsTheGuest::new, HOST_FROZEN, KEEPER_STOPPED, MANAGEMENT_CUT),
     LIVE_MOVE_ENDS_THE_GUEST(FenceSabotages.MoveEndsTheGuest::new, OPERATOR_MOVES),
@@ -126,7 +129,12 @@ enum Sabotage {
     HOST_THAT_HAS_JUST_BOOTED_IS_A_STEADY_WITNESS(PatienceSabotages.TrustBootedWitness::new),
     PARKED_GUESTS_ARE_GIVEN_UP_WHILE_HOSTS_COME_BACK(PatienceSabotages.ForgetGapsInReports::new),
     HAND_OVER_IN_THE_SLOT_IS_OVERLOOKED(PatienceSabotages.OverlookHandOver::new),
-    AGENT_THAT_HANGS_AT_THE_HAND_OVER_IS_NOT_WAITED_FOR(PatienceSabotages.OverlookHangingAgent::new);
+    AGENT_THAT_HANGS_AT_THE_HAND_OVER_IS_NOT_WAITED_FOR(PatienceSabotages.OverlookHangingAgent::new),
+    HOST_WITHOUT_A_LEASE_HAS_NOT_COME_BACK(PatienceSabotages.OverlookReturnWithoutLease::new),
+    UNHEARD_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookUnheardHosts::new),
+    RETURN_OF_A_CARRIER_AND_UNHEARD_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookCarrierReturn::new),
+    HOST_WITH_PARKED_GUESTS_IS_FORGIVEN_NO_PAUSE(PatienceSabotages.ForgiveNoParkedHost::new),
+    NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE(PatienceSabotages.BelieveReportsOfBefore::new);
 
     private final Supplier<ProductRules> rules;
     private final List<FaultKind> faults;

@@ -32,7 +32,8 @@ class SabotageTest {
     void isFound(Sabotage sabotage) {
         Options options = sabotage.options();
         History.Outcome found = null;
-        for (long from = 1; found == null && from <= SEEDS; from += BLOCK) {
+        long first = Traps.firstSeed(sabotage);
+        for (long from = first; found == null && from < first + SEEDS; from += BLOCK) {
             found = LongStream.range(from, from + BLOCK)
                     .parallel()
                     .mapToObj(seed -> History.run(seed, options, sabotage.rules(), Traps.of(sabotage), false))

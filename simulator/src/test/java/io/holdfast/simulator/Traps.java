@@ -84,8 +84,52 @@ final class Traps {
                 faults(
                         "operator-maintenance@40000+60000:0.0,agent-stopped@40500+30000:0.0",
                         "host-unseen@40500+30000:0.0");
-            default -> null;
+            case WOKEN_GUEST_IS_TAKEN_FOR_PARKED_AFTER_A_RESTORE ->
+                Schedule.parse("200000/both-switches-down@20060+20987:0.0,database-restored@101122+0:0.0,"
+                        + "management-cut-out@101437+52299:0.0");
+            case HOST_WITHOUT_A_LEASE_HAS_NOT_COME_BACK ->
+                Schedule.parse("180000/disk-full@41966+71915:2.1,both-switches-down@43899+58739:0.0");
+            case UNHEARD_HOSTS_ARE_OVERLOOKED ->
+                faults("management-cut-out@38074+34051:2.0,storage-switch-down@40027+2624:0.0");
+            case NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE ->
+                faults(
+                        "operator-maintenance@39173+33145:2.0,host-unseen@41179+25215:0.1",
+                        "manager-killed@53346+13502:0.0");
+            default -> Rare.of(sabotage) instanceof Rare rare ? Schedule.parse(rare.schedule) : null;
         };
+    }
+
+    static long firstSeed(Sabotage sabotage) {
+        return Rare.of(sabotage) instanceof Rare rare ? rare.seed : 1;
+    }
+
+    /** Faults that meet only with the delays of the seed that first showed the need for the rule. */
+    private record Rare(long seed, String schedule) {
+        static @Nullable Rare of(Sabotage sabotage) {
+            return switch (sabotage) {
+                case MOVE_THAT_AN_ADOPTION_DOES_NOT_KNOW_RUNS_ON ->
+                    new Rare(
+                            218591,
+                            "943158/host-enrolled@59750+30747:2.1,both-networks-cut@87354+33315:0.1,"
+                                    + "management-cut@92173+55995:2.0,management-switch-down@241894+32856:0.0,"
+                                    + "managers-apart@243228+36887:0.1,operator-changes-lease@253013+17422:0.1,"
+                                    + "keeper-killed@494043+0:1.1,operator-maintenance@494723+24591:1.0,"
+                                    + "database-restored@494889+0:0.0");
+                case GUEST_THAT_IS_PARKED_ON_ITS_NEXT_HOST_IS_NOT_WOKEN ->
+                    new Rare(142349, "686838/storage-unplugged@111178+10059:0.0,both-switches-down@114212+78076:0.1");
+                case RETURN_OF_A_CARRIER_AND_UNHEARD_HOSTS_ARE_OVERLOOKED ->
+                    new Rare(
+                            1002414,
+                            "798730/storage-unplugged@84186+17695:1.0,vm-killed@101199+0:0.1,"
+                                    + "management-cut@488788+47399:2.0,storage-switch-down@489415+3890:0.0");
+                case HOST_WITH_PARKED_GUESTS_IS_FORGIVEN_NO_PAUSE ->
+                    new Rare(
+                            128611,
+                            "874463/operator-reboots@74149+11261:0.1,storage-silent@585579+46114:0.1,"
+                                    + "host-updated@609555+0:0.1");
+                default -> null;
+            };
+        }
     }
 
     private static Schedule faults(String... faults) {
