@@ -33,6 +33,7 @@ class RunChangesTest {
 
     @BeforeEach
     void hostsObey() {
+        AGENTS.findings.diskWorkLasts = false;
         AGENTS.refuses = _ -> false;
         AGENTS.uncertain = _ -> false;
     }
@@ -81,6 +82,23 @@ class RunChangesTest {
         assertThat(manager.post(resize, "{\"sizeBytes\": 2097151}").status()).isEqualTo(200);
         assertThat(vm("grows").at("/disks/0/sizeBytes").asLong()).isEqualTo(2 << 20);
         assertThat(told).as("whole sectors, and nothing that the core refuses").containsExactly(2L << 20, 2L << 20);
+    }
+
+    @Test
+    void diskOfAStoppedVmGrowsWhileItsHostRevertsIt() {
+        running("rests");
+        manager.post("/vms/rests/snapshots", "{\"name\": \"before\"}");
+        manager.post("/vms/rests/actions/stop", "{\"force\": true}");
+        await().until(() -> vm("rests").path("state").asText().equals("stopped"));
+        AGENTS.findings.diskWorkLasts = true;
+        manager.post("/vms/rests/snapshots/before/actions/revert", "");
+        await().until(() -> !AGENTS.writers(vm("rests").path("id").asText()).isEmpty());
+
+        // No QEMU is there to be asked.
+        AGENTS.refuses = Command::hasGrowDisk;
+        Answer resized = manager.post("/volumes/rests-disk0/actions/resize", "{\"sizeBytes\": 2097152}");
+        assertThat(resized.status()).as("%s", resized.body()).isEqualTo(200);
+        assertThat(vm("rests").at("/disks/0/sizeBytes").asLong()).isEqualTo(2 << 20);
     }
 
     @Test

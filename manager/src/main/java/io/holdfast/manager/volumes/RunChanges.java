@@ -60,10 +60,13 @@ public final class RunChanges {
     }
 
     private record Run(Host host, long number) {
-        /** Null: the VM is off. */
+        /** Null: the VM is off. A run that works on its snapshots has no guest to take a change. */
         static @Nullable Run of(State state, VmId vm) {
             Placement placement = state.placements().get(vm);
-            if (placement == null || !placement.live()) {
+            if (placement == null
+                    || !placement.live()
+                    || state.snapshots().values().stream()
+                            .anyMatch(snapshot -> snapshot.vm().equals(vm) && snapshot.inRun())) {
                 return null;
             }
             return new Run(Objects.requireNonNull(state.hosts().get(placement.servingHost())), placement.servingRun());
