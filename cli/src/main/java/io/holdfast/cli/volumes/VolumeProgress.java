@@ -23,7 +23,8 @@ public final class VolumeProgress {
             String answer = Waiting.endless()
                     .until(
                             () -> session.api().get(ApiClient.path("volumes", volume)),
-                            now -> usable(now) || !failure(session, now).isEmpty(),
+                            now -> (usable(now) && !switches(now))
+                                    || !failure(session, now).isEmpty(),
                             now -> step.detail(String.valueOf(Json.parse(now, Api.Volume::new)
                                             .progress()
                                             .percent()) + " %"));
@@ -34,6 +35,11 @@ public final class VolumeProgress {
             }
             return answer;
         }
+    }
+
+    /** The copy of a disk that moves is ready before its guest goes on. Until then, the VM takes no other work. */
+    private static boolean switches(String answer) {
+        return made(answer) && Json.parse(answer, Api.Volume::new).json().hasNonNull("progress");
     }
 
     private static String failure(Session session, String answer) {
