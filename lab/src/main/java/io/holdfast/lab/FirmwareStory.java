@@ -48,7 +48,7 @@ final class FirmwareStory {
             Site.Storage chosen = Site.Storage.valueOf(storage.toUpperCase(Locale.ROOT));
             if (!LabLauncher.inside()) {
                 if (chosen == Site.Storage.SAN) {
-                    SanHost.fetchPackages(Programs.here());
+                    SanWalkSite.fetchPackages();
                 }
                 return Instance.launch(keep, false);
             }

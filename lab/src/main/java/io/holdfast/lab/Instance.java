@@ -112,7 +112,8 @@ final class Instance {
         try (Progress progress = new Progress(Terminal.standard())) {
             Path source = programs.home().resolve(".tools/lab/guest-source");
             Files.createDirectories(source);
-            for (String name : List.of("init.c", "guest-image.sh", "agent-image.sh", "small-vm.sh", "san-host.sh")) {
+            for (String name : List.of(
+                    "init.c", "guest-image.sh", "agent-image.sh", "small-vm.sh", "user-mode-vm.sh", "san-host.sh")) {
                 try (InputStream in = resource("guest/" + name)) {
                     Files.write(source.resolve(name), in.readAllBytes());
                 }

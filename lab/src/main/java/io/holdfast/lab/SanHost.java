@@ -30,6 +30,7 @@ final class SanHost implements AutoCloseable {
     private Optional<Path> kernel = Optional.empty();
     private List<String> drives = List.of();
     private String beforeAgent = "true";
+    private boolean userMode;
 
     /** For the parameters, see {@link SmallCluster}. */
     SanHost(int number, Lab lab, String storage, boolean resets) {
@@ -87,6 +88,11 @@ final class SanHost implements AutoCloseable {
         beforeAgent = script;
     }
 
+    /** From the next boot on: see {@link SmallVm#inUserMode}. */
+    void useUserMode() {
+        userMode = true;
+    }
+
     /** Begins to boot. The VM ends with the calling thread. Does nothing when it has power. */
     boolean powerOn() {
         if (vm.isPresent()) {
@@ -97,8 +103,11 @@ final class SanHost implements AutoCloseable {
             arguments.add(network.port(port()) + "," + network.mac(FIRST_ADDRESS + number));
         }
         arguments.addAll(drives);
-        vm = Optional.of(kernel.map(other -> new SmallVm(lab.programs(), other, arguments))
-                .orElseGet(() -> new SmallVm(lab.programs(), arguments)));
+        vm = Optional.of(
+                userMode
+                        ? SmallVm.inUserMode(lab.programs(), number, arguments)
+                        : kernel.map(other -> new SmallVm(lab.programs(), other, arguments))
+                                .orElseGet(() -> new SmallVm(lab.programs(), arguments)));
         return true;
     }
 

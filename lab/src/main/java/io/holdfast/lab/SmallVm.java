@@ -14,6 +14,7 @@ import java.util.List;
 final class SmallVm implements AutoCloseable {
     private static final String END = "small-vm-exit-code ";
     private static final String LIMIT_SECONDS = "300";
+    private static final String USER_MODE = ".tools/lab/user-mode";
 
     private final Process process;
     private final Writer input;
@@ -31,9 +32,11 @@ final class SmallVm implements AutoCloseable {
 
     /** The same with another kernel. */
     SmallVm(Programs programs, Path guest, List<String> arguments) {
-        Path tools = programs.home().resolve(".tools/lab");
-        String script = tools.resolve("guest-source/small-vm.sh").toString();
-        List<String> command = new ArrayList<>(List.of("bash", script, guest.toString()));
+        this(programs.home().resolve(".tools/lab/guest-source/small-vm.sh"), guest, arguments);
+    }
+
+    private SmallVm(Path script, Path guest, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("bash", script.toString(), guest.toString()));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -42,6 +45,21 @@ final class SmallVm implements AutoCloseable {
         }
         input = process.outputWriter(StandardCharsets.UTF_8);
         output = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /** Downloads and unpacks User-Mode Linux, once. */
+    static void fetchUserMode(Programs programs) {
+        SanHost.unpack("user-mode-linux", programs.home().resolve(USER_MODE));
+    }
+
+    /**
+     * Boots User-Mode Linux on that processor core. It runs guests many times faster, but has no drives and no chipset.
+     */
+    static SmallVm inUserMode(Programs programs, int core, List<String> arguments) {
+        List<String> all = new ArrayList<>(arguments);
+        all.addFirst(String.valueOf(core));
+        Path script = programs.home().resolve(".tools/lab/guest-source/user-mode-vm.sh");
+        return new SmallVm(script, programs.home().resolve(USER_MODE), all);
     }
 
     /** Runs a script in the VM, and gives what it has printed. @throws LabException when it fails */

@@ -69,7 +69,7 @@ final class WalkCommand implements Callable<Integer> {
             return run(chosen, kinds, file);
         }
         if (chosen == Site.Storage.SAN) {
-            SanHost.fetchPackages(Programs.here());
+            SanWalkSite.fetchPackages();
         }
         return Instance.launch(keep, false);
     }
