@@ -564,6 +564,8 @@ class HostTest {
         Files.writeString(systemctl, "#!/bin/sh\necho stopping\nexit 1\n");
         assertThat(systemctl.toFile().setExecutable(true)).isTrue();
         agent.agent().destroy();
+        // A guest that ends before it is asked has wished for it.
+        awaitState(VmState.VM_STOPPING);
         host.tellGuestOff(true);
         assertThat(awaitState(VmState.VM_ENDED).getEndCause())
                 .as("told before the agent ends")

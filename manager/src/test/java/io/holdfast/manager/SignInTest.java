@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.unboundid.ldap.sdk.unboundidds.OneTimePassword;
 import com.unboundid.util.Base32;
 import io.holdfast.manager.RestClient.Answer;
+import io.holdfast.manager.access.Accounts;
 import io.holdfast.manager.access.AddressQueue;
 import io.holdfast.manager.access.SignIn;
 import io.holdfast.manager.store.Database;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
@@ -432,16 +434,27 @@ class SignInTest {
         return made.body().path("token").asText();
     }
 
+    private static boolean calledBy(String className) {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(className)));
+    }
+
     /** While accounts and tokens are read, one is taken back: what was read must not be kept. */
     @Test
     void whatIsTakenBackWhileItIsReadLetsNobodyInLater() {
         AtomicReference<Runnable> meanwhile = new AtomicReference<>(() -> {});
+        AtomicBoolean onlyRequests = new AtomicBoolean();
         UnaryOperator<Ledger> slow = ledger -> (Ledger) Proxy.newProxyInstance(
                 Ledger.class.getClassLoader(), new Class<?>[] {Ledger.class}, (proxy, method, arguments) -> {
                     try {
                         Object result = method.invoke(ledger, arguments);
-                        if (method.getName().equals("access")) {
-                            meanwhile.getAndSet(() -> {}).run();
+                        if (method.getName().equals("access") && calledBy(Accounts.class.getName())) {
+                            if (calledBy("io.javalin.")) {
+                                meanwhile.getAndSet(() -> {}).run();
+                            } else if (onlyRequests.get()) {
+                                // Background work would spare the next request its read.
+                                throw new IllegalStateException("only requests read now");
+                            }
                         }
                         return result;
                     } catch (InvocationTargetException thrown) {
@@ -455,6 +468,7 @@ class SignInTest {
                     .path("token")
                     .asText();
             create(root, "li.na", "viewer");
+            onlyRequests.set(true);
             root.post("/accounts/li.na/link", ""); // Something new: the next request reads all anew.
             meanwhile.set(() -> root.send("PATCH", "/accounts/li.na", "{\"enabled\": false}"));
             assertThat(root.send("PATCH", "/accounts/li.na", "{\"locked\": false}")
