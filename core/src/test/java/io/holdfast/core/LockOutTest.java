@@ -269,4 +269,15 @@ class LockOutTest {
         world.until(6_000, this::restarted);
         assertThat(world.sent(Command.PowerOff.class)).isEmpty();
     }
+
+    @Test
+    void hostThatParksAndAnswersItsPeersIsLockedOutOnlyWhenItsLeaseHasExpired() {
+        cephWithLongLease();
+        world.withTwoLegs();
+        host.managementCut = true;
+        host.peersReach = true;
+        host.storageCut = true;
+        assertThat(world.until(60_000, () -> !world.sent(Command.LockOut.class).isEmpty()))
+                .isGreaterThan(LeaseProfile.ARRAY.expiryMillis() - 1000);
+    }
 }

@@ -2,8 +2,11 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
+import io.holdfast.core.settings.HaMode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Hosts that have lost both legs, and come back with their guests frozen. */
@@ -153,5 +156,135 @@ class ParkingTest {
         host.powerOff();
         world.until(20_000, () -> !world.database.proofs.isEmpty());
         assertThat(world.database.proofs).allMatch(record -> record.proof() instanceof Proof.LeaseExpired);
+    }
+
+    /** The other hosts have just got the storage back. This one still lacks it, and now loses the manager too. */
+    private void lateHostIsUnheardForAWhile() {
+        world.at(2).storageCut = false;
+        world.at(3).storageCut = false;
+        world.run(3000);
+        host.managementCut = true;
+        world.run(15_000);
+        networks(host, true);
+        host.neverRenewed = false;
+        world.until(3000, world::firstRunsGoOn);
+    }
+
+    @Test
+    void aHostThatStillWaitsForItsStorageIsWaitedFor() {
+        world.hosts.values().forEach(each -> each.storageCut = true);
+        world.run(60_000);
+        lateHostIsUnheardForAWhile();
+    }
+
+    @Test
+    void aHostWithParkedGuestsWaitsForItsStorageAlsoWhereTheLeaseHasNoAge() {
+        everythingAwayForAMinute();
+        world.hosts.values().forEach(each -> each.managementCut = false);
+        host.neverRenewed = true;
+        world.run(60_000);
+        lateHostIsUnheardForAWhile();
+    }
+
+    @Test
+    void aHostThatCameBackAndHasGoneAgainBeginsTheWaitAnew() {
+        everythingAwayForAMinute();
+        networks(world.at(2), true);
+        world.run(20_000);
+        networks(world.at(3), true);
+        world.run(2000);
+        world.at(3).managementCut = true;
+        world.run(22_000);
+        networks(host, true);
+        world.run(3000);
+        assertThat(world.runningOn(vm)).isEqualTo(host.id);
+    }
+
+    @Test
+    void aHostThatHasJustSaidHelloGetsTimeForItsReport() {
+        everythingAwayForAMinute();
+        world.hosts.values().forEach(each -> networks(each, true));
+        host.managementCut = true;
+        world.run(29_500);
+        world.feed(new Event.HostConnected(world.now(), host.id, host.hello()));
+        world.run(1400);
+        host.managementCut = false;
+        world.until(3000, world::firstRunsGoOn);
+    }
+
+    private void outOfReachAndKept() {
+        world.hosts.values().forEach(each -> networks(each, true));
+        host.managementCut = true;
+        world.run(400_000);
+        assertThat(world.database.proofs).isEmpty();
+    }
+
+    @Test
+    void aParkedGuestOutOfReachIsKeptWhileHaIsPaused() {
+        assertThat(world.request(new Request.SetHaMode(HaMode.FREEZE))).isNull();
+        everythingAwayForAMinute();
+        outOfReachAndKept();
+    }
+
+    @Test
+    void aParkedGuestOutOfReachIsKeptWhileNoOtherHostCanStartIt() {
+        everythingAwayForAMinute();
+        world.at(2).uplinkDown = true;
+        world.at(3).uplinkDown = true;
+        outOfReachAndKept();
+    }
+
+    @Test
+    void aParkedGuestIsNotWokenWhileItsHostIsBeingLockedOut() {
+        world.storageLocksOut();
+        world.lockOutMillis = 20_000;
+        host.bmcDead = true;
+        networks(host, false);
+        world.run(4000);
+        assertThat(world.sent(Command.LockOut.class)).isNotEmpty();
+        networks(host, true);
+        world.until(5000, () -> world.runningOn(vm) != null);
+        assertThat(world.sent(Command.WakeVm.class)).isEmpty();
+    }
+
+    @Test
+    void aParkedGuestThatIsToLeaveItsHostIsNotWoken() {
+        host.bmcDead = true;
+        host.uplinkDown = true;
+        world.lost = command -> command instanceof Command.WriteMailbox || command instanceof Command.StopVm;
+        host.managementCut = true;
+        world.run(20_000);
+        host.storageCut = true;
+        world.run(4000);
+        assertThat(host.parked).contains(vm);
+        world.restartManager();
+        networks(host, true);
+        world.run(10_000);
+        assertThat(world.sent(Command.WakeVm.class)).isEmpty();
+    }
+
+    @Test
+    void aLostShutdownIsNotRepeatedWhileItWouldKillAParkedGuest() {
+        world.lost = command -> command instanceof Command.StopVm;
+        assertThat(world.request(new Request.StopVm(vm, false, 600_000))).isNull();
+        everythingAwayForAMinute();
+        world.commands.clear();
+        host.managementCut = false;
+        world.run(20_000);
+        assertThat(world.sent(Command.StopVm.class)).isEmpty();
+    }
+
+    @Test
+    void anAdoptionPassesOverAParkedRunThatWasStartedElsewhere() {
+        StoredState backup = world.database.stored;
+        host.bmcDead = true;
+        networks(host, false);
+        world.run(20_000);
+        HostId next = world.runningOn(vm);
+        world.restoreBackup(backup);
+        networks(host, true);
+        world.run(3000);
+        assertThat(world.request(new Request.AdoptRuns("cluster", List.of()))).isNull();
+        assertThat(world.placement(1).host()).isNotEqualTo(host.id).isEqualTo(next);
     }
 }

@@ -2,9 +2,11 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.text.Refusal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +98,57 @@ class SecondLegTest {
         assertThat(world.firstRunsGoOn()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 200, 300, 400})
+    void twoSecondsWithoutTheManagerCostNothingAlsoWhereTheStorageWasSilentBefore(int phase) {
+        // Its observers report just before it does.
+        FakeHost last = world.at(3);
+        last.storageCut = true;
+        world.run(10_000 + phase);
+        last.managementCut = true;
+        world.run(2000);
+        last.managementCut = false;
+        world.run(5000);
+        assertThat(world.sent(Command.PowerOff.class)).isEmpty();
+        assertThat(world.firstRunsGoOn()).isTrue();
+    }
+
+    /** Its F leaves room for a pause that is longer than the forgiven one. */
+    private static World withStandardLease() {
+        return new World(3).withTwoLegs().withVms(3);
+    }
+
+    @Test
+    void aHostIsNotHurriedWhileItsWitnessesCannotRenewEither() {
+        World standard = withStandardLease();
+        standard.hosts.values().forEach(each -> each.full = true);
+        standard.at(1).managementCut = true;
+        standard.run(4000);
+        assertThat(standard.sent(Command.PowerOff.class)).isEmpty();
+    }
+
+    @Test
+    void aHostIsNotHurriedWhoseLeaseOutlivedItsReports() {
+        World standard = withStandardLease();
+        standard.at(1).managementCut = true;
+        standard.run(10_000);
+        standard.at(1).storageCut = true;
+        standard.run(4900);
+        assertThat(standard.sent(Command.PowerOff.class)).isEmpty();
+    }
+
+    @Test
+    void aHostIsNotHurriedThatAPeerHasReachedInItsSilence() {
+        World standard = withStandardLease();
+        standard.at(1).managementCut = true;
+        standard.at(1).storageCut = true;
+        standard.at(1).peersReach = true;
+        standard.run(1800);
+        standard.at(1).peersReach = false;
+        standard.run(2400);
+        assertThat(standard.sent(Command.PowerOff.class)).isEmpty();
+    }
+
     @Test
     void aLeaseThatGrantsHaveCarriedExpiresOnlyLongAfterTheLastGrant() {
         host.bmcDead = true;
@@ -154,6 +207,73 @@ class SecondLegTest {
         assertThat(world.request(confirm)).isNotNull();
         world.run(1500);
         assertThat(world.request(confirm)).isNull();
+    }
+
+    @Test
+    void aHostIsNotReplacedWhileAGrantMayCarryTheLease() {
+        host.storageCut = true;
+        world.run(20_000);
+        host.managementCut = true;
+        world.run(2200);
+        assertThat(world.request(new Request.ReplaceHost(host.id)))
+                .extracting(Rejected::message)
+                .isEqualTo(Refusal.REJECT_HOST_GRANTED);
+    }
+
+    @Test
+    void anAdoptionLeavesNoHostOutWhileAGrantMayCarryTheLease() {
+        StoredState backup = world.database.stored;
+        world.restartManager();
+        host.storageCut = true;
+        world.run(20_000);
+        host.managementCut = true;
+        world.restoreBackup(backup);
+        world.run(1000);
+        assertThat(world.request(new Request.AdoptRuns("cluster", List.of(host.id))))
+                .extracting(Rejected::message)
+                .isEqualTo(Refusal.REJECT_HOST_GRANTED);
+    }
+
+    @Test
+    void aCopyIsNotTakenForTheHostThatGrantsCarry() {
+        host.storageCut = true;
+        world.run(20_000);
+        Hello copy = new Hello("boot of a copy", 1, "test", 1, 8, host.memoryBytes, "TCG", host.machine, host.address);
+        assertThat(world.admitted(host.id, copy)).isFalse();
+    }
+
+    @Test
+    void aCopyThatTakesTheSlotOfALockedOutHostProvesNoGuestSilent() {
+        world.storageLocksOut();
+        host.bmcDead = true;
+        host.storageCut = true;
+        world.run(20_000);
+        host.generation++;
+        host.managementCut = true;
+        long lockedOut =
+                world.until(20_000, () -> !world.state.stored().straying().isEmpty());
+        long silent = world.until(20_000, () -> world.state.stored().straying().isEmpty());
+        assertThat(lockedOut + silent).isGreaterThan(7400);
+    }
+
+    @Test
+    void aReportedRenewalOutweighsAStandstillThatWasReadBefore() {
+        World mixed = new World(3);
+        List<FakeHost> observers = List.of(mixed.at(2), mixed.at(3));
+        observers.forEach(each -> each.twoLegs = true);
+        mixed.withVms(3).run(30_000);
+        FakeHost older = mixed.at(1);
+        long longAgo = mixed.nanos - 20_000 * World.MILLI;
+        for (FakeHost observer : observers) {
+            observer.readsHang = true;
+            observer.seen.put(
+                    older.id, new FakeHost.Seen(1, older.sequence, longAgo, mixed.nanos, true, List.of(), false));
+        }
+        mixed.run(1000);
+        older.bmcDead = true;
+        older.managementCut = true;
+        mixed.run(40_000);
+        assertThat(mixed.database.proofs).isEmpty();
     }
 
     @Test

@@ -84,7 +84,9 @@ final class HostVerdicts {
         boolean still = leases.stale(lease.lossMillis())
                 || SuddenSilence.shown(turn, host, leases)
                 || CephLockOutTiming.silentAlone(turn, host, leases);
-        if (still && SuddenSilence.readLateEnough(turn, host, leases)) {
+        if (still
+                && SuddenSilence.readLateEnough(turn, host, leases)
+                && !SuddenSilence.awaitsPeers(turn, host, suspicion.peers())) {
             // A new leader finds a lease that is long stale before it has heard a single peer.
             return suspicion.peers().heard(turn.nanos(), HEARD_NANOS) && !Homecoming.awaits(turn, host)
                     ? Verdict.DEAD

@@ -35,9 +35,25 @@ public final class SuddenSilence {
 
     /** The silence is still one that is forgiven. A host with parked guests may have a lease that expired before it. */
     static boolean mayEnd(StepDraft turn, HostId host) {
-        return turn.health(host).heardNanos() != 0
-                && Grants.parks(turn, host)
-                && turn.nanos() < forgivenUntil(turn, host);
+        return forgives(turn, host) && turn.nanos() < forgivenUntil(turn, host);
+    }
+
+    /**
+     * The peers have yet to tell whether a pause that is forgiven is over. A lease can't tell that, for it may have
+     * stood still before. Peers that never finish are waited for as long again.
+     */
+    public static boolean awaitsPeers(StepDraft turn, HostId host, PeerSurvey peers) {
+        long over = forgivenUntil(turn, host);
+        return forgives(turn, host) && turn.nanos() < over + MILLI * FORGIVEN_MILLIS && !askedAfter(peers, over);
+    }
+
+    private static boolean askedAfter(PeerSurvey peers, long nanos) {
+        return peers.askedNanos() >= nanos && peers.pending().isEmpty();
+    }
+
+    /** Guests outlast a lost lease where they are parked, also on a host that gets no grants. */
+    private static boolean forgives(StepDraft turn, HostId host) {
+        return turn.health(host).heardNanos() != 0 && Grants.parks(turn, host);
     }
 
     /**
@@ -52,8 +68,7 @@ public final class SuddenSilence {
         PeerSurvey peers = suspicion.peers();
         LeaseProfile lease = LeaseInForce.of(turn, host);
         return peers.aliveNanos() == 0
-                && peers.askedNanos() >= forgivenUntil(turn, host)
-                && peers.pending().isEmpty()
+                && askedAfter(peers, forgivenUntil(turn, host))
                 && !peers.answers().isEmpty()
                 // The storage may have gone later than the reports, just before the next renewal.
                 && leases.stale(Math.max(FORGIVEN_MILLIS + lease.renewMillis(), lease.pausedMillis()))

@@ -40,10 +40,10 @@ public final class Grants {
 
     private Grants() {}
 
-    /** Answers a report. */
+    /** Answers a report. An older agent gets no answer, but its renewals count. */
     public static void answer(StepDraft turn, HostId host, Report report) {
         HostFacts facts = turn.facts().get(host);
-        if (facts == null || !report.knowsGrants()) {
+        if (facts == null) {
             return;
         }
         if (facts.granted()
@@ -70,8 +70,10 @@ public final class Grants {
                 turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos());
             }
         }
-        turn.commands.add(new Command.Grant(
-                turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases, graces));
+        if (report.knowsGrants()) {
+            turn.commands.add(new Command.Grant(
+                    turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases, graces));
+        }
     }
 
     /** An older agent can't tell when it has read a slot, so it could never prove the expiry of a granted lease. */
