@@ -1,5 +1,6 @@
 package io.holdfast.simulator;
 
+import static io.holdfast.simulator.Cut.cut;
 import static io.holdfast.simulator.fault.FaultKind.*;
 import static io.holdfast.simulator.fault.FaultKind.AGENT_BROKEN;
 import static io.holdfast.simulator.fault.FaultKind.KEEPER_STOPPED;
@@ -115,6 +116,11 @@ enum Sabotage {
     PARKED_RUNS_ARE_NEVER_WOKEN(GrantSabotages.NeverWake::new, BOTH_SWITCHES_DOWN),
     LOST_STOP_OF_A_PARKED_RUN_IS_NOT_SENT_AGAIN(GrantSabotages.StopParkedOnce::new),
     GUEST_THAT_IS_PARKED_ON_ITS_NEXT_HOST_IS_NOT_WOKEN(GrantSabotages.NeverWakeAfterLeaving::new),
+    OLDER_OBSERVER_PROVES_THE_EXPIRY_OF_A_GRANTED_LEASE(cut("Grants.expired", "given", false)),
+    MOVE_OF_A_PARKED_GUEST_IS_NOT_GIVEN_UP(cut("ParkedRuns.reported", "giveUpMove", null)),
+    PARKED_GUEST_WITHOUT_A_LEASE_IS_NOT_ADOPTED(cut("Adoption.generations", "state", null)),
+    LAST_REPORT_OF_A_DEAD_HOST_UNDOES_AN_ADOPTION(cut("OldDatabase.shownToStandby", "reporting", true)),
+    SLOT_THAT_STOOD_STILL_UNDOES_AN_ADOPTION(cut("OldDatabase.shownBy", "tellsItsRuns", false)),
     // Proofs for guests.
     LOCK_OUT_ENDS_THE_GUEST(FenceSabotages.LockOutEndsTheGuest::new, HOST_FROZEN, KEEPER_STOPPED, MANAGEMENT_CUT),
     LIVE_MOVE_ENDS_THE_GUEST(FenceSabotages.MoveEndsTheGuest::new, OPERATOR_MOVES),
@@ -134,7 +140,20 @@ enum Sabotage {
     UNHEARD_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookUnheardHosts::new),
     RETURN_OF_A_CARRIER_AND_UNHEARD_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookCarrierReturn::new),
     HOST_WITH_PARKED_GUESTS_IS_FORGIVEN_NO_PAUSE(PatienceSabotages.ForgiveNoParkedHost::new),
-    NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE(PatienceSabotages.BelieveReportsOfBefore::new);
+    NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE(PatienceSabotages.BelieveReportsOfBefore::new),
+    SILENT_STORAGE_COUNTS_AS_A_PULLED_CABLE(cut("StorageLoss.cutOff", "noCarrier", true)),
+    GUESTS_LEAVE_FOR_HOSTS_THAT_HAVE_STOPPED_RENEWING_TOO(cut("StorageLoss.judge", "anotherWentOn", true)),
+    READ_AFTER_A_TIME_WITHOUT_GRANTS_IS_NO_RETURN(cut("StorageLoss.readsAgain", "StepDraft.nanos", Long.MAX_VALUE)),
+    LOST_LEASE_GIVES_PARKED_GUESTS_UP(cut("HostPlanes", "two", false), cut("ParkedRuns.reported", "kept", null)),
+    HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK(cut("Grants.parks", "anyMatch", false)),
+    PARKED_GUESTS_ARE_GIVEN_UP_FOR_A_FAULT_OF_THE_LEADER(cut("Homecoming.missedAlone", "verdict", null)),
+    HOST_WITH_SILENT_STORAGE_IS_FORGIVEN_NO_PAUSE(cut("HostVerdicts", "awaitsPeers", false)),
+    MOVED_GUEST_DOES_NOT_WAIT_FOR_THE_STORAGE_OF_ITS_TARGET(cut("LiveMigrations", "holdsUp", false)),
+    HANGING_AGENT_COUNTS_ONLY_BY_ITS_VERDICT(cut("IsolationProofs.awaitsHandOver", "withoutAgent", false)),
+    VERDICT_COMES_BEFORE_A_HAND_OVER(cut("SuspectProbing", "endHandedOver", null)),
+    NEW_BOOT_COMES_BEFORE_A_HAND_OVER(cut("HostReports", "handedOver", false)),
+    NEW_GENERATION_COMES_BEFORE_A_HAND_OVER(cut("HostPlanes", "handedOver", false)),
+    GUEST_THAT_HAS_LEFT_LIVE_IS_STOPPED(cut("Shutdowns.ended", "forWork", false));
 
     private final Supplier<ProductRules> rules;
     private final List<FaultKind> faults;
@@ -146,6 +165,10 @@ enum Sabotage {
     Sabotage(Supplier<ProductRules> rules, FaultKind... faults) {
         this.rules = rules;
         this.faults = faults.length == 0 ? List.of(FaultKind.values()) : List.of(faults);
+    }
+
+    Sabotage(Cut... cuts) {
+        this(new CutCore(cuts)::rules);
     }
 
     /**

@@ -95,6 +95,28 @@ final class Traps {
                 faults(
                         "operator-maintenance@39173+33145:2.0,host-unseen@41179+25215:0.1",
                         "manager-killed@53346+13502:0.0");
+            case MOVE_OF_A_PARKED_GUEST_IS_NOT_GIVEN_UP ->
+                Schedule.parse("115000/operator-maintenance@38356+19645:0.0,"
+                        + "storage-switch-down@38812+56997:0.0,management-cut@40560+7335:0.0");
+            case LAST_REPORT_OF_A_DEAD_HOST_UNDOES_AN_ADOPTION ->
+                Schedule.parse("738136/management-slow@79835+58838:2.1,database-restored@270654+0:0.1,"
+                        + "storage-switch-down@564567+53171:0.0,power-off@587708+10690:0.1");
+            case SILENT_STORAGE_COUNTS_AS_A_PULLED_CABLE -> Schedule.parse("85000/storage-silent@37397+28027:1.1");
+            case READ_AFTER_A_TIME_WITHOUT_GRANTS_IS_NO_RETURN ->
+                Schedule.parse("883155/management-lossy@271590+15044:2.0,commit-lands-late@307330+0:0.0,"
+                        + "disk-full@403980+44675:0.0,both-networks-cut@405112+31913:0.0,"
+                        + "storage-silent@418152+32444:1.1");
+            case LOST_LEASE_GIVES_PARKED_GUESTS_UP -> Schedule.parse("200000/both-switches-down@40001+57198:0.0");
+            case PARKED_GUESTS_ARE_GIVEN_UP_FOR_A_FAULT_OF_THE_LEADER ->
+                Schedule.parse("792368/manager-stops-before-commit@84427+20166:1.1,host-cloned@96734+75765:2.1,"
+                        + "both-switches-down@330429+31760:0.1,host-unseen@332434+55673:2.0,"
+                        + "management-cut@352358+44355:1.0");
+            case MOVED_GUEST_DOES_NOT_WAIT_FOR_THE_STORAGE_OF_ITS_TARGET ->
+                Schedule.parse("97000/operator-moves@41790+0:1.1,storage-stalled@42397+27124:0.0,"
+                        + "manager-stops-before-sending@44236+33152:1.1");
+            case VERDICT_COMES_BEFORE_A_HAND_OVER ->
+                Schedule.parse("901480/keeper-stopped@173794+13469:1.0,operator-moves@305260+0:2.1,"
+                        + "manager-side-cut@306419+32433:0.1,host-frozen@310676+18326:0.1");
             default -> Rare.of(sabotage) instanceof Rare rare ? Schedule.parse(rare.schedule) : null;
         };
     }
@@ -103,7 +125,7 @@ final class Traps {
         return Rare.of(sabotage) instanceof Rare rare ? rare.seed : 1;
     }
 
-    /** Faults that meet only with the delays of the seed that first showed the need for the rule. */
+    /** Faults that meet only with the cluster and the delays of few seeds. */
     private record Rare(long seed, String schedule) {
         static @Nullable Rare of(Sabotage sabotage) {
             return switch (sabotage) {
@@ -127,6 +149,44 @@ final class Traps {
                             128611,
                             "874463/operator-reboots@74149+11261:0.1,storage-silent@585579+46114:0.1,"
                                     + "host-updated@609555+0:0.1");
+                case OLDER_OBSERVER_PROVES_THE_EXPIRY_OF_A_GRANTED_LEASE ->
+                    new Rare(373, "103000/storage-full@49385+34402:0.0,storage-unplugged@51805+31162:2.1");
+                case PARKED_GUEST_WITHOUT_A_LEASE_IS_NOT_ADOPTED ->
+                    new Rare(
+                            7330,
+                            "620827/disk-full@403952+46423:0.1,both-networks-cut@422152+25600:2.1,"
+                                    + "database-restored@436016+0:0.1");
+                case SLOT_THAT_STOOD_STILL_UNDOES_AN_ADOPTION ->
+                    new Rare(
+                            1410,
+                            "166000/database-restored@50507+0:0.0,host-frozen@52739+22220:0.1,"
+                                    + "storage-take-over@56654+89925:0.1");
+                case GUESTS_LEAVE_FOR_HOSTS_THAT_HAVE_STOPPED_RENEWING_TOO ->
+                    new Rare(1141, "200000/storage-unplugged@40022+20000:0.0,storage-stalled@40318+20000:0.0");
+                case HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK ->
+                    new Rare(870, "132000/both-switches-down@42039+70718:0.0");
+                case HOST_WITH_SILENT_STORAGE_IS_FORGIVEN_NO_PAUSE ->
+                    new Rare(
+                            406,
+                            "200000/storage-cut@40000+30000:0.0,storage-cut@40000+30000:0.1,"
+                                    + "management-cut@55498+1855:0.0");
+                case HANGING_AGENT_COUNTS_ONLY_BY_ITS_VERDICT ->
+                    new Rare(
+                            18655,
+                            "880437/both-switches-down@358135+78940:0.1,host-enrolled@367267+39064:0.0,"
+                                    + "operator-confirms-hastily@368566+0:2.1,power-off@694370+13835:1.1,"
+                                    + "operator-maintenance@703035+35225:0.0,agent-stopped@713592+15418:0.0");
+                case NEW_BOOT_COMES_BEFORE_A_HAND_OVER, NEW_GENERATION_COMES_BEFORE_A_HAND_OVER ->
+                    new Rare(
+                            71006,
+                            "901480/keeper-stopped@173794+13469:1.0,arbiter-down@206592+54381:0.0,"
+                                    + "commit-lands-late@211079+0:1.0,operator-moves@305260+0:2.1,"
+                                    + "manager-side-cut@306419+32433:0.1,host-frozen@310676+18326:0.1");
+                case GUEST_THAT_HAS_LEFT_LIVE_IS_STOPPED ->
+                    new Rare(
+                            57716,
+                            "779596/host-unseen@271332+10973:1.0,operator-moves@540483+0:0.1,"
+                                    + "manager-dies-after-commit@550663+0:1.1,operator-reboots@560214+44072:2.0");
                 default -> null;
             };
         }
