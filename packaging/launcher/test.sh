@@ -64,7 +64,7 @@ run_stages() {
     *) begin_stage build one_check maven -T2 -DskipTests verify -am -pl "$only" ;;
   esac
   require_packages agent manager management lab installation console test ansible python ${WITH_LONG:+long outlets service peers}
-  case $only in '' | manager) find_opentofu ;; esac
+  case $only in '' | manager) [ -z "$WITH_LONG" ] || find_opentofu ;; esac
   [ "$only" = console ] || end_stage build
   if [ "$TOTAL_FAILED" -eq 0 ]; then test_stages "$only" "$fast"; else printf '\nNothing else is run before it builds.\n'; fi
   print_failures

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,18 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code console/e2e/switch-over.mjs}.
  */
 @ExtendWith(PairLab.class)
+@Tag("long")
 final class PairConsoleTest {
 
     private static final long END_LIMIT_SECONDS = 150;
 
-    @Test
-    @Tag("long")
-    void soItDoesInEnglish() throws Exception {
-        pageFollowsASwitchOverAndStaysConnected("en");
-    }
-
     @ParameterizedTest
-    @ValueSource(strings = "zh")
+    @ValueSource(strings = {"zh", "en"})
     void pageFollowsASwitchOverAndStaysConnected(String locale) throws Exception {
         // The test before may have reset the hosts: booting guests would make the managers late.
         PairLab.awaitWell();

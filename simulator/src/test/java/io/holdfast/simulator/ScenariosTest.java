@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class ScenariosTest {
      * behaviour.
      */
     @Test
+    @Tag("long")
     void ownScenariosHaveNoHardDifference() throws Exception {
         Path out = directory.resolve("own-results.json");
         assertThat(Scenarios.run(OWN, out, false, THREADS, System.out, System.out))
