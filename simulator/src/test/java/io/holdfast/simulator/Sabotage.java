@@ -147,7 +147,7 @@ enum Sabotage {
     LOST_LEASE_GIVES_PARKED_GUESTS_UP(cut("HostPlanes", "two", false), cut("ParkedRuns.reported", "kept", null)),
     HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK(cut("Grants.parks", "anyMatch", false)),
     PARKED_GUESTS_ARE_GIVEN_UP_FOR_A_FAULT_OF_THE_LEADER(cut("Homecoming.missedAlone", "verdict", null)),
-    HOST_WITH_SILENT_STORAGE_IS_FORGIVEN_NO_PAUSE(cut("HostVerdicts", "awaitsPeers", false)),
+    HOST_WITH_SILENT_STORAGE_IS_FORGIVEN_NO_PAUSE(cut("SuddenSilence", "awaitsPeers", false)),
     MOVED_GUEST_DOES_NOT_WAIT_FOR_THE_STORAGE_OF_ITS_TARGET(cut("LiveMigrations", "holdsUp", false)),
     HANGING_AGENT_COUNTS_ONLY_BY_ITS_VERDICT(cut("IsolationProofs.awaitsHandOver", "withoutAgent", false)),
     VERDICT_COMES_BEFORE_A_HAND_OVER(cut("SuspectProbing", "endHandedOver", null)),

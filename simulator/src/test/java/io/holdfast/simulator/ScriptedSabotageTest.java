@@ -93,7 +93,7 @@ class ScriptedSabotageTest {
                 broken(
                         "a standstill of before the silence counts",
                         "SecondLegTest.aStandstillThatWasSeenUnderGrantsIsNoSignOfDeath",
-                        cut("HostVerdicts", "readLateEnough", true)),
+                        cut("SuddenSilence", "readLateEnough", true)),
                 // A lost datastore.
                 broken(
                         "no guest leaves its host",

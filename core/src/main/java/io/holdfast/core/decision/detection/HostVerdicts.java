@@ -84,9 +84,7 @@ final class HostVerdicts {
         boolean still = leases.stale(lease.lossMillis())
                 || SuddenSilence.shown(turn, host, leases)
                 || CephLockOutTiming.silentAlone(turn, host, leases);
-        if (still
-                && SuddenSilence.readLateEnough(turn, host, leases)
-                && !SuddenSilence.awaitsPeers(turn, host, suspicion.peers())) {
+        if (still && SuddenSilence.outlastsPause(turn, host, leases, suspicion.peers())) {
             // A new leader finds a lease that is long stale before it has heard a single peer.
             return suspicion.peers().heard(turn.nanos(), HEARD_NANOS) && !Homecoming.awaits(turn, host)
                     ? Verdict.DEAD

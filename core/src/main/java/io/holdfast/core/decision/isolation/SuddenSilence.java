@@ -38,11 +38,16 @@ public final class SuddenSilence {
         return forgives(turn, host) && turn.nanos() < forgivenUntil(turn, host);
     }
 
+    /** Slots and peers show that the silence is longer than a pause that is forgiven. */
+    public static boolean outlastsPause(StepDraft turn, HostId host, LeaseView leases, PeerSurvey peers) {
+        return readLateEnough(turn, host, leases) && !awaitsPeers(turn, host, peers);
+    }
+
     /**
      * The peers have yet to tell whether a pause that is forgiven is over. A lease can't tell that, for it may have
      * stood still before. Peers that never finish are waited for as long again.
      */
-    public static boolean awaitsPeers(StepDraft turn, HostId host, PeerSurvey peers) {
+    private static boolean awaitsPeers(StepDraft turn, HostId host, PeerSurvey peers) {
         long over = forgivenUntil(turn, host);
         return forgives(turn, host) && turn.nanos() < over + MILLI * FORGIVEN_MILLIS && !askedAfter(peers, over);
     }
@@ -82,7 +87,7 @@ public final class SuddenSilence {
      * Each slot was read after a pause that is forgiven would have been over. An older standstill shows nothing: a host
      * lives through any standstill while it gets grants, and may have renewed since.
      */
-    public static boolean readLateEnough(StepDraft turn, HostId host, LeaseView leases) {
+    private static boolean readLateEnough(StepDraft turn, HostId host, LeaseView leases) {
         if (!applies(turn, host)) {
             return true;
         }
