@@ -112,7 +112,8 @@
             <!-- Every class that ends in Test is run; an ArchUnit rule fails on a test class of another name, so that none is skipped silently. -->
             <includes><include>**/*Test.java</include></includes>
             <!-- Tests end before the optimizing compiler has earned its time: without it they take half the processor's. -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx768m --enable-native-access=ALL-UNNAMED ${surefire.argLine}</argLine>
+            <!-- A full collection stops the managers inside a test for longer than their lease. So the heap has its size from the start, and neither new classes nor new code ask for one. -->
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms768m -Xmx768m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=100 --enable-native-access=ALL-UNNAMED ${surefire.argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

@@ -15,9 +15,12 @@ import io.holdfast.protocol.agent.DatastoreOrBuilder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
+// In a static field the imported classes would stay, and lengthen the collector's pauses in later tests.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
-    private static final JavaClasses PRODUCT = classesBeside(Agent.class);
+    private final JavaClasses product = classesBeside(Agent.class);
 
     private static JavaClasses classesBeside(Class<?> type) {
         return new ClassFileImporter()
@@ -38,7 +41,7 @@ class ArchitectureTest {
                         "java.lang.invoke",
                         "java.util",
                         "org.jspecify..")
-                .check(PRODUCT);
+                .check(product);
         noClasses()
                 .that()
                 .resideInAPackage("..agent.rule")
@@ -46,7 +49,7 @@ class ArchitectureTest {
                 .callMethod(System.class, "nanoTime")
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
-                .check(PRODUCT);
+                .check(product);
     }
 
     @Test
@@ -63,7 +66,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("..agent.libvirt", "..agent.link", "..agent.vm..", "..agent.fence", "io.grpc..")
-                .check(PRODUCT);
+                .check(product);
     }
 
     @Test
@@ -76,7 +79,7 @@ class ArchitectureTest {
                         "it tells the kind of a datastore",
                         access -> access.getTargetOwner().isAssignableTo(DatastoreOrBuilder.class)
                                 && access.getName().matches("getLocationCase|(has|get)(" + kinds() + ").*")))
-                .check(PRODUCT);
+                .check(product);
     }
 
     /** As the protocol's accessors spell them, so that a new kind is covered too. */
@@ -99,12 +102,12 @@ class ArchitectureTest {
                         "it is Runtime.exec",
                         access -> access.getTargetOwner().isEquivalentTo(Runtime.class)
                                 && access.getName().equals("exec")))
-                .check(PRODUCT);
+                .check(product);
     }
 
     @Test
     void noPackageHasMoreThanFortyTypes() {
-        assertThat(PRODUCT.stream()
+        assertThat(product.stream()
                         .filter(type ->
                                 type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
                         .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting())))
@@ -113,7 +116,7 @@ class ArchitectureTest {
 
     @Test
     void noPackagesDependOnEachOtherInACircle() {
-        slices().matching("io.holdfast.(**)").should().beFreeOfCycles().check(PRODUCT);
+        slices().matching("io.holdfast.(**)").should().beFreeOfCycles().check(product);
     }
 
     @Test

@@ -12,16 +12,19 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
+// In a static field the imported classes would stay, and lengthen the collector's pauses in later tests.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
     /** Without the table classes, which jOOQ generates. */
-    private static final JavaClasses PRODUCT = new ClassFileImporter()
+    private final JavaClasses product = new ClassFileImporter()
             .withImportOption(location -> !location.contains("/manager/schema/"))
             .importUrl(Manager.class.getProtectionDomain().getCodeSource().getLocation());
 
     @Test
     void noPackagesDependOnEachOtherInACircle() {
-        slices().matching("io.holdfast.(**)").should().beFreeOfCycles().check(PRODUCT);
+        slices().matching("io.holdfast.(**)").should().beFreeOfCycles().check(product);
     }
 
     private static final Set<String> FRAME = Set.of("work", "leadership", "link", "engine", "store");
@@ -35,7 +38,7 @@ class ArchitectureTest {
     @Test
     void featuresTakeThreadsAndTimeFromTheFrame() {
         String root = "io.holdfast.manager.";
-        assertThat(PRODUCT.stream()
+        assertThat(product.stream()
                         .filter(each -> each.getPackageName().startsWith(root)
                                 && !FRAME.contains(each.getPackageName().substring(root.length())))
                         .filter(each -> each.getAccessesFromSelf().stream()
@@ -66,13 +69,13 @@ class ArchitectureTest {
                         "a field by its name",
                         access -> access.getTargetOwner().isEquivalentTo(ObjectNode.class)
                                 && access.getName().matches("put.*|set|with(Array|Object).*")))
-                .check(PRODUCT);
+                .check(product);
     }
 
     /** What puts the manager together. Everything else belongs into one of the packages below. */
     @Test
     void theRootPackageHasAtMostEightTypes() {
-        assertThat(PRODUCT.stream()
+        assertThat(product.stream()
                         .filter(each -> each.getPackageName().equals("io.holdfast.manager") && each.isTopLevelClass())
                         .map(JavaClass::getSimpleName)
                         .filter(name -> !name.equals("package-info")))

@@ -6,9 +6,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
+// In a static field the imported classes would stay, and lengthen the collector's pauses in later tests.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
-    private static final JavaClasses PRODUCT = new ClassFileImporter()
+    private final JavaClasses product = new ClassFileImporter()
             .importUrl(
                     SupervisorMain.class.getProtectionDomain().getCodeSource().getLocation());
 
@@ -36,11 +39,11 @@ class ArchitectureTest {
                 .callMethod(System.class, "nanoTime")
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
-                .check(PRODUCT);
+                .check(product);
     }
 
     @Test
     void noPackagesDependOnEachOtherInACircle() {
-        slices().matching("io.holdfast.(**)").should().beFreeOfCycles().check(PRODUCT);
+        slices().matching("io.holdfast.(**)").should().beFreeOfCycles().check(product);
     }
 }
