@@ -48,4 +48,10 @@ class StartScriptTest {
                 .doesNotContain("TieredStopAtLevel")
                 .endsWith("ManagerMain --state x\n");
     }
+
+    @Test
+    void newCodeAndNewClassesDoNotStopAManagerWithALargeHeap() throws IOException {
+        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024")))
+                .contains("-XX:SweeperThreshold=100", "-XX:MetaspaceSize=256m");
+    }
 }
