@@ -122,6 +122,17 @@ class SnapshotTest {
     }
 
     @Test
+    void aCopyDuringARevertIsToldToWaitAndNotToStopIt() {
+        taken(FIRST);
+        Request clone = new Request.AddVolume(
+                copyAt(FIRST).madeOf(new Volume.Source.Copy(FakeHost.SECOND, "web.qcow2", DiskFormat.QCOW2)));
+        assertThat(ask(new Request.RevertToSnapshot(FIRST))).isNull();
+        assertThat(ask(clone)).isEqualTo(Refusal.REJECT_SNAPSHOT_WORK);
+        untilOff();
+        assertThat(ask(clone)).isNull();
+    }
+
+    @Test
     void disksOfAVmThatIsOffAreWrittenToByARunWithoutAGuest() {
         taken(FIRST);
         assertThat(ask(new Request.RevertToSnapshot(FIRST))).isNull();

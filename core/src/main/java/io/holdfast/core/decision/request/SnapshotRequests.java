@@ -261,7 +261,7 @@ final class SnapshotRequests {
                 : null;
     }
 
-    private static @Nullable Rejected working(StepDraft turn, Vm vm) {
+    static @Nullable Rejected working(StepDraft turn, Vm vm) {
         for (Snapshot snapshot : turn.snapshots().values()) {
             if (snapshot.vm().equals(vm.id()) && snapshot.inRun()) {
                 return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_SNAPSHOT_WORK, vm.name(), snapshot.name());

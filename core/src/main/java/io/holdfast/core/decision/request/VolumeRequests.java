@@ -132,7 +132,10 @@ final class VolumeRequests {
             var placement = turn.placements().get(vm.id());
             boolean writes = (placement != null && placement.live()) || turn.recoveries.containsKey(vm.id());
             if (writes && SharedVolumes.has(turn, vm, read)) {
-                return reject(Rejected.Code.NOT_NOW, "source", Refusal.REJECT_COPY_RUNS, copy.volume(), vm.name());
+                // To stop a run that works on snapshots would leave its work half done.
+                return Rejected.first(
+                        SnapshotRequests.working(turn, vm),
+                        reject(Rejected.Code.NOT_NOW, "source", Refusal.REJECT_COPY_RUNS, copy.volume(), vm.name()));
             }
         }
         return Rejected.first(
