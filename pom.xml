@@ -13,6 +13,7 @@
   </licenses>
 
   <modules>
+    <module>testkit</module>
     <module>core</module>
     <module>replay</module>
     <module>protocol</module>
@@ -49,8 +50,8 @@
     <slf4j.version>2.0.18</slf4j.version>
     <jackson.version>2.22.4</jackson.version>
     <surefire.argLine></surefire.argLine>
-    <!-- Surefire leaves out the tests with this JUnit tag. ./holdfast test with its option "all" empties it. -->
-    <excludedGroups>long</excludedGroups>
+    <!-- ./holdfast test keeps the reports of its stages apart. -->
+    <holdfast.stage>maven</holdfast.stage>
   </properties>
 
   <dependencyManagement>
@@ -64,6 +65,7 @@
       <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-lab</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -114,6 +116,7 @@
             <!-- Tests end before the optimizing compiler has earned its time: without it they take half the processor's. -->
             <!-- A full collection stops the managers inside a test for longer than their lease. So the heap has its size from the start, and neither new classes nor new code ask for one. -->
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms768m -Xmx768m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=100 --enable-native-access=ALL-UNNAMED ${surefire.argLine}</argLine>
+            <reportsDirectory>${project.build.directory}/surefire-reports/${holdfast.stage}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

@@ -23,6 +23,7 @@
         <exclusion><groupId>com.google.ortools</groupId><artifactId>ortools-linux-aarch64</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-testkit</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

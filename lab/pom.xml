@@ -13,65 +13,20 @@
     <!-- Started as processes, never called: these only say that they are built first. -->
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-agent</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-manager</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-testkit</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>
-      <!-- End-to-end tests: the launcher runs them alone, after all others. -->
+      <!-- .ci/stories.txt says which tests run inside a lab. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludes>
-            <exclude>**/Pair*Test.java</exclude><exclude>**/Installation*Test.java</exclude><exclude>**/ButtonsTest.java</exclude>
-            <exclude>**/AgentServiceTest.java</exclude><exclude>**/HaEnableTest.java</exclude><exclude>**/InstalledPairTest.java</exclude>
-            <exclude>**/DailyTasksTest.java</exclude><exclude>**/GuestProofsTest.java</exclude><exclude>**/ImportTest.java</exclude>
-          </excludes>
-          <!-- The real java, inside a lab's own namespaces. -->
-          <jvm>${project.basedir}/src/test/lab-jvm/bin/java</jvm>
-          <environmentVariables><HOLDFAST_LAB_JAVA_HOME>${java.home}</HOLDFAST_LAB_JAVA_HOME></environmentVariables>
+          <environmentVariables>
+            <HOLDFAST_LAB_JAVA_HOME>${java.home}</HOLDFAST_LAB_JAVA_HOME>
+            <HOLDFAST_LAB_LOGS>lab-logs/${holdfast.stage}</HOLDFAST_LAB_LOGS>
+          </environmentVariables>
+          <systemPropertyVariables><holdfast.home>${maven.multiModuleProjectDirectory}</holdfast.home></systemPropertyVariables>
         </configuration>
-        <executions>
-          <!-- A lab of their own, with two management nodes: two labs can't share namespaces. -->
-          <execution>
-            <id>pair</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <includes><include>**/Pair*Test.java</include></includes>
-              <excludes combine.self="override"/>
-              <environmentVariables><HOLDFAST_LAB_LOGS>lab-logs-pair</HOLDFAST_LAB_LOGS></environmentVariables>
-            </configuration>
-          </execution>
-          <!-- A lab with HTTPS and sign-in, whose settings the console's buttons change. -->
-          <execution>
-            <id>buttons</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <includes><include>**/ButtonsTest.java</include></includes>
-              <excludes combine.self="override"/>
-              <environmentVariables><HOLDFAST_LAB_LOGS>lab-logs-buttons</HOLDFAST_LAB_LOGS></environmentVariables>
-            </configuration>
-          </execution>
-          <!-- Machines that people set up: no lab of hosts, so that it can run beside the first. -->
-          <execution>
-            <id>installed</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <includes><include>**/AgentServiceTest.java</include><include>**/HaEnableTest.java</include><include>**/InstalledPairTest.java</include></includes>
-              <excludes combine.self="override"/>
-              <environmentVariables><HOLDFAST_LAB_LOGS>lab-logs-installed</HOLDFAST_LAB_LOGS></environmentVariables>
-            </configuration>
-          </execution>
-          <!-- These fetch Debian's packages or build a lab of their own, so they begin outside of one. -->
-          <execution>
-            <id>installation</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <includes><include>**/Installation*Test.java</include><include>**/DailyTasksTest.java</include><include>**/GuestProofsTest.java</include><include>**/ImportTest.java</include></includes>
-              <excludes combine.self="override"/>
-              <jvm>${java.home}/bin/java</jvm>
-              <systemPropertyVariables><holdfast.home>${maven.multiModuleProjectDirectory}</holdfast.home></systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>

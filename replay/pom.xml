@@ -7,5 +7,6 @@
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-testkit</artifactId></dependency>
   </dependencies>
 </project>

@@ -3,7 +3,7 @@
 
 MAVEN_VERSION=3.9.16
 MAVEN=$TOOLS/apache-maven-$MAVEN_VERSION/bin/mvn
-ALL_MODULES="core replay protocol api agent manager supervisor cli provider simulator bench lab"
+ALL_MODULES="testkit core replay protocol api agent manager supervisor cli provider simulator bench lab"
 # The module api is generated from it.
 API_DOCUMENT=manager/src/main/resources/openapi.yaml
 
@@ -87,6 +87,8 @@ content_digest() {
 # made since is not trusted.
 built_from() { printf '%s %s' "$2" "$(stat -c %Y "$(module_jar "$1")" 2>/dev/null)"; }
 
+mark_built() { built_from "$1" "$2" >"$HOLDFAST_HOME/$1/target/.built-from"; }
+
 # build MODULE...: brings the jars of these modules and of those that they need up to date.
 build() {
   local modules stale=() module mark digest lock key
@@ -109,7 +111,7 @@ build() {
     build_stale "${stale[@]}"
     for module in "${stale[@]}"; do
       [ -f "$(module_jar "$module")" ] || fail "$EXIT_FAILED" "the build of $module made no $(module_jar "$module")" "See $TOOLS/log/build.log"
-      built_from "$module" "${digests[$module]}" >"$HOLDFAST_HOME/$module/target/.built-from"
+      mark_built "$module" "${digests[$module]}"
     done
   fi
   # shellcheck disable=SC2086

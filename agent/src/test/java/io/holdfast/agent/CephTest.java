@@ -56,7 +56,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -413,7 +412,6 @@ class CephTest {
     }
 
     @Test
-    @Tag("long")
     @Order(8)
     void parkedGuestWritesNothingAndGoesOnWithNewConnections() throws Exception {
         two.manager().granting(true);

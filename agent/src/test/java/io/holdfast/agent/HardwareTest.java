@@ -56,7 +56,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -179,7 +178,6 @@ class HardwareTest {
 
     /** The program that makes a disk grow is a process of the run, before the firmware has its working copy. */
     @Test
-    @Tag("long")
     void theTpmIsSavedAlsoWhenADiskGrowsAtTheStart() throws Exception {
         Side one = side(
                 1,
@@ -205,7 +203,6 @@ class HardwareTest {
     }
 
     @Test
-    @Tag("long")
     void guestsOfOneNameShareAHostAndKeepTheirAddresses() throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1");
         authority.issueAgent("host-2");
@@ -279,7 +276,6 @@ class HardwareTest {
     }
 
     @Test
-    @Tag("long")
     void onlyAGuestThatRunsIsReportedSoAndOneThatShutsDownHasNotCrashed() throws Exception {
         Path hang = directory.resolve("hang");
         emulator = script(
@@ -386,7 +382,6 @@ class HardwareTest {
 
     /** OVMF boots nothing here. It starts the TPM and changes its variables at each boot all the same. */
     @Test
-    @Tag("long")
     void firmwareOfAnOlderVersionGoesIntoAVolume() throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1");
         authority.issueAgent("host-2");

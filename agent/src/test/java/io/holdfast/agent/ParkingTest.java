@@ -40,7 +40,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -268,7 +267,6 @@ class ParkingTest {
     }
 
     @Test
-    @Tag("long")
     @Order(4)
     void aGuestIsParkedAlsoAfterItsQemuHasGivenAConnectionUp() throws Exception {
         String first = host.run("ss", "-Htn", "state", "established", "dport", "3260", "-p")

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups by the real agent, libvirt, QEMU and restic. Restored disks are compared byte by byte. */
@@ -222,7 +221,6 @@ class VmBackupTest extends BackupRig {
     }
 
     @Test
-    @Tag("long")
     void vmOnAnOverlayKeepsItsWritesThroughACrashAndNeverStartsWithoutItsBackup() throws Exception {
         guestRuns();
         write(1, "-s /dev/urandom 1M 7172k");
@@ -254,7 +252,6 @@ class VmBackupTest extends BackupRig {
     }
 
     @Test
-    @Tag("long")
     void vmWithTwoOverlaysKeepsBothServersDuringASlowStartAndCopiesOneAtATime() throws Exception {
         shell("qemu-io -f raw -c 'write -q -P 6 3M 1M' disk1");
         backUp("a");

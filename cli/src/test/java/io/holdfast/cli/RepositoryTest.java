@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -43,6 +44,7 @@ class RepositoryTest {
     private static final Pattern MODULE_DEPENDENCY =
             Pattern.compile("<dependency>\\s*<groupId>io\\.holdfast</groupId>\\s*<artifactId>holdfast-([a-z]+)<");
     private static final Map<String, Set<String>> MAY_DEPEND_ON = Map.ofEntries(
+            Map.entry("testkit", Set.of()),
             Map.entry("core", Set.of()),
             Map.entry("replay", Set.of("core")),
             Map.entry("protocol", Set.of()),
@@ -191,7 +193,12 @@ class RepositoryTest {
                     .results()
                     .map(dependency -> dependency.group(1))
                     .toList();
-            assertThat(allowed).as("what " + module + " may depend on").containsAll(needed);
+            assertThat(allowed)
+                    .as("what " + module + " may depend on")
+                    .containsAll(needed.stream().filter(not("testkit"::equals)).toList());
+            assertThat(module.equals("testkit") || needed.contains("testkit"))
+                    .as("%s has the test kit, which gives its classes their time limit", module)
+                    .isTrue();
         });
     }
 

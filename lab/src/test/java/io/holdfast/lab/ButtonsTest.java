@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,7 +23,6 @@ final class ButtonsTest {
             """;
 
     @Test
-    @Tag("long")
     void everyButtonThatWritesSucceeds() throws Exception {
         Lab lab = Session.begin(new LabOptions(2, 1, true, "standard").forPeople(), Terminal.plain(System.out))
                 .lab();

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -50,7 +49,6 @@ final class CephFailoverTest {
     }
 
     @Test
-    @Tag("long")
     void vmOfAHostThatLostPowerAndBmcComesBackAfterALockOut() throws IOException {
         done(
                 "datastore",

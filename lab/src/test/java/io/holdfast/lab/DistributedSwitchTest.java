@@ -7,13 +7,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A distributed switch from end to end: the real manager, agents, libvirt and Open vSwitch. */
 @ExtendWith(SharedLab.class)
-@Tag("long")
 final class DistributedSwitchTest {
     private static final String SWITCHES = "/clusters/default/switches";
     private static final long LIMIT_MILLIS = 120_000;

@@ -7,13 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Drills with a real BMC, real agents and real guests. */
 @ExtendWith(SharedLab.class)
-@Tag("long")
 final class DrillTest {
     private static final String DRILLS = "/clusters/default/drills";
 

@@ -19,13 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One node becomes two and one again by the commands that people type, with the real database, arbiter and keepalived.
  */
-@Tag("long")
 final class HaEnableTest {
 
     private static final LabPaths PATHS = LabPaths.INSIDE;

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Chromium. Then the power of the VM's host is cut, and the screen comes back from another one.
  */
 @ExtendWith(SharedLab.class)
-@Tag("long")
 final class InstallVmTest {
     private static final String VM = "installer";
     private static final long BROWSER_SECONDS = 300;

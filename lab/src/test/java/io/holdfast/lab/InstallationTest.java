@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,7 @@ final class InstallationTest {
                             "docs/guides/take-away.md"),
             "bookworm", List.of("docs/guides/restore-manager.md", "docs/guides/upgrade.md"));
 
-    private static final String LAST_RELEASE = "70c0657d";
+    private static final String LAST_RELEASE = "83c5c515";
 
     /** From bare servers on; Proxmox VE takes twice as many. */
     private static final int MOST_COMMANDS = 6;
@@ -37,25 +36,16 @@ final class InstallationTest {
     private Path folder = Path.of("");
 
     @Test
-    @Tag("long")
-    void theInstallationPageLeadsToAProtectedVm() throws Exception {
-        typePages("trixie", List.of());
-    }
-
-    @Test
-    @Tag("long")
     void theInstallationPageLeadsToAProtectedVmOnDebian13AndTheOthersKeepIt() throws Exception {
         typePages("trixie", FURTHER_PAGES.getOrDefault("trixie", List.of()));
     }
 
     @Test
-    @Tag("long")
     void theInstallationPageLeadsToAProtectedVmOnDebian12AndTheOthersKeepIt() throws Exception {
         typePages("bookworm", FURTHER_PAGES.getOrDefault("bookworm", List.of()));
     }
 
     @Test
-    @Tag("long")
     void theLastReleaseIsUpgradedUnderItsGuests() throws Exception {
         Programs programs = Programs.here();
         InstallationCommand.makePackages(programs);

@@ -18,14 +18,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * As documented: installed from the distribution, run by systemd (the real one, first process of each machine), made a
  * pair, upgraded.
  */
-@Tag("long")
 final class InstalledPairTest {
 
     private static final LabPaths PATHS = LabPaths.INSIDE;

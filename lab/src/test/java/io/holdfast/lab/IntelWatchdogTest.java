@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lease keeper under its own systemd unit, with Debian's iTCO_wdt on QEMU's ICH9. */
-@Tag("long")
 class IntelWatchdogTest {
     private static final String DEVICE = "/sys/class/watchdog/watchdog1/";
     private static final String SYSTEMCTL = "nsenter -a -t $(pgrep -xo systemd) systemctl ";
@@ -19,7 +17,7 @@ class IntelWatchdogTest {
     private static Path serverKernel(Programs programs) {
         Path guest = Instance.prepareGuest(programs).resolveSibling("server-kernel");
         assertThat(guest)
-                .as("made by guest/server-kernel.sh, which ./holdfast test --all runs")
+                .as("made by guest/server-kernel.sh, which ./holdfast test runs first")
                 .isDirectory();
         return guest;
     }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code console/e2e/switch-over.mjs}.
  */
 @ExtendWith(PairLab.class)
-@Tag("long")
 final class PairConsoleTest {
 
     private static final long END_LIMIT_SECONDS = 150;

@@ -18,7 +18,6 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -108,7 +107,6 @@ final class PairDeposedTest {
     /** The same with the rule taken out of the agent: if this did not fail, the test above would prove nothing. */
     @Test
     @Order(2)
-    @Tag("long")
     void withoutTheAgentsEpochCheckTheSameIsABreach() throws IOException {
         Lab lab = PairLab.lab();
         Path before = withoutEpochCheck();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,7 +41,6 @@ final class PairFaultTest {
 
     @ParameterizedTest
     @MethodSource("others")
-    @Tag("long")
     void soItIsWithTheOtherFaults(ManagementTrouble trouble) {
         nothingIsLostOneLeadsAndWritesGoOn(trouble);
     }

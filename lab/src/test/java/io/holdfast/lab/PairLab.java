@@ -115,7 +115,7 @@ final class PairLab implements BeforeEachCallback, AfterAllCallback, TestWatcher
                         lab().hosts().stream().map(host -> host.folder().resolve("agent.log")))
                 .toList();
         for (Path log : logs) {
-            System.out.println("=== " + log + " (all logs: target/lab-logs-pair after the run)");
+            System.out.println("=== " + log + " (all logs: target/lab-logs after the run)");
             try {
                 List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of("(missing)");
                 lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size())

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** "Is everything protected?" on real hosts: green where it is, and the right line turns where something fails. */
 @ExtendWith(SharedLab.class)
-@Tag("long")
 final class ReadinessTest {
 
     /** BMCs are asked every 30 s. */

@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lab's Redfish is believed only because three clients that others have written read and switch it. */
-@Tag("long")
 class RedfishBmcTest {
     @TempDir
     private Path folder = Path.of("");

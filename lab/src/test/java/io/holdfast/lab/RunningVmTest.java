@@ -18,13 +18,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A VM that runs gets and loses devices, takes them along when it moves, and can be talked to. */
 @ExtendWith(SharedLab.class)
-@Tag("long")
 final class RunningVmTest {
     private static final String VM = "shop";
     private static final long LIMIT_MILLIS = 60_000;

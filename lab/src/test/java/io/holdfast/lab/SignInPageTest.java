@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +30,6 @@ final class SignInPageTest {
     Path folder;
 
     @Test
-    @Tag("long")
     void aPersonComesInByALinkAndThenWithAPassword() throws Exception {
         Path state = folder.resolve("state");
         List<String> command = new ArrayList<>(Programs.here().manager(folder));

@@ -9,13 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A snapshot of a running VM outlives its host, and the VM goes back to it on another one. */
 @ExtendWith(SharedLab.class)
-@Tag("long")
 final class SnapshotTest {
     private static final String VM = "keeper";
 

@@ -15,7 +15,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -70,7 +69,6 @@ final class TrustTest {
     }
 
     @Test
-    @Tag("long")
     void vmThatDiesOnAHostWithAFullStateDirectoryComesBackElsewhere() {
         LabHost host = SharedLab.busiest();
         host.run(
@@ -85,7 +83,6 @@ final class TrustTest {
     }
 
     @Test
-    @Tag("long")
     void readOnlyStateDirectoryRaisesAnAlarmAndCostsNoVm() {
         LabHost host = SharedLab.busiest();
         List<Integer> boots = SharedLab.boots();
@@ -104,7 +101,6 @@ final class TrustTest {
     }
 
     @Test
-    @Tag("long")
     void vmWhoseStartMeetsAHungLibvirtdComesBack() {
         LabHost host = SharedLab.busiest();
         int boots = allBoots();
@@ -116,7 +112,6 @@ final class TrustTest {
     }
 
     @Test
-    @Tag("long")
     void vmThatDiesWhileTheAgentHangsComesBackElsewhereAndTheOthersRunOn() {
         LabHost host = SharedLab.busiest();
         int boots = allBoots();

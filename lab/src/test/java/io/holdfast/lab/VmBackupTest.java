@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -81,7 +80,6 @@ final class VmBackupTest {
     }
 
     @Test
-    @Tag("long")
     void vmMovesAndFailsOverDuringBackupsAndIsRestoredAfterItsDeletion() throws IOException {
         Path store = Files.createDirectories(LabPaths.INSIDE.root().resolve("vault"));
         done("datastore add vault --path " + store);

@@ -9,13 +9,11 @@ import io.holdfast.lab.walk.Site;
 import io.holdfast.lab.walk.Walk;
 import java.util.EnumSet;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A short walk beside the shared lab's own VMs. */
 @ExtendWith(SharedLab.class)
-@Tag("long")
 class WalkTest {
     private static final long SEED = 1;
     private static final int STEPS = 25;

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,7 +88,6 @@ class ScenariosTest {
      * behaviour.
      */
     @Test
-    @Tag("long")
     void ownScenariosHaveNoHardDifference() throws Exception {
         Path out = directory.resolve("own-results.json");
         assertThat(Scenarios.run(OWN, out, false, THREADS, System.out, System.out))

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -193,7 +192,6 @@ class RepositoryCheckTest {
     }
 
     @Test
-    @Tag("long")
     void lostPackSpoilsTheBackupsUntilItsRepairAndPrunesGoOnWhenTheyAreDeleted() throws Exception {
         backUp("monday", random(MIB));
         Files.delete(files("data").getLast());
@@ -211,7 +209,6 @@ class RepositoryCheckTest {
     }
 
     @Test
-    @Tag("long")
     void packThatIsCutOffKeepsWhatLiesBeforeTheCut() throws Exception {
         backUp("monday", random(MIB));
         Path pack = files("data").getLast();
@@ -223,7 +220,6 @@ class RepositoryCheckTest {
     }
 
     @Test
-    @Tag("long")
     void damagedOrLostIndexIsMadeAnew() throws Exception {
         backUp("monday", random(MIB));
         flipBit(files("index").getFirst(), 30);
@@ -239,7 +235,6 @@ class RepositoryCheckTest {
     }
 
     @Test
-    @Tag("long")
     void damagedTreeIsFoundAlthoughTheCacheHasAGoodOneAndAnAbsentRepositoryIsNoDamage() throws Exception {
         backUp("monday", random(MIB));
         flipBit(files("data").get(1), 30);
@@ -278,7 +273,6 @@ class RepositoryCheckTest {
     }
 
     @Test
-    @Tag("long")
     void cleanupRightAfterASlowBackupHasBrokenOffMeetsNoLock() throws Exception {
         assertThatThrownBy(() -> restic().run(List.of("backup", "--stdin", "--limit-upload=256"), process -> {
                     process.getOutputStream().write(random(40 * MIB));

@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LiveBenchmarkTest {
     /** The rack dies under a new leader, which knows the host that died before only from its witnesses. */
     @Test
-    @Tag("long")
     void aRealManagerRestartsVmsOnSmallReports(@TempDir Path directory) throws Exception {
         Map<String, Double> figures = LiveBenchmark.measure(Path.of(".."), directory, 16, 2, 1, null, true).stream()
                 .collect(Collectors.toMap(LiveBenchmark.Figure::benchmark, LiveBenchmark.Figure::value));

@@ -1,0 +1,78 @@
+# shellcheck shell=bash
+# The quick run: linters, and every test that no story names. It needs no root.
+
+# Twice what the whole run may take on a slow machine.
+QUICK_STAGE_LIMIT=1500
+QUICK_CLASS_LIMIT=300
+# Their tests wait for threads, sockets and processes. So they run after all that only computes.
+WAITING_MODULES='manager cli provider supervisor'
+
+# build_stage MODULE...: the programs are built while Debian's packages are installed.
+build_stage() {
+  begin_row build stage build "$QUICK_STAGE_LIMIT" one_check build_with_tests "$@"
+  require_packages manager console test python
+}
+
+# quick_run MODULE...: "console" counts as one. Fails if nothing could run, because the build has failed.
+quick_run() {
+  local module computing=() waiting=()
+  for module in "$@"; do
+    case " $WAITING_MODULES " in
+      *" $module "*) waiting+=("$module") ;;
+      *) [ "$module" = console ] || computing+=("$module") ;;
+    esac
+  done
+  [[ " $* " != *' console '* ]] || begin_row console stage console "$QUICK_STAGE_LIMIT" console_tests
+  end_row build
+  stage_passed build || { printf '\nNothing else is run before it builds.\n' && return 1; }
+  [ $# -gt 0 ] || return 0
+  begin_row linters linters
+  quick_stage core -T1 "${computing[@]}"
+  end_row linters
+  [ -z "${ASIDE[console]:-}" ] || end_row console
+  [[ " $* " != *' manager '* ]] || { train manager && quick_stage manager -DforkCount=2 manager; }
+  # shellcheck disable=SC2046 # one word per module is meant
+  quick_stage commands -T2 $(printf '%s\n' "${waiting[@]}" | grep -vx manager)
+}
+
+# quick_stage NAME MAVEN_OPTION MODULE...
+quick_stage() {
+  local name=$1 option=$2 module selectors=()
+  shift 2
+  for module in "$@"; do
+    [ -n "$(story_of "$module/*")" ] || selectors+=("$module/*")
+  done
+  [ ${#selectors[@]} -eq 0 ] || CLASS_LIMIT=$QUICK_CLASS_LIMIT stage "$name" "$QUICK_STAGE_LIMIT" junit "$option" "${selectors[@]}"
+}
+
+linters() {
+  stage formatting "$QUICK_STAGE_LIMIT" one_check maven spotless:check
+  stage scripts "$QUICK_STAGE_LIMIT" one_check check_scripts
+}
+
+check_scripts() {
+  local script scripts=()
+  cd "$HOLDFAST_HOME" || return
+  while IFS= read -r script; do
+    if head -c 64 "$script" | grep -aq '^#!.*sh$\|^# shellcheck shell'; then scripts+=("$script"); fi
+  done < <(find . \( -name target -o -name .tools -o -name .git -o -name node_modules -o -path ./console/dist \) -prune -o -type f \( -name '*.sh' -o -path ./holdfast -o -path ./.ci/run -o -path './*/src/main/dist/*' -o -path './packaging/debian/*' \) -print)
+  for script in "${scripts[@]}"; do bash -n "$script" || return; done
+  shellcheck -x -S warning "${scripts[@]}" || return
+  (cd collection && flake8 . ../packaging/guest && mypy --cache-dir "$TOOLS/mypy" -p plugins) || return
+  mypy --strict --cache-dir "$TOOLS/mypy" packaging/guest
+}
+
+console_tests() {
+  local counts
+  if [ ! -x "$HOLDFAST_HOME/console/test.sh" ]; then
+    echo "console/test.sh is missing"
+    failed=1
+    return
+  fi
+  { "$HOLDFAST_HOME/console/build.sh" && "$HOLDFAST_HOME/console/test.sh"; } 2>&1 | tee "$STAGE_LOG"
+  local code=${PIPESTATUS[0]}
+  counts=$(grep -aE '^[0-9]+ passed, [0-9]+ failed' "$STAGE_LOG" | tail -n 1)
+  # shellcheck disable=SC2001,SC2034 # a pattern with groups; the stage reads the counts
+  read -r passed failed < <(sed 's/\([0-9]*\) passed, \([0-9]*\) failed.*/\1 \2/' <<<"${counts:-0 passed, 0 failed}")
+  if [ "$code" -ne 0 ] && [ "$failed" -eq 0 ]; then failed=1; fi
+}

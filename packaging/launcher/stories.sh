@@ -1,0 +1,95 @@
+# shellcheck shell=bash
+# The stories: tests that need root, real parts or much time. .ci/stories.txt lists them, and says what its columns mean.
+
+STORY_LIST=$HOLDFAST_HOME/.ci/stories.txt
+# Its "java" starts the real one inside a lab's own namespaces.
+LAB_JVM=$HOLDFAST_HOME/lab/src/test/lab-jvm/bin/java
+# Each section's names, in the order of the list.
+declare -A SECTION=([each]='' [rotation]='' [all]='')
+declare -A STORY_SECONDS=() STORY_GUARDS=() STORY_COMMAND=()
+
+read_stories() {
+  local name seconds guards command section=''
+  # shellcheck disable=SC2162 # a backslash continues a line
+  while read name seconds guards command; do
+    case $name in
+      '' | '#'*) continue ;;
+      '[each]' | '[rotation]' | '[all]') section=${name//[][]/} && continue ;;
+    esac
+    if [ -z "$section" ] || [[ ! $seconds =~ ^[1-9][0-9]*$ ]] || [ -z "$command" ] || [ -n "${STORY_COMMAND[$name]:-}" ]; then
+      fail "$EXIT_FAILED" "$STORY_LIST: the line of '$name' is wrong." \
+        "A story stands in a section, and has a name of its own, its seconds, what it guards, and a command."
+    fi
+    SECTION[$section]+="$name "
+    # shellcheck disable=SC2034 # changed.sh reads the guards
+    STORY_SECONDS[$name]=$seconds STORY_GUARDS[$name]=$guards STORY_COMMAND[$name]=$(tr -s ' ' <<<"$command")
+  done <"$STORY_LIST"
+}
+
+all_stories() { echo "${SECTION[each]}${SECTION[rotation]}${SECTION[all]}"; }
+
+# story_selectors [NAME]: the JUnit tests of this story, or of all, one selector a line.
+story_selectors() {
+  local name kind module classes
+  for name in ${1:-$(all_stories)}; do
+    read -r kind module classes <<<"${STORY_COMMAND[$name]}"
+    case $kind in junit | junit-in-lab) tr ' ' '\n' <<<"$classes" | sed "s|^|$module/|" ;; esac
+  done
+}
+
+# story_of SELECTOR: the story that runs this class or method. Nothing, if the quick run does.
+story_of() {
+  local name selector wanted
+  for wanted in "$1" "${1%#*}" "${1%/*}/*"; do
+    for name in $(all_stories); do
+      while IFS= read -r selector; do
+        # shellcheck disable=SC2053 # a method may end in *
+        if [ "$selector" = "$wanted" ] || [[ $selector = *'#'* && $wanted = $selector ]]; then echo "$name" && return; fi
+      done < <(story_selectors "$name")
+    done
+  done
+}
+
+# All that stories need and that only computes. It is done before the first of them, so that each has the machine to itself.
+prepare_stories() {
+  require_packages agent manager management lab installation console test stories ansible outlets service peers
+  build_console
+  aside agent train agent
+  train manager
+  train cli
+  await_aside agent
+}
+
+# Debian has no OpenTofu. Without it only the tests that need it fail.
+find_opentofu() {
+  if command -v tofu >/dev/null || [ -x "${HOLDFAST_TOFU:-$TOOLS/opentofu/bin/tofu}" ]; then return 0; fi
+  if command -v micromamba >/dev/null && watched "fetching OpenTofu" "$TOOLS/log/opentofu.log" last_line \
+    micromamba create -y -r "$TOOLS/micromamba" -p "$TOOLS/opentofu" --override-channels -c conda-forge opentofu; then
+    return 0
+  fi
+  say "OpenTofu is missing, so the provider's tests will fail. Put tofu on the PATH, or micromamba, which fetches it."
+}
+
+# run_story NAME: machines differ twofold in speed, so only a story that takes far longer than its seconds hangs.
+run_story() { stage "$1" "$(story_limit "$1")" play_story "$1"; }
+
+story_limit() { echo $((STORY_SECONDS[$1] * 3 + 300)); }
+
+# play_story NAME [SELECTOR...]: a stage's function. With selectors, only these of the story's tests.
+play_story() {
+  local name=$1 words selectors
+  shift
+  read -ra words <<<"${STORY_COMMAND[$name]}"
+  if [ $# -gt 0 ]; then selectors=("$@"); else mapfile -t selectors < <(story_selectors "$name"); fi
+  # Tests have no network.
+  case ${selectors[*]} in *OpenTofu*) find_opentofu ;; esac
+  case ${selectors[*]} in *IntelWatchdog*)
+    sh "$HOLDFAST_HOME/lab/src/main/resources/io/holdfast/lab/guest/server-kernel.sh" "$TOOLS/lab/server-kernel"
+    ;;
+  esac
+  case ${words[0]} in
+    junit) junit "${selectors[@]}" ;;
+    junit-in-lab) junit "-Djvm=$LAB_JVM" "${selectors[@]}" ;;
+    *) cd "$HOLDFAST_HOME" && shown_check ./holdfast "${words[@]}" ;;
+  esac
+}
