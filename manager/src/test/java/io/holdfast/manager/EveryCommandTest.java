@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,30 +36,39 @@ class EveryCommandTest {
     private static final String LAB = "lab/src/main/java/io/holdfast/lab/";
     private static final String LAB_TESTS = "lab/src/test/java/io/holdfast/lab/";
 
-    /** A page whose blocks {@code lab installation} types, or a class of the lab; and the words by which it does. */
-    private record Story(String file, String words) {}
+    /**
+     * @param runs how a story of {@code .ci/stories.txt} comes to type the file
+     * @param file a page whose blocks {@code lab installation} types, or a class of the lab
+     * @param words by which that file types the command
+     */
+    private record Story(String runs, String file, String words) {}
+
+    private static final String DEBIAN_13 = "InstallationTest#*Debian13*";
+    private static final String DEBIAN_12 = "InstallationTest#*Debian12*";
+    private static final String CEPH = "installation --then docs/guides/ceph.md";
+    private static final String NODES = "lab run nodes";
 
     /** Commands that change a server or need a pair. */
     private static final Map<String, Story> TYPED_IN_THE_LAB = Map.ofEntries(
-            Map.entry("setup", new Story("docs/guides/installing.md", "install.sh setup --yes")),
-            Map.entry("join", new Story("docs/guides/installing.md", "install.sh join 10.")),
-            Map.entry("upgrade", new Story(LAB + "Installation.java", "holdfast upgrade /")),
-            Map.entry("backup schedule", new Story("docs/guides/restore-manager.md", "\nholdfast backup schedule /")),
-            Map.entry("backup create", new Story("docs/guides/restore-manager.md", "\nholdfast backup create")),
-            Map.entry("backup restore", new Story("docs/guides/restore-manager.md", "\nholdfast backup restore /")),
-            Map.entry("datastore create", new Story("docs/guides/ceph.md", "\nholdfast datastore create ceph")),
-            Map.entry("datastore expand", new Story(LAB + "InstalledCeph.java", "change(\"expand ")),
-            Map.entry("datastore shrink", new Story(LAB + "InstalledCeph.java", "change(\"shrink ")),
-            Map.entry("ha enable", new Story(LAB_TESTS + "HaEnableTest.java", "\"ha\", \"enable\"")),
-            Map.entry("ha disable", new Story(LAB_TESTS + "HaEnableTest.java", "\"ha\", \"disable\"")),
-            Map.entry("ha upgrade", new Story(LAB_TESTS + "InstalledPairTest.java", "\"ha\", \"upgrade\"")),
-            Map.entry("ha switch-over", new Story(LAB + "Installation.java", "holdfast ha switch-over")),
-            Map.entry("ha add-node", new Story(LAB + "NodesStory.java", "\"ha add-node ")),
-            Map.entry("ha remove-node", new Story(LAB + "NodesStory.java", "\"ha remove-node ")),
-            Map.entry("arbiter enable", new Story(LAB + "NodesStory.java", "\"arbiter enable ")),
-            Map.entry("arbiter disable", new Story(LAB + "NodesStory.java", "\"arbiter disable")),
-            Map.entry("arbiter status", new Story(LAB_TESTS + "HaEnableTest.java", "\"arbiter\", \"status\"")),
-            Map.entry("spare add", new Story(LAB + "NodesStory.java", "\"spare add ")));
+            Map.entry("setup", new Story(DEBIAN_12, "docs/guides/installing.md", "install.sh setup --yes")),
+            Map.entry("join", new Story(DEBIAN_12, "docs/guides/installing.md", "install.sh join 10.")),
+            Map.entry("upgrade", new Story(DEBIAN_12, LAB + "Installation.java", "holdfast upgrade /")),
+            Map.entry("backup schedule", new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup schedule /")),
+            Map.entry("backup create", new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup create")),
+            Map.entry("backup restore", new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup restore /")),
+            Map.entry("datastore create", new Story(CEPH, "docs/guides/ceph.md", "\nholdfast datastore create ceph")),
+            Map.entry("datastore expand", new Story(CEPH, LAB + "InstalledCeph.java", "change(\"expand ")),
+            Map.entry("datastore shrink", new Story(CEPH, LAB + "InstalledCeph.java", "change(\"shrink ")),
+            Map.entry("ha enable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"enable\"")),
+            Map.entry("ha disable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"disable\"")),
+            Map.entry("ha upgrade", new Story("InstalledPairTest", LAB_TESTS + "InstalledPairTest.java", "\"ha\", \"upgrade\"")),
+            Map.entry("ha switch-over", new Story(DEBIAN_13, LAB + "Installation.java", "holdfast ha switch-over")),
+            Map.entry("ha add-node", new Story(NODES, LAB + "NodesStory.java", "\"ha add-node ")),
+            Map.entry("ha remove-node", new Story(NODES, LAB + "NodesStory.java", "\"ha remove-node ")),
+            Map.entry("arbiter enable", new Story(NODES, LAB + "NodesStory.java", "\"arbiter enable ")),
+            Map.entry("arbiter disable", new Story(NODES, LAB + "NodesStory.java", "\"arbiter disable")),
+            Map.entry("arbiter status", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"arbiter\", \"status\"")),
+            Map.entry("spare add", new Story(NODES, LAB + "NodesStory.java", "\"spare add ")));
 
     @SuppressWarnings("NullAway.Init")
     private static BuiltCommandLine commandLine;
@@ -108,7 +118,10 @@ class EveryCommandTest {
     }
 
     @Test
-    void theStoriesOfTheLabHaveTheirCommands() {
+    void theStoriesOfTheLabHaveTheirCommandsAndCiRunsThem() throws IOException {
+        String stories = Files.readString(Path.of("../.ci/stories.txt"));
+        assertThat(stories.substring(0, stories.indexOf("\n[all]")).replaceAll("(?m)^#.*", ""))
+                .contains(TYPED_IN_THE_LAB.values().stream().map(Story::runs).toList());
         assertThat(TYPED_IN_THE_LAB)
                 .allSatisfy((command, story) -> assertThat(Path.of("..", story.file()))
                         .content(StandardCharsets.UTF_8)
