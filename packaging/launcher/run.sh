@@ -196,8 +196,8 @@ Holdfast: virtual machines that survive any single failure and never have two wr
 
   ./holdfast demo              three hosts and six virtual machines on this machine (root); a storage pause, then
                                a power cut with its failover; --once ends after the summary
-  ./holdfast test              installs what is missing and runs the tests (root); --all with the long stories,
-                               --fast without the lab
+  ./holdfast test              the quick tests; --changed, NAME or --all also run those on real parts (root);
+                               ./holdfast test --help
   ./holdfast lab …             the lab: faults, benchmarks; ./holdfast lab --help
   ./holdfast simulate …        seeded histories of faults against the decision core
   ./holdfast bench …           how fast the decision core is, each figure beside its target
@@ -220,7 +220,8 @@ Holdfast: virtual machines that survive any single failure and never have two wr
   ./holdfast install           the programs on this machine: /opt/holdfast, systemd units; starts nothing (root)
 
 A JDK 25 is looked for in JAVA_HOME, on the PATH and in /usr/lib/jvm. Missing Debian packages are named, then installed
-(root). Nothing else is written outside this folder (but by install) than Maven's and npm's own caches and those packages.
+(root). Nothing else is written outside this folder (but by install) than Maven's and npm's own caches, those packages,
+and CI's bookmark in ~/.cache/holdfast.
 Documentation: README.md, docs/guides/installing.md, docs/guides/daily-work.md
 HELP
 }
