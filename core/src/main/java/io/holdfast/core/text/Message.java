@@ -115,6 +115,9 @@ public enum Message implements Wording {
     VM_WAITS(WARNING, "{0} is down and waits: {1}", "{0} 未运行，正在等待：{1}"),
     VM_KEPT("{0} runs on: its host came back before it was replaced.", "{0} 继续运行：其主机在重新放置之前已恢复。"),
     VM_WOKEN("{0} was parked on host {1}, and is woken.", "{0} 曾在主机 {1} 上被冻结，现已唤醒。"),
+    VM_WAKE_WAITS(
+            "{0} was parked on host {1}. It is woken in {2} ms, when its writes in flight have landed.",
+            "{0} 已在主机 {1} 上被冻结。待其在途写入落盘，将于 {2} 毫秒后唤醒。"),
     VM_NOT_RESTARTED(WARNING, "{0} is not restarted: {1}", "{0} 不会重启：{1}"),
     VM_CRASHED(ERROR, "The process of {0} on host {1} died.", "{0} 在主机 {1} 上的进程异常退出。"),
     VM_SELF_FENCED(ERROR, "{0} was stopped by its host {1}, which had lost its lease.", "主机 {1} 失去租约，已自行停止 {0}。"),

@@ -55,9 +55,24 @@ public final class ParkedRuns {
         }
         if (!present.equals(here.generations())) {
             turn.renew(here.vm(), present);
-            turn.tell(Message.VM_WOKEN, About.of(host, here.vm()), turn.name(here.vm()), turn.name(host));
+            beginWait(turn, here);
         }
-        turn.commands.add(new Command.WakeVm(turn.nextOperation(), turn.epoch(), host, here.vm(), here.run(), present));
+        if (!WritesInFlight.holdWake(turn, here)) {
+            turn.commands.add(
+                    new Command.WakeVm(turn.nextOperation(), turn.epoch(), host, here.vm(), here.run(), present));
+        }
+    }
+
+    /** A report does not say when the run was parked, but no new generation begins before that. */
+    private static void beginWait(StepDraft turn, Placement here) {
+        int millis = WritesInFlight.parked(turn, here);
+        About about = About.of(here.host(), here.vm());
+        String vm = turn.name(here.vm());
+        if (millis == 0) {
+            turn.tell(Message.VM_WOKEN, about, vm, turn.name(here.host()));
+        } else {
+            turn.tell(Message.VM_WAKE_WAITS, about, vm, turn.name(here.host()), String.valueOf(millis));
+        }
     }
 
     /** A failover takes this VM off its host, so its parked run there is never woken. Its next run is. */

@@ -6,15 +6,19 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.VolumeIdentity;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A proof says that a run sends no more writes. Writes that it has sent may still wait in an array or a network (hole
  * S10). So the next run waits for the datastore's {@link Datastore#inFlightMillis}, whatever the proof was. Only an
- * orderly end needs no wait.
+ * orderly end needs no wait. A wake waits too: the guest repeats its open writes, and the first copies must not land
+ * after later ones.
  */
 public final class WritesInFlight {
     /** The process has completed its writes, or has made none. */
@@ -41,10 +45,44 @@ public final class WritesInFlight {
      * A new leader does not know by its own clock when runs have ended, nor which disks a deleted VM had. So the wait
      * begins anew for whole datastores.
      */
-    static void resume(StepDraft turn) {
+    public static void resume(StepDraft turn) {
         turn.datastores()
                 .values()
                 .forEach(datastore -> begin(turn, datastore, datastore.id().value()));
+    }
+
+    /**
+     * Begins the wait before a wake. A run's leases cover all that it writes, also the new volume of a disk that moves.
+     *
+     * @return how long it is; 0: there is none
+     */
+    static int parked(StepDraft turn, Placement run) {
+        Datastore slowest = run.generations().stream()
+                .map(lease -> turn.datastores().get(lease.datastore()))
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingInt(Datastore::inFlightMillis))
+                .orElse(null);
+        if (slowest == null) {
+            return 0;
+        }
+        begin(turn, slowest, parkedKey(run));
+        return slowest.inFlightMillis();
+    }
+
+    /** Writes of this run from before it was parked may still land. */
+    static boolean holdWake(StepDraft turn, Placement run) {
+        return lasts(turn, parkedKey(run))
+                || run.generations().stream()
+                        .anyMatch(lease -> lasts(turn, lease.datastore().value()));
+    }
+
+    private static String parkedKey(Placement run) {
+        return "/parked/" + run.vm().value();
+    }
+
+    /** By the clock, because {@link #tick} runs only while VMs are being recovered. */
+    private static boolean lasts(StepDraft turn, String key) {
+        return turn.inFlightUntil.get(key) instanceof Long until && until > turn.nanos();
     }
 
     private static void begin(StepDraft turn, Datastore datastore, String key) {
@@ -78,8 +116,7 @@ public final class WritesInFlight {
             Datastore datastore = turn.datastores().get(disk.datastore());
             if (datastore != null
                     && !disk.readOnly()
-                    && (turn.inFlightUntil.containsKey(datastore.id().value())
-                            || turn.inFlightUntil.containsKey(key(datastore, disk)))) {
+                    && (lasts(turn, datastore.id().value()) || lasts(turn, key(datastore, disk)))) {
                 return true;
             }
         }
