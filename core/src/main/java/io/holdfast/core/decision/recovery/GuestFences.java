@@ -54,10 +54,8 @@ public final class GuestFences {
         return state.leading()
                 && !state.stored().old()
                 && Unverified.mark(state.stored(), vm) == null
-                && state.health().values().stream()
-                        .allMatch(host -> host.report() != null
-                                || host.suspicion() != null
-                                || !state.facts().containsKey(host.host()));
+                && state.vms().get(vm) instanceof Vm known
+                && ForgottenRuns.wouldShow(new StepDraft(state, new Now(1, 1)), known);
     }
 
     /** Somebody has asked for the end of this VM's present guest. */
