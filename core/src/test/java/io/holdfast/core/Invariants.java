@@ -70,7 +70,8 @@ final class Invariants {
     private static void noPlacementReplacedWithoutProof(
             State before, Placement old, Placement now, TreeMap<RunKey, List<Proof>> proofs) {
         if (old == null) {
-            assertThat(now.run()).isEqualTo(1);
+            boolean imported = !now.live() && now.hostBootId().isEmpty();
+            assertThat(imported || now.run() == 1).as("a first run: %s", now).isTrue();
             return;
         }
         assertThat(now.highestRun()).as("runs are never used twice: %s", now).isGreaterThanOrEqualTo(old.highestRun());

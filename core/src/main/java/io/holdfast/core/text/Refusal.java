@@ -99,6 +99,18 @@ public enum Refusal implements Text {
     REJECT_IMPORT_ELSEWHERE(
             "{0} also has a disk on another datastore. Import that one too, and the virtual machine comes with it.",
             "{0} 还有磁盘位于其他数据存储。请一并导入该数据存储，虚拟机会随之导入。"),
+    REJECT_IMPORT_UNSEEN(
+            "The hosts have not shown yet whether {0} still runs. Try again in a few seconds. If this stays, bring the silent hosts back, or remove them.",
+            "各主机尚未表明 {0} 是否仍在运行。请几秒后重试。如果一直如此，请恢复失联的主机，或将其移除。"),
+    REJECT_VM_STILL_RUNS(
+            "{0} still runs on host {1}. Shut its guest down there, and try again.",
+            "{0} 仍在主机 {1} 上运行。请在该主机上关闭其客户机，然后重试。"),
+    REJECT_VM_MAY_RUN(
+            "{0} may still run on host {1}, which does not report. Bring that host back, and shut the guest down there. Or switch the host off and remove it: \"holdfast host remove {1}\". Then try again.",
+            "{0} 可能仍在主机 {1} 上运行，而该主机没有上报。请恢复该主机，并在其上关闭客户机；或将该主机断电后移除：\"holdfast host remove {1}\"。然后重试。"),
+    REJECT_DISK_UNKNOWN_RUN(
+            "The unknown virtual machine {0} runs, and may use disk {1} on datastore {2}. Shut that guest down. Or make sure that it does not, give the disk to a stopped virtual machine, and type \"holdfast vm accept\".",
+            "未知的虚拟机 {0} 正在运行，可能在使用数据存储 {2} 上的磁盘 {1}。请关闭该客户机；或确认并未使用后，将磁盘分配给已停止的虚拟机，再执行 \"holdfast vm accept\"。"),
     REJECT_VOLUME_FIXED(
             "Volume {0} can't become larger: it is an image or a raw disk. Only QCOW2 disks and disks on Ceph can.",
             "卷 {0} 无法扩容：它是镜像或 raw 磁盘。只有 QCOW2 磁盘和 Ceph 上的磁盘可以扩容。"),

@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Definitions;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.datastores.StorageLook.Finding;
@@ -49,6 +50,9 @@ record DatastoreImport(
     /** A host takes a former host's slot only after it has watched it for its own expiry. */
     private static final Duration LEASE_MARGIN = Duration.ofSeconds(5);
 
+    private static final Set<Refusal> MAY_RUN =
+            Set.of(Refusal.REJECT_VM_STILL_RUNS, Refusal.REJECT_VM_MAY_RUN, Refusal.REJECT_IMPORT_UNSEEN);
+
     /** @param report the answer, but for the datastore itself */
     record Done(Datastore datastore, Api.DatastoreImport report) {}
 
@@ -79,7 +83,7 @@ record DatastoreImport(
             }
             Api.DatastoreImport report = new Api.DatastoreImport()
                     .definitionsFound(definitions != null)
-                    .volumes(takeVolumes(datastore, volumes, files))
+                    .volumes(takeVolumes(datastore, volumes, idle(datastore, machines, files)))
                     .vms(takeVms(datastore, machines, files, runs, start))
                     .otherVolumes(List.copyOf(others(datastore, files)));
             Duration expiry =
@@ -162,6 +166,19 @@ record DatastoreImport(
                 throw new IOException(host.name() + " reads something else there");
             }
         }
+    }
+
+    /** The files without the disks of VMs that may still run. As volumes those would look unused. */
+    private Set<String> idle(Datastore datastore, List<Definitions.Machine> machines, Set<String> files) {
+        Set<String> idle = new TreeSet<>(files);
+        for (Definitions.Machine machine : machines) {
+            if (known(machine.vm()) == null
+                    && RequestPreview.refusal(loop.state(), new Request.ImportVm(machine, 0)) instanceof Rejected no
+                    && MAY_RUN.contains(no.message())) {
+                disksOn(datastore, machine.vm()).forEach(idle::remove);
+            }
+        }
+        return idle;
     }
 
     /** Gives how many are new. */

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.report;
 
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.NetworkReach;
@@ -29,6 +30,9 @@ public final class AlarmEnds {
             if (over(turn, alarm)) {
                 turn.clear(alarm.message(), alarm.subject());
                 turn.planDue |= alarm.message() == Message.ALARM_NETWORK_DOWN;
+                if (alarm.message() == Message.ALARM_VM_LEFT_OUT) {
+                    WritesInFlight.resume(turn); // Its disks are not known.
+                }
                 if (alarm.message() == Message.ALARM_DATASTORE_DOWN
                         || alarm.message() == Message.ALARM_DATASTORE_NO_ROOM) {
                     DatastoreOutage.over(turn, new DatastoreId(alarm.subject()));

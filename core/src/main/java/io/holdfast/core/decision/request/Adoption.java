@@ -123,7 +123,7 @@ final class Adoption {
         }
         for (Vm vm : turn.vms().values()) {
             // By the epoch too: the same backup may be put back twice, and a VM that is off tells no run.
-            long floor = Math.max(highest.getOrDefault(vm.id(), 0L), (epoch - 1) * RUNS_FORGOTTEN);
+            long floor = Math.max(highest.getOrDefault(vm.id(), 0L), runsBefore(epoch));
             take(turn, actor, vm, found.get(vm.id()), floor);
         }
         forgotten.outdated().forEach((vm, why) -> markOutdated(turn, vm, why, found.containsKey(vm)));
@@ -134,6 +134,11 @@ final class Adoption {
         turn.change(new Change.NumberCommit(commit, false));
         OldDatabase.leadAbove(turn, epoch);
         return null;
+    }
+
+    /** The next runs begin above this, when no host tells the highest one of the epochs before. */
+    static long runsBefore(long epoch) {
+        return (epoch - 1) * RUNS_FORGOTTEN;
     }
 
     private static @Nullable Rejected everyHostIsKnown(StepDraft turn, List<HostId> poweredOff) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes over the {@link Definitions} of a datastore. The manager asks only after the leases of all former hosts have
  * stood still for their expiry, and a person has said that those hosts are off. That is the proof for the former runs.
+ * It says nothing of this cluster's own hosts: {@link UnknownRuns} looks at those.
  */
 final class ImportRequests {
     /** A VM's record on another of its datastores may be ahead, but not by so much. */
@@ -67,6 +68,10 @@ final class ImportRequests {
     static @Nullable Rejected vm(StepDraft turn, String actor, Request.ImportVm request) {
         Definitions.Machine machine = request.machine();
         Vm found = machine.vm().atNextStart();
+        // Before all else: the manager leaves the volumes of such a VM out, too.
+        if (Rejected.first(UnknownRuns.of(turn, found), UnknownRuns.unseen(turn, found)) instanceof Rejected runs) {
+            return runs;
+        }
         if (!machine.whole()) {
             return reject(Rejected.Code.CONFLICT, "disks", Refusal.REJECT_IMPORT_UNFINISHED, found.name());
         }
@@ -87,7 +92,8 @@ final class ImportRequests {
             turn.put(Objects.requireNonNull(turn.vms().get(found.id())).withOwnershipIndex(found.ownershipIndex()));
         }
         HostId host = turn.hosts().firstKey();
-        long run = request.highestRun() + RUNS_UNSEEN;
+        // Another VM may have got its ownership record since.
+        long run = Math.max(request.highestRun(), Adoption.runsBefore(turn.epoch())) + RUNS_UNSEEN;
         Proof word = new Proof.OperatorConfirmed(host, turn.wall(), actor, Message.WHY_IMPORTED.asArgument());
         turn.adopt(new Placement(found.id(), run, host, "", List.of(), List.of(word), run, null), word);
         for (Snapshot snapshot : machine.snapshots()) {

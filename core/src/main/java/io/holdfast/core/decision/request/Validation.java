@@ -313,7 +313,8 @@ public final class Validation {
         return Rejected.first(
                 sameDisks ? null : DiskValidation.owners(turn, vm),
                 sameHardware ? null : DiskValidation.hardware(turn, vm),
-                fitsSomewhere(turn, vm));
+                fitsSomewhere(turn, vm),
+                sameDisks ? null : UnknownRuns.guardNewDisks(turn, vm, before));
     }
 
     private static @Nullable Rejected words(Vm vm) {

@@ -23,7 +23,6 @@ import io.holdfast.core.volumes.Volume;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,17 +95,8 @@ final class Verification {
                 return Phrase.DIFFERS_UNPROVEN.asArgument(owner.stranger().value());
             }
         }
-        Stream<String> leftOut = turn.alarms().tailMap(Message.ALARM_VM_LEFT_OUT.name()).values().stream()
-                .takeWhile(alarm -> alarm.message() == Message.ALARM_VM_LEFT_OUT)
-                .map(alarm -> alarm.arguments().getLast());
-        return Stream.concat(
-                        runs.keySet().stream()
-                                .filter(other -> !turn.vms().containsKey(other))
-                                .map(VmId::value),
-                        leftOut)
-                .map(other -> Phrase.DIFFERS_UNKNOWN_RUN.asArgument(other))
-                .findFirst()
-                .orElse(null);
+        String unknown = UnknownRuns.any(turn, runs.keySet());
+        return unknown == null ? null : Phrase.DIFFERS_UNKNOWN_RUN.asArgument(unknown);
     }
 
     /** Follows the first move that is plain. The new volume is then compared in its turn: it may have moved on. */

@@ -43,6 +43,9 @@ final class VmRequests {
                     Refusal.REJECT_ID_TAKEN,
                     vm.id().value());
         }
+        if (UnknownRuns.of(turn, vm) instanceof Rejected runs) {
+            return runs;
+        }
         BitSet taken = new BitSet(Vm.OWNERSHIP_RECORDS);
         turn.vms().values().forEach(other -> taken.set(other.ownershipIndex()));
         int index = taken.nextClearBit(0);
