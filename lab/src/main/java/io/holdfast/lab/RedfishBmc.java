@@ -19,11 +19,17 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** A BMC of the lab that speaks Redfish. It switches by the same chassis program as ipmi_sim. */
+/**
+ * A BMC of the lab that speaks Redfish. It switches by the same chassis program as ipmi_sim. After its own restart it
+ * is like OpenBMC with a host that hangs: the system is "Off" until the next reset, and only the chassis tells the
+ * power.
+ */
 public final class RedfishBmc implements AutoCloseable {
     static final String SYSTEM = "/redfish/v1/Systems/Lab.1";
     private static final String RESET = SYSTEM + "/Actions/ComputerSystem.Reset";
     private static final String CHASSIS = "/redfish/v1/Chassis/Lab";
+    private static final String MANAGER = "/redfish/v1/Managers/Lab";
+    private static final String RESTART = MANAGER + "/Actions/Manager.Reset";
     private static final Pattern RESET_TYPE = Pattern.compile("\"ResetType\"\\s*:\\s*\"(On|ForceOff)\"");
     private static final String LOGIN = "Basic "
             + Base64.getEncoder()
@@ -38,6 +44,7 @@ public final class RedfishBmc implements AutoCloseable {
     private final HttpsServer server;
     private final UUID machine;
     private final List<String> chassis;
+    private volatile boolean restarted;
 
     /** @param folder gets its key */
     RedfishBmc(InetSocketAddress address, Path folder, UUID machine, List<String> chassis)
@@ -107,7 +114,11 @@ public final class RedfishBmc implements AutoCloseable {
             return Answer.error(401, "Wrong user or password");
         }
         if (!exchange.getRequestMethod().equals("GET")) {
-            return path.equals(RESET) ? reset(body) : Answer.error(405, "Only the power can be changed");
+            return switch (path) {
+                case RESET -> reset(body);
+                case RESTART -> restart();
+                default -> Answer.error(405, "Only the power can be changed, and the BMC restarted");
+            };
         }
         String fields = fields(path);
         return fields.isEmpty()
@@ -119,8 +130,15 @@ public final class RedfishBmc implements AutoCloseable {
         return switch (path) {
             case "/redfish" -> "'v1':'/redfish/v1/'";
             case "/redfish/v1" ->
-                "'Id':'Root','Name':'Root','RedfishVersion':'1.6.0','Systems':%s,'Chassis':%s"
-                        .formatted(link("/redfish/v1/Systems"), link("/redfish/v1/Chassis"));
+                "'Id':'Root','Name':'Root','RedfishVersion':'1.6.0','Systems':%s,'Chassis':%s,'Managers':%s"
+                        .formatted(
+                                link("/redfish/v1/Systems"), link("/redfish/v1/Chassis"), link("/redfish/v1/Managers"));
+            case "/redfish/v1/Managers" ->
+                "'Name':'Managers','Members@odata.count':1,'Members':[" + link(MANAGER) + "]";
+            case MANAGER -> """
+                    'Id':'Lab','Name':'Lab BMC','ManagerType':'BMC','Actions':{'#Manager.Reset':
+                      {'target':'%s','ResetType@Redfish.AllowableValues':['GracefulRestart']}}
+                    """.formatted(RESTART);
             case "/redfish/v1/Systems" -> "'Name':'Systems','Members@odata.count':1,'Members':[" + link(SYSTEM) + "]";
             case "/redfish/v1/Chassis" -> "'Name':'Chassis','Members@odata.count':1,'Members':[" + link(CHASSIS) + "]";
             case SYSTEM -> """
@@ -128,8 +146,11 @@ public final class RedfishBmc implements AutoCloseable {
                     'Boot':{'BootSourceOverrideEnabled':'Disabled'},
                     'Links':{'Chassis':[%s]},'Actions':{'#ComputerSystem.Reset':
                       {'target':'%s','ResetType@Redfish.AllowableValues':['On','ForceOff']}}
-                    """.formatted(machine, on() ? "On" : "Off", link(CHASSIS), RESET);
-            case CHASSIS -> "'Id':'Lab','Name':'Lab','ChassisType':'RackMount','Power':" + link(CHASSIS + "/Power");
+                    """.formatted(machine, !restarted && on() ? "On" : "Off", link(CHASSIS), RESET);
+            case CHASSIS -> """
+                    'Id':'Lab','Name':'Lab','ChassisType':'RackMount','PowerState':'%s','Power':%s,
+                    'Links':{'ComputerSystems':[%s]}
+                    """.formatted(on() ? "On" : "Off", link(CHASSIS + "/Power"), link(SYSTEM));
             case CHASSIS + "/Power" -> """
                     'Id':'Power','Name':'Power','PowerSupplies':[
                       {'MemberId':'0','Name':'PS1','Status':{'State':'Enabled','Health':'OK'}},
@@ -154,6 +175,12 @@ public final class RedfishBmc implements AutoCloseable {
             return Answer.error(409, "The server is in that state already");
         }
         chassis("set", "power", wanted ? "1" : "0");
+        restarted = false;
+        return new Answer(204, "");
+    }
+
+    private Answer restart() {
+        restarted = true;
         return new Answer(204, "");
     }
 

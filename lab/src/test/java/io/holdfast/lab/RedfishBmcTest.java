@@ -60,6 +60,16 @@ class RedfishBmcTest {
     }
 
     @Test
+    void afterItsRestartOnlyTheChassisTellsThatThePowerIsOn() {
+        String tool = "redfishtool -r 127.0.0.1:$PORT -S Always -u admin -p secret ";
+        assertThat(run(tool + "Managers -1 reset GracefulRestart")).contains("exit 0");
+        assertThat(run(tool + "Systems -1 get -P PowerState")).contains("\"PowerState\": \"Off\"");
+        assertThat(run(tool + "Chassis -1 get -P PowerState")).contains("\"PowerState\": \"On\"");
+        assertThat(run(tool + "Systems -1 reset ForceOff")).contains("exit 0");
+        assertThat(folder.resolve("power")).hasContent("0");
+    }
+
+    @Test
     void sushyReadsAndSwitchesIt() throws IOException {
         Path script = Files.writeString(folder.resolve("ask.py"), """
                 import os, sushy

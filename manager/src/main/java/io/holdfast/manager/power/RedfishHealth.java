@@ -17,7 +17,7 @@ final class RedfishHealth {
 
     static List<HardwareFault> faults(RedfishCall call, JsonNode system) throws RedfishCall.Failure {
         RedfishHealth health = new RedfishHealth(call);
-        for (JsonNode link : health.chassisOf(system)) {
+        for (JsonNode link : RedfishChassis.of(call, system)) {
             JsonNode chassis = call.follow(link);
             health.supplies(chassis);
             health.cooling(chassis);
@@ -27,11 +27,6 @@ final class RedfishHealth {
             health.faults.add(new HardwareFault(HardwareFault.Kind.MEMORY, "Memory"));
         }
         return List.copyOf(health.faults);
-    }
-
-    private List<JsonNode> chassisOf(JsonNode system) throws RedfishCall.Failure {
-        List<JsonNode> own = system.path("Links").path("Chassis").valueStream().toList();
-        return own.isEmpty() ? call.members(call.get(RedfishCall.ROOT).path("Chassis")) : own;
     }
 
     /** The older resources come first, where a BMC has both: they tell all in one answer. */

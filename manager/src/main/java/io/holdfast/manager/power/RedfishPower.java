@@ -9,16 +9,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 
-/** Redfish (DMTF DSP0266). Once the BMC's system is found, a reading is one request. */
+/** Redfish (DMTF DSP0266). Once the BMC's system is found, a reading of "on" is one request. */
 final class RedfishPower implements Controller {
     private static final String RESET = "#ComputerSystem.Reset";
 
     /** The path of each BMC's system. */
     private final Map<String, String> systems = new ConcurrentHashMap<>();
+    /** The BMCs whose chassis has told its power. OpenBMC's does not while the BMC boots, or the power changes. */
+    private final Set<String> chassisTells = ConcurrentHashMap.newKeySet();
     /** By certificate. A kept context resumes its TLS sessions, which spares a BMC's small processor. */
     private final Map<String, SSLContext> contexts = new ConcurrentHashMap<>();
 
@@ -44,12 +47,13 @@ final class RedfishPower implements Controller {
             }
         }
         systems.remove(key(bmc));
+        chassisTells.remove(key(bmc));
         return Objects.requireNonNull(shown.get());
     }
 
     @Override
     public PowerReading read(BmcAccess bmc, Budget budget) {
-        return power(bmc, budget, (_, system) -> state(system));
+        return power(bmc, budget, (call, system) -> state(bmc, call, system));
     }
 
     @Override
@@ -72,7 +76,12 @@ final class RedfishPower implements Controller {
 
     @Override
     public Optional<List<HardwareFault>> faults(BmcAccess bmc, Budget budget) {
-        return quietly(bmc, budget, RedfishHealth::faults);
+        return quietly(bmc, budget, (call, system) -> {
+            if (!chassisTells.contains(key(bmc))) {
+                chassis(bmc, call, system); // Learnt while the host is well, at no cost to a failover.
+            }
+            return RedfishHealth.faults(call, system);
+        });
     }
 
     private <T> Optional<T> quietly(BmcAccess bmc, Budget budget, Work<T> work) {
@@ -138,9 +147,47 @@ final class RedfishPower implements Controller {
                 && system.path("Actions").has(RESET);
     }
 
+    /**
+     * OpenBMC takes a system's state from the host's firmware. After its own restart it calls a host that hangs "Off",
+     * with the power on. So the chassis must agree.
+     */
+    private PowerState state(BmcAccess bmc, RedfishCall call, JsonNode system) throws RedfishCall.Failure {
+        if (said(system) == PowerState.ON) {
+            return PowerState.ON;
+        }
+        List<JsonNode> own = chassis(bmc, call, system);
+        if (own.isEmpty() && chassisTells.contains(key(bmc))) {
+            throw new RedfishCall.Failure("its system is off, but its chassis does not tell the power any more");
+        }
+        for (JsonNode chassis : own) {
+            if (said(chassis) == PowerState.ON) {
+                return PowerState.ON;
+            }
+        }
+        return PowerState.OFF;
+    }
+
+    private List<JsonNode> chassis(BmcAccess bmc, RedfishCall call, JsonNode system) throws RedfishCall.Failure {
+        String path = system.path("@odata.id").asText(systems.getOrDefault(key(bmc), ""));
+        List<JsonNode> own = RedfishChassis.tellingPower(call, system, path);
+        if (!own.isEmpty()) {
+            chassisTells.add(key(bmc));
+        }
+        return own;
+    }
+
+    /** In doubt the power is cut. */
+    private boolean surelyOff(BmcAccess bmc, RedfishCall call, JsonNode system) {
+        try {
+            return state(bmc, call, system) == PowerState.OFF;
+        } catch (RedfishCall.Failure toldByTheNextReading) {
+            return false;
+        }
+    }
+
     /** A server on its way up or down may write. */
-    private static PowerState state(JsonNode system) throws RedfishCall.Failure {
-        String state = system.path("PowerState").asText("");
+    private static PowerState said(JsonNode resource) throws RedfishCall.Failure {
+        String state = resource.path("PowerState").asText("");
         return switch (state) {
             case "Off" -> PowerState.OFF;
             case "On", "PoweringOn", "PoweringOff", "Paused" -> PowerState.ON;
@@ -150,8 +197,9 @@ final class RedfishPower implements Controller {
 
     private PowerState reset(BmcAccess bmc, RedfishCall call, JsonNode system, PowerState wanted, List<String> types)
             throws RedfishCall.Failure {
-        String settled = wanted == PowerState.OFF ? "Off" : "On";
-        if (system.path("PowerState").asText("").equals(settled)) {
+        if (wanted == PowerState.OFF
+                ? surelyOff(bmc, call, system)
+                : system.path("PowerState").asText("").equals("On")) {
             return wanted;
         }
         JsonNode action = system.path("Actions").path(RESET);
@@ -168,7 +216,9 @@ final class RedfishPower implements Controller {
             call.post(target, "{\"ResetType\":\"" + type + "\"}");
         } catch (RedfishCall.Failure refused) {
             // A server that has got there meanwhile is answered with 400, 409 or 500, by its maker's taste.
-            if (refused.state != PowerState.ERROR || refused.status == 0 || state(system(bmc, call)) != wanted) {
+            if (refused.state != PowerState.ERROR
+                    || refused.status == 0
+                    || state(bmc, call, system(bmc, call)) != wanted) {
                 throw refused;
             }
         }
