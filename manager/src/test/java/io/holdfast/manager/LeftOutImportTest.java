@@ -24,7 +24,7 @@ class LeftOutImportTest {
     Path folder;
 
     @Test
-    void neitherTheVmNorItsVolumeIsImported() throws Exception {
+    void neitherTheVmNorItsVolumeIsImportedAndNewVolumesStillWork() throws Exception {
         Path state = folder.resolve("state");
         Path backup = folder.resolve("backup");
         TestManager.Panel panel = new TestManager.Panel();
@@ -62,8 +62,23 @@ class LeftOutImportTest {
                         .as("it would look unused")
                         .isEqualTo(404);
                 assertThat(agents.starts()).hasSize(1);
+                newVolumesAreNobodysDisks(restored);
             }
         }
+    }
+
+    private static void newVolumesAreNobodysDisks(TestManager manager) {
+        String disk = "{\"datastore\": \"shared\", \"sizeBytes\": 1048576}";
+        RestClient.Answer made = manager.post("/vms", """
+                {"name": "web", "cpuCores": 1, "memoryBytes": 67108864, "disks": [%s]}
+                """.formatted(disk));
+        assertThat(made.status()).as("%s", made.body()).isEqualTo(201);
+        assertThat(manager.post("/vms/web/actions/start", "").status()).isBetween(200, 299);
+        manager.send("PATCH", "/clusters/default", "{\"haMode\": \"active\"}");
+        until(() -> assertThat(manager.get("/vms/web").body().path("state").asText())
+                .isEqualTo("running"));
+        RestClient.Answer plugged = manager.post("/vms/web/disks", disk);
+        assertThat(plugged.status()).as("%s", plugged.body()).isEqualTo(201);
     }
 
     private static String defined(TwinAgents agents) throws IOException {

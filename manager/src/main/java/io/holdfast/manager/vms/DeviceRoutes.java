@@ -166,7 +166,7 @@ public final class DeviceRoutes {
         Disk asked = more.disk(replaces ? fields.text("replaces") : "disk" + free(state, vm), fields);
         Set<Volume> fresh = more.made().keySet();
         fresh.forEach(volume -> refuse(state, new Request.AddVolume(volume)));
-        refuse(state, new Request.PlugDisk(vm.id(), asked, replaces));
+        refuse(withMade(state, fresh), new Request.PlugDisk(vm.id(), asked, replaces));
         loop.previewLimits(List.of(new Request.PlugDisk(vm.id(), asked, replaces)));
         RunChanges.requireAnswering(state, vm);
         Disk disk = look.plugged(state, vm.id(), asked, more.files());
@@ -267,6 +267,17 @@ public final class DeviceRoutes {
                 context,
                 loop,
                 WriteRequest.of(cause, state -> List.of(), state -> VmRoutes.answer(view, state, vm, status)));
+    }
+
+    /** The core takes a file that is no volume yet for one that an unknown VM may use. */
+    private static State withMade(State state, Set<Volume> fresh) {
+        State later = state;
+        for (Volume volume : fresh) {
+            later = RequestPreview.after(later, new Request.AddVolume(volume));
+            later = RequestPreview.after(
+                    later, new Request.FinishVolume(volume.id(), volume.format(), volume.sizeBytes(), ""));
+        }
+        return later;
     }
 
     private static void refuse(State state, Request request) {
