@@ -41,7 +41,7 @@ class RedfishPowerTest {
     }
 
     @Test
-    void onlyOffIsOffAndAReadingIsOneRequest() {
+    void onlyOffIsOffAndOnlyThatTakesASecondRequest() {
         BmcAccess access = set();
         bmc.logins.clear();
         Map.of("Off", PowerState.OFF, "PoweringOff", PowerState.ON, "PoweringOn", PowerState.ON, "", PowerState.ERROR)
@@ -49,7 +49,7 @@ class RedfishPowerTest {
                     bmc.system(said, "");
                     assertThat(power.read(access).state()).as(said).isEqualTo(meant);
                 });
-        assertThat(bmc.logins).hasSize(4);
+        assertThat(bmc.logins).hasSize(5).containsOnlyOnce("/redfish/v1/Chassis/1");
         assertThat(power.systemGuid(access)).contains("4c4c4544004235108054b4c04f335831");
     }
 
