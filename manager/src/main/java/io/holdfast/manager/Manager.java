@@ -1,7 +1,6 @@
 package io.holdfast.manager;
 
 import io.holdfast.core.Alarm;
-import io.holdfast.core.Now;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.access.People;
@@ -65,6 +64,7 @@ import io.holdfast.manager.view.StoryView;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.vsphere.ImportRecords;
 import io.holdfast.manager.work.Alarms;
+import io.holdfast.manager.work.ManagerClock;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.Arbiter;
 import java.io.IOException;
@@ -76,8 +76,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -100,8 +98,7 @@ public final class Manager implements AutoCloseable {
     private final AgentConfigurations configurations;
     private final LiveView live;
     private final CommandRunner runner;
-    private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("timers").daemon().factory());
+    private final Thread ticks;
     private final Workers workers;
     private final EventHub hub;
     private final ArbiterSights arbiters;
@@ -131,7 +128,7 @@ public final class Manager implements AutoCloseable {
      * @param guard held while the manager lives and closed last, such as the lock on its directory
      */
     public record World(
-            Supplier<Now> clock,
+            ManagerClock clock,
             Ledger ledger,
             String databaseKind,
             PowerControl power,
@@ -216,13 +213,13 @@ public final class Manager implements AutoCloseable {
         hub = new EventHub(UUID.randomUUID().toString().substring(0, 8), workers::nanos);
         live = new LiveView(hub, clusters::states, views.inventory(), views.vms(), views.story(), workers);
         PowerRelay relay = new PowerRelay();
-        HostCalls calls = new HostCalls(link, PROBE_LIMIT);
-        runner = new CommandRunner(link, signer, world.power(), new CephRequests(calls), ledger, relay);
+        HostCalls calls = new HostCalls(link, PROBE_LIMIT, world.clock());
+        runner = new CommandRunner(link, signer, world.power(), new CephRequests(calls), ledger, world.clock(), relay);
         PowerMonitor monitor = new PowerMonitor(clusters, world.power(), runner::access, sightings, live, workers);
         relay.to(monitor);
         DatabaseWatch database = new DatabaseWatch(
                 ledger, clusters, live, this::wallMillis, () -> world.end().accept(End.DATABASE_REFUSES));
-        HostSessions sessions = new HostSessions(link, PROBE_LIMIT);
+        HostSessions sessions = new HostSessions(link, PROBE_LIMIT, world.clock());
         performance = new PerformanceHistory(settings.state(), world.clock(), samples);
         AgentRouter router = new AgentRouter(
                 configurations,
@@ -347,7 +344,7 @@ public final class Manager implements AutoCloseable {
         healer.start();
         tasks.start(task -> hub.publish("task", task));
         renewal.start(workers);
-        leading.startTicks(timers, TICK_MILLIS);
+        ticks = leading.startTicks(Duration.ofMillis(TICK_MILLIS));
         workers.every("database-watch", Duration.ofMillis(TICK_MILLIS), database::look);
         workers.every("power-monitor", Duration.ofSeconds(1), monitor::pause, monitor::round);
         performance.start(workers);
@@ -429,7 +426,7 @@ public final class Manager implements AutoCloseable {
     @Override
     public void close() {
         leading.giveUpLeadership();
-        timers.shutdownNow();
+        ticks.interrupt();
         workers.close();
         healer.close();
         live.close();

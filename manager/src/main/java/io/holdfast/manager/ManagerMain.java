@@ -16,6 +16,7 @@ import io.holdfast.manager.store.SealedKeys;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLeadershipStore;
 import io.holdfast.manager.store.SqlLedger;
+import io.holdfast.manager.work.ManagerClock;
 import io.holdfast.protocol.text.SavedText;
 import java.io.Console;
 import java.io.IOException;
@@ -30,7 +31,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * {@link Manager.End}.
  */
 public final class ManagerMain {
-    private static final Supplier<Now> CLOCK = () -> new Now(System.nanoTime(), System.currentTimeMillis());
+    private static final ManagerClock CLOCK = () -> new Now(System.nanoTime(), System.currentTimeMillis());
 
     /** Above the longest write pause of the replicated database (1.3 s): a pause alone doesn't cost the connection. */
     private static final Duration ROW_LIMIT = Duration.ofSeconds(3);

@@ -51,6 +51,26 @@ class ArchitectureTest {
                 .isEmpty();
     }
 
+    private static final Pattern OWN_SLEEP = Pattern.compile("java\\.lang\\.Thread\\.sleep\\(.*"
+            + "|java\\.util\\.concurrent\\.TimeUnit\\.(sleep|timedWait|timedJoin)\\(.*"
+            + "|java\\.util\\.concurrent\\.locks\\.LockSupport\\.park(Nanos|Until)\\(.*"
+            + "|.*\\.wait\\(long.*");
+
+    /** Those that are named wait for the database, a BMC, the supervisor or the end of a training run. */
+    @Test
+    void nothingSleepsButOnTheManagersClock() {
+        assertThat(product.stream()
+                        .filter(each -> each.getAccessesFromSelf().stream()
+                                .anyMatch(access -> OWN_SLEEP
+                                        .matcher(access.getTarget().getFullName())
+                                        .matches()))
+                        .map(each -> each.getName().replaceAll(".*\\.|\\$.*", ""))
+                        .distinct())
+                .as("Wait with Workers.sleep, so that tests can advance the time")
+                .containsExactlyInAnyOrder(
+                        "ManagerClock", "Budget", "ClusterLoop", "DatabaseCopy", "SupervisorWatch", "TrainingRun");
+    }
+
     /** They write other JSON: stored records, the stakes of an approval, messages to other products. */
     private static final String OTHER_JSON =
             ".*\\.(store\\..+|AuditTrail|SiteBackups|VmDefinition|Stakes|Chat|Letter|CloudInit)";

@@ -20,6 +20,7 @@ import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.StoredBackup;
@@ -44,7 +45,8 @@ public record BackupTasks(
         RepositoryClient client,
         BackupQueue queue,
         BrokenBackups broken,
-        LongSupplier wallMillis) {
+        LongSupplier wallMillis,
+        Workers workers) {
     /** So many references fit into one command. The next prune takes the rest. */
     private static final int DELETED_AT_ONCE = 10_000;
     /** Five minutes. */
@@ -107,7 +109,7 @@ public record BackupTasks(
     }
 
     /** A run that works on the snapshots of a VM that is off has no guest to back up. It is over in seconds. */
-    private static State afterDiskWork(BackupJob job, ClusterLoop loop, VmId vm)
+    private State afterDiskWork(BackupJob job, ClusterLoop loop, VmId vm)
             throws IOException, InterruptedException {
         for (int look = 0; look < DISK_WORK_LOOKS; look++) {
             State state = loop.state();
@@ -116,7 +118,7 @@ public record BackupTasks(
                 return state;
             }
             job.check();
-            Thread.sleep(RestoreSteps.LOOK_MILLIS);
+            workers.sleep(RestoreSteps.LOOK_MILLIS);
         }
         throw BackupText.SNAPSHOT_WORK.failure();
     }

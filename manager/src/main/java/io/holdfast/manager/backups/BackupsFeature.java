@@ -22,7 +22,8 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
                 client,
                 queue,
                 new BrokenBackups(records, client, frame.workers()::nanos),
-                frame::wallMillis);
+                frame::wallMillis,
+                frame.workers());
         RestoreTests tests =
                 new RestoreTests(tasks, new RestoreSteps(volumes, frame.calls(), readiness, frame.workers()));
         SiteBackups site = new SiteBackups(tasks, state);

@@ -78,7 +78,7 @@ public record HostJobs(HostCalls hosts, Workers workers) {
                         next.setSignal(BackupSignal.BACKUP_COMMIT).setSignature(signature);
                     }
                 }
-                Thread.sleep(pause);
+                workers.sleep(pause);
             }
         } catch (IOException | InterruptedException failure) {
             hosts.work(

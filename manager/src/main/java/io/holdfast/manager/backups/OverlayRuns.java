@@ -13,6 +13,7 @@ import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.DiskFormat;
@@ -78,7 +79,7 @@ public record OverlayRuns(BackupRecords records, SecretBox box, Function<Volume,
     }
 
     /** Waits until a run has copied all that lies under this overlay into it. */
-    public static void awaitCopy(Supplier<State> now, Volume volume, IntConsumer percent, Runner hosts)
+    public static void awaitCopy(Supplier<State> now, Volume volume, IntConsumer percent, Workers workers, Runner hosts)
             throws IOException, InterruptedException {
         while (true) {
             State state = now.get();
@@ -99,7 +100,7 @@ public record OverlayRuns(BackupRecords records, SecretBox box, Function<Volume,
                     throw failure;
                 }
             }
-            Thread.sleep(RestoreSteps.LOOK_MILLIS);
+            workers.sleep(RestoreSteps.LOOK_MILLIS);
         }
     }
 

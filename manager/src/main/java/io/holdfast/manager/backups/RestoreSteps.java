@@ -82,7 +82,7 @@ public record RestoreSteps(VolumeMaker volumes, HostCalls hosts, ReadinessDesk r
                 throw progress.failure();
             }
             job.percent = progress == null ? 0 : progress.percent();
-            Thread.sleep(LOOK_MILLIS);
+            workers.sleep(LOOK_MILLIS);
         }
     }
 

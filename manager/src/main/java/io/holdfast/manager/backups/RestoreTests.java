@@ -74,7 +74,7 @@ public record RestoreTests(BackupTasks tasks, RestoreSteps steps) {
             if (steps.workers().nanos() - begun > TimeUnit.MINUTES.toNanos(BOOT_MINUTES)) {
                 throw BackupText.NO_GUEST_AGENT.failure(BOOT_MINUTES);
             }
-            Thread.sleep(4 * RestoreSteps.LOOK_MILLIS);
+            steps.workers().sleep(4 * RestoreSteps.LOOK_MILLIS);
         }
     }
 

@@ -302,7 +302,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             int limit = RecoveryRules.waitSeconds(plan, runs);
             switch (RecoveryRules.waiting(
                     plan, drill(job), runs, steps.workers().now().millisSince(begun.monotonicNanos()))) {
-                case GO_ON -> Thread.sleep(RestoreSteps.LOOK_MILLIS);
+                case GO_ON -> steps.workers().sleep(RestoreSteps.LOOK_MILLIS);
                 case GUEST_SILENT -> throw BackupText.GUEST_SILENT.failure(name, limit);
                 case NOT_STARTED -> throw BackupText.NOT_STARTED.failure(name, limit);
                 case OVER -> {

@@ -89,7 +89,7 @@ record DatastoreImport(
             Duration expiry =
                     Duration.ofMillis(loop.state().cluster().settings().lease().expiryMillis());
             Duration left = PATIENCE.minusNanos(nanos.getAsLong() - begun);
-            HostCalls.awaitLease(
+            calls.awaitLease(
                     loop::state,
                     datastore,
                     left.compareTo(expiry.plus(LEASE_MARGIN)) < 0 ? left : expiry.plus(LEASE_MARGIN));

@@ -34,6 +34,7 @@ import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.InventoryView;
+import io.holdfast.manager.work.Workers;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +42,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,7 @@ public final class DatastoreRoutes {
     private final CephWatch ceph;
     private final SanWatch san;
     private final StorageLook look;
-    private final LongSupplier nanos;
+    private final Workers workers;
 
     public DatastoreRoutes(
             Clusters clusters,
@@ -80,8 +80,8 @@ public final class DatastoreRoutes {
             SecretBox box,
             CephWatch ceph,
             SanWatch san,
-            LongSupplier nanos) {
-        this.nanos = nanos;
+            Workers workers) {
+        this.workers = workers;
         this.ceph = ceph;
         this.san = san;
         this.clusters = clusters;
@@ -90,7 +90,7 @@ public final class DatastoreRoutes {
         this.view = view;
         this.calls = calls;
         this.box = box;
-        look = new StorageLook(calls, nanos);
+        look = new StorageLook(calls, workers);
     }
 
     /** Its operations. */
@@ -149,7 +149,7 @@ public final class DatastoreRoutes {
             }
             throw refused;
         }
-        HostCalls.awaitLease(loop::state, datastore, Duration.ofSeconds(5));
+        calls.awaitLease(loop::state, datastore, Duration.ofSeconds(5));
     }
 
     /** The datastore of a request, under a new id. Refuses what is known to be wrong without a look at the storage. */
@@ -213,7 +213,7 @@ public final class DatastoreRoutes {
                         clusters,
                         loop,
                         calls,
-                        nanos,
+                        workers::nanos,
                         (cause, requests) -> writes.carryOut(context, loop, cause, requests))
                 .run(look, asked, start);
         writes.submit(context, loop, WriteRequest.of("DatastoreImported", _ -> List.of(), state -> {

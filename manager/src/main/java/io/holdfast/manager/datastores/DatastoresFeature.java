@@ -27,7 +27,7 @@ public final class DatastoresFeature {
                         frame.box(),
                         ceph,
                         san,
-                        frame.workers()::nanos)
+                        frame.workers())
                 .routes());
         return ceph;
     }

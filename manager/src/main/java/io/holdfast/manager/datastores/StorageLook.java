@@ -10,6 +10,7 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.StorageRequests;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.DefinitionsJson;
+import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.StorageAnswer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The one look at a storage of any kind, before it is added or imported. It writes nothing. */
@@ -46,12 +46,12 @@ final class StorageLook {
     }
 
     private final HostCalls calls;
-    private final LongSupplier nanos;
+    private final Workers workers;
     private final DefinitionsJson json = new DefinitionsJson();
     private final Map<VolumeIdentity, ImportStandstill> sights = new ConcurrentHashMap<>();
 
-    StorageLook(HostCalls calls, LongSupplier nanos) {
-        this.nanos = nanos;
+    StorageLook(HostCalls calls, Workers workers) {
+        this.workers = workers;
         this.calls = calls;
     }
 
@@ -85,7 +85,7 @@ final class StorageLook {
 
     private Finding watch(StorageRequests host, Datastore datastore, StorageAnswer first, Duration patience)
             throws IOException {
-        long begun = nanos.getAsLong();
+        long begun = workers.nanos();
         VolumeIdentity place = VolumeIdentity.leaseArea(datastore.location());
         ImportStandstill standstill =
                 sights.merge(place, new ImportStandstill(pulse(first), begun), ImportStandstill::then);
@@ -103,7 +103,7 @@ final class StorageLook {
                 first.getExpiryMillis(),
                 definitions == null ? null : definitions.storage());
         while (true) {
-            long asked = nanos.getAsLong();
+            long asked = workers.nanos();
             switch (standstill.judge(pulse(host.look(datastore)), asked, needed)) {
                 case ImportStandstill.Verdict.Renewed _ -> {
                     sights.remove(place);
@@ -129,9 +129,9 @@ final class StorageLook {
         return HexFormat.of().formatHex(seen.getPulse().toByteArray());
     }
 
-    private static void pause() throws InterruptedIOException {
+    private void pause() throws InterruptedIOException {
         try {
-            Thread.sleep(LOOK_MILLIS);
+            workers.sleep(LOOK_MILLIS);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the manager is being stopped");

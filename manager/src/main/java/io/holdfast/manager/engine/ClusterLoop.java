@@ -19,6 +19,7 @@ import io.holdfast.manager.store.OperationRecord;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.store.TimelineRecord;
 import io.holdfast.manager.store.Transaction;
+import io.holdfast.manager.work.ManagerClock;
 import io.holdfast.replay.Recorder;
 import io.holdfast.replay.Recording;
 import java.time.Duration;
@@ -29,14 +30,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +63,7 @@ public final class ClusterLoop implements AutoCloseable {
 
     private final ClusterId cluster;
     private final Ledger ledger;
-    private final Supplier<Now> clock;
+    private final ManagerClock clock;
     private final Shell shell;
     private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE_LIMIT);
     private final AtomicBoolean tickWaits = new AtomicBoolean();
@@ -73,7 +72,7 @@ public final class ClusterLoop implements AutoCloseable {
     private volatile State state;
     private volatile boolean stopped;
     private volatile Limits limits = Limits.NONE;
-    private volatile CountDownLatch nextCommit = new CountDownLatch(1);
+    private volatile CompletableFuture<Boolean> nextCommit = new CompletableFuture<>();
     private volatile @Nullable Recorder recorder;
     /** Guarded by {@link #intake}. */
     private long dropped;
@@ -128,7 +127,7 @@ public final class ClusterLoop implements AutoCloseable {
      * @param restored the state to begin with, from the database
      * @param clock monotonic, the same for all loops of a process
      */
-    public ClusterLoop(State restored, Ledger ledger, Supplier<Now> clock, Shell shell) {
+    public ClusterLoop(State restored, Ledger ledger, ManagerClock clock, Shell shell) {
         this.cluster = restored.cluster().id();
         this.state = restored;
         this.ledger = ledger;
@@ -198,16 +197,16 @@ public final class ClusterLoop implements AutoCloseable {
 
     /** Waits until a committed state passes the test, and gives the latest state in any case; any thread. */
     public State await(Predicate<State> test, Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+        long end = clock.get().monotonicNanos() + limit.toNanos();
         while (true) {
-            CountDownLatch commit = nextCommit;
+            CompletableFuture<Boolean> commit = nextCommit;
             State seen = state;
-            long left = end - System.nanoTime();
+            long left = end - clock.get().monotonicNanos();
             if (left <= 0 || stopped || test.test(seen)) {
                 return seen;
             }
             // Health changes without a commit.
-            boolean _ = commit.await(Math.min(left, TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)), TimeUnit.NANOSECONDS);
+            clock.awaitSignal(commit, Duration.ofNanos(Math.min(left, TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS))));
         }
     }
 
@@ -453,9 +452,9 @@ public final class ClusterLoop implements AutoCloseable {
             }
         }
         if (!changes.isEmpty()) {
-            CountDownLatch reached = nextCommit;
-            nextCommit = new CountDownLatch(1);
-            reached.countDown();
+            CompletableFuture<Boolean> reached = nextCommit;
+            nextCommit = new CompletableFuture<>();
+            reached.complete(true);
         }
         shell.stepped(this, next, changes, lines);
     }

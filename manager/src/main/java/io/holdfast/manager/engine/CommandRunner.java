@@ -20,6 +20,7 @@ import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
 import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.work.ManagerClock;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.StartVm;
@@ -45,6 +46,7 @@ public final class CommandRunner {
     private final PowerControl power;
     private final Ledger ledger;
     private final CephRequests ceph;
+    private final ManagerClock clock;
     private final BiConsumer<HostId, PowerReading> readings;
     /** The contract's answer to a probe doesn't repeat whom it was about. */
     private final Map<OperationId, Command.ProbePeer> probes = new ConcurrentHashMap<>();
@@ -61,12 +63,14 @@ public final class CommandRunner {
             PowerControl power,
             CephRequests ceph,
             Ledger ledger,
+            ManagerClock clock,
             BiConsumer<HostId, PowerReading> readings) {
         this.link = link;
         this.signer = signer;
         this.power = power;
         this.ceph = ceph;
         this.ledger = ledger;
+        this.clock = clock;
         this.readings = readings;
     }
 
@@ -82,7 +86,7 @@ public final class CommandRunner {
             case Command.ToAgent toAgent ->
                 toAgent(loop, toAgent, loop.state().stored().commit());
             case Command.ReadPower read ->
-                Thread.ofVirtual().name("power-read").start(() -> {
+                start("power-read", () -> {
                     PowerReading reading = power.read(access(read.bmc()));
                     readings.accept(read.host(), reading);
                     loop.learn(now ->
@@ -91,10 +95,10 @@ public final class CommandRunner {
             case Command.ToStorage toStorage -> {
                 // The state of now, so that the request bears the epoch in which it was decided.
                 State state = loop.state();
-                Thread.ofVirtual().name("storage-fence").start(() -> toStorage(loop, state, toStorage));
+                start("storage-fence", () -> toStorage(loop, state, toStorage));
             }
             case Command.PowerOff off ->
-                Thread.ofVirtual().name("power-off").start(() -> {
+                start("power-off", () -> {
                     LOG.info("Power-off of {} by its BMC", off.host());
                     PowerReading reading = power.powerOff(access(off.bmc()));
                     boolean accepted = reading.state() == PowerState.OFF;
@@ -102,6 +106,10 @@ public final class CommandRunner {
                             new Event.PowerOffDone(now, off.host(), off.operation(), accepted, reading.detail()));
                 });
         }
+    }
+
+    private void start(String name, Runnable work) {
+        Thread.ofVirtual().name(name).start(clock.tracked(name, work));
     }
 
     private void toStorage(ClusterLoop loop, State state, Command.ToStorage command) {

@@ -3,7 +3,6 @@ package io.holdfast.manager.leadership;
 import io.holdfast.core.Change;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
-import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
@@ -22,13 +21,14 @@ import io.holdfast.manager.store.TimelineRecord;
 import io.holdfast.manager.store.Transaction;
 import io.holdfast.manager.view.EventHub;
 import io.holdfast.manager.view.LiveView;
+import io.holdfast.manager.work.ManagerClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -60,7 +60,7 @@ public final class Leading {
     private final LeadershipView leadership;
     private final @Nullable PairLeadership pairLeadership;
     private final @Nullable PairRole role;
-    private long lastTickNanos = System.nanoTime();
+    private long lastTickNanos;
     private volatile long epoch;
 
     /**
@@ -86,7 +86,7 @@ public final class Leading {
      */
     public record Node(
             String managerId,
-            Supplier<Now> clock,
+            ManagerClock clock,
             Ledger ledger,
             @Nullable Pair pair,
             Runnable deposed) {}
@@ -128,10 +128,25 @@ public final class Leading {
         }
     }
 
-    /** Starts the ticks. */
-    public void startTicks(ScheduledExecutorService timers, long everyMillis) {
-        lastTickNanos = System.nanoTime();
-        var _ = timers.scheduleAtFixedRate(this::tick, everyMillis, everyMillis, TimeUnit.MILLISECONDS);
+    /** Starts the ticks, at a fixed rate. They end when the returned thread is interrupted. */
+    public Thread startTicks(Duration period) {
+        lastTickNanos = nanos();
+        return Thread.ofPlatform().name("timers").daemon().start(node.clock().tracked("timers", () -> tickEvery(period)));
+    }
+
+    private void tickEvery(Duration period) {
+        try {
+            for (long due = lastTickNanos + period.toNanos(); ; due += period.toNanos()) {
+                node.clock().sleep(Duration.ofNanos(Math.max(0, due - nanos())));
+                tick();
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private long nanos() {
+        return node.clock().get().monotonicNanos();
     }
 
     /** One of a pair begins to watch the leadership, and to take it when it is free. */
@@ -246,7 +261,7 @@ public final class Leading {
 
     /** Tells every loop that time has passed. */
     private void tick() {
-        long now = System.nanoTime();
+        long now = nanos();
         boolean stalled = now - lastTickNanos > TimeUnit.MILLISECONDS.toNanos(STALL_MILLIS);
         lastTickNanos = now;
         if (stalled) {

@@ -49,7 +49,7 @@ public record DatastoreProbe(HostCalls calls) {
         RANDOM.nextBytes(bytes);
         ByteString token = ByteString.copyFrom(bytes);
         Host writer = connected.getFirst();
-        CommandResult written = HostCalls.await(ask(state, writer, datastore, token), calls.limitFor(datastore));
+        CommandResult written = calls.await(ask(state, writer, datastore, token), calls.limitFor(datastore));
         String failure = HostCalls.failure(written, calls.limitFor(datastore));
         if (failure != null) {
             // An older agent advises erasing a storage, although it has not looked whether that is in use.
@@ -95,7 +95,7 @@ public record DatastoreProbe(HostCalls calls) {
         Map<String, String> blind = new LinkedHashMap<>();
         List<String> seeing = new ArrayList<>();
         answers.forEach((host, answer) -> {
-            CommandResult result = HostCalls.await(answer, calls.limitFor(datastore));
+            CommandResult result = calls.await(answer, calls.limitFor(datastore));
             String failure = HostCalls.failure(result, calls.limitFor(datastore));
             if (failure != null) {
                 blind.put(host.name(), failure);

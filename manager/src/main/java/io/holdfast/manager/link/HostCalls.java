@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.manager.work.ManagerClock;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.DiskContent;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** The one way in which work outside the core has a host do something, and waits for its answer. */
 public final class HostCalls {
     private static final String PREFIX = "probe-";
-    private static final long LOOK_MILLIS = 20;
+    private static final Duration LOOK = Duration.ofMillis(20);
     /** A change of a SAN's volume group may have to wait until the lease of a dead host has expired. */
     private static final Duration SAN_LIMIT = Duration.ofSeconds(100);
 
@@ -43,12 +43,22 @@ public final class HostCalls {
 
     private final AgentLink link;
     private final Duration timeLimit;
+    private final ManagerClock clock;
     private final Map<String, CompletableFuture<CommandResult>> pending = new ConcurrentHashMap<>();
 
     /** @param timeLimit for one host's answer; iSCSI logins to a silent portal take seconds */
-    public HostCalls(AgentLink link, Duration timeLimit) {
+    public HostCalls(AgentLink link, Duration timeLimit, ManagerClock clock) {
         this.link = link;
         this.timeLimit = timeLimit;
+        this.clock = clock;
+    }
+
+    ManagerClock clock() {
+        return clock;
+    }
+
+    long nanos() {
+        return clock.get().monotonicNanos();
     }
 
     /** What a host says of a disk. */
@@ -127,12 +137,12 @@ public final class HostCalls {
 
     /** Has all these hosts do it at once. Blocks until all have answered, or the one limit is over. */
     public Map<Host, Work> workOfEach(State state, Collection<Host> hosts, Command.Builder command, Duration limit) {
-        long end = System.nanoTime() + limit.toNanos();
+        long end = nanos() + limit.toNanos();
         Map<Host, CompletableFuture<CommandResult>> answers = new LinkedHashMap<>();
         hosts.forEach(host -> answers.put(host, ask(state, host, command)));
         Map<Host, Work> outcomes = new LinkedHashMap<>();
         answers.forEach((host, answer) ->
-                outcomes.put(host, outcome(host, await(answer, Duration.ofNanos(end - System.nanoTime())), limit)));
+                outcomes.put(host, outcome(host, await(answer, Duration.ofNanos(end - nanos())), limit)));
         return outcomes;
     }
 
@@ -171,11 +181,11 @@ public final class HostCalls {
     }
 
     /** Waits until a new datastore can be used, so that the next request finds a host. Gives up after the limit. */
-    public static void awaitLease(Supplier<State> now, Datastore datastore, Duration limit) {
-        long begun = System.nanoTime();
+    public void awaitLease(Supplier<State> now, Datastore datastore, Duration limit) {
+        long begun = nanos();
         try {
-            while (reaching(now.get(), datastore) == null && System.nanoTime() - begun < limit.toNanos()) {
-                Thread.sleep(LOOK_MILLIS);
+            while (reaching(now.get(), datastore) == null && nanos() - begun < limit.toNanos()) {
+                clock.sleep(LOOK);
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -254,9 +264,10 @@ public final class HostCalls {
         return await(answer, timeLimit);
     }
 
-    static @Nullable CommandResult await(CompletableFuture<CommandResult> answer, Duration limit) {
+    @Nullable
+    CommandResult await(CompletableFuture<CommandResult> answer, Duration limit) {
         try {
-            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return clock.await(answer, limit);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             return null;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.manager.work.ManagerClock;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
@@ -18,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +33,7 @@ public final class HostSessions {
 
     private final AgentLink link;
     private final Duration timeLimit;
+    private final ManagerClock clock;
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
 
     /** What a host says in a session. Called on the network's threads: implementations never block. */
@@ -67,9 +68,10 @@ public final class HostSessions {
     }
 
     /** @param timeLimit for the agent's answer */
-    public HostSessions(AgentLink link, Duration timeLimit) {
+    public HostSessions(AgentLink link, Duration timeLimit, ManagerClock clock) {
         this.link = link;
         this.timeLimit = timeLimit;
+        this.clock = clock;
     }
 
     /** Asks a host for a session, and blocks until it stands. Nothing is received before {@link Session#begin}. */
@@ -84,7 +86,7 @@ public final class HostSessions {
             if (!link.send(hostId, message)) {
                 throw new Refusal("its agent is not connected", Refusal.BROKE_OFF);
             }
-            session.dialled.get(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
+            clock.await(session.dialled, timeLimit);
             return session;
         } catch (TimeoutException silent) {
             session.close();
@@ -191,7 +193,7 @@ public final class HostSessions {
          */
         public CommandResult await(Duration limit) throws Refusal, InterruptedException {
             try {
-                return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                return clock.await(result, limit);
             } catch (TimeoutException silent) {
                 throw new Refusal("no answer within " + limit.toSeconds() + " s");
             } catch (ExecutionException refused) {

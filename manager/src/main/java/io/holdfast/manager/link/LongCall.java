@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,21 +23,24 @@ import org.jspecify.annotations.Nullable;
 public final class LongCall {
     private static final Duration LOOK = Duration.ofMillis(500);
 
+    private final HostCalls calls;
     private final Supplier<State> now;
     private final long epoch;
     private final @Nullable Hello connection;
     private final Host host;
     private final List<Datastore> datastores;
     private final CompletableFuture<CommandResult> answer;
-    private final long begunNanos = System.nanoTime();
+    private final long begunNanos;
 
     /** Sends the command. */
     public LongCall(
             HostCalls calls, Supplier<State> now, Host host, Command.Builder command, List<Datastore> datastores) {
         State asked = now.get();
+        this.calls = calls;
         this.now = now;
         this.host = host;
         this.datastores = datastores;
+        begunNanos = calls.nanos();
         epoch = asked.epoch();
         connection = connection(asked);
         answer = calls.ask(asked, host, command);
@@ -56,17 +58,17 @@ public final class LongCall {
             open = waited(LOOK) && goesOn();
         }
         return HostCalls.outcome(
-                host, HostCalls.await(answer, Duration.ZERO), age().compareTo(limit) > 0 ? age() : limit);
+                host, calls.await(answer, Duration.ZERO), age().compareTo(limit) > 0 ? age() : limit);
     }
 
     private Duration age() {
-        return Duration.ofNanos(System.nanoTime() - begunNanos);
+        return Duration.ofNanos(calls.nanos() - begunNanos);
     }
 
     /** True: all of the time has passed without an answer. */
     private boolean waited(Duration time) {
         try {
-            CommandResult _ = answer.get(time.toNanos(), TimeUnit.NANOSECONDS);
+            CommandResult _ = calls.clock().await(answer, time);
             return false;
         } catch (TimeoutException open) {
             return true;

@@ -51,11 +51,15 @@ public final class VmCopies {
     public void changed(State state, List<Change> changes) {
         for (Change change : changes) {
             switch (change) {
-                case Change.PutVm(Vm vm) -> sender.execute(() -> send(state, vm.id()));
-                case Change.PutPlacement(Placement placement) -> sender.execute(() -> send(state, placement.vm()));
+                case Change.PutVm(Vm vm) -> sendSoon(state, vm.id());
+                case Change.PutPlacement(Placement placement) -> sendSoon(state, placement.vm());
                 default -> {}
             }
         }
+    }
+
+    private void sendSoon(State state, VmId id) {
+        sender.execute(hosts.clock().tracked("vm-copies", () -> send(state, id)));
     }
 
     private void send(State state, VmId id) {

@@ -137,7 +137,7 @@ public final class SwitchRollout {
     /** The last report may be older than the change, and the host would get the same change again. */
     private void awaitReport(ClusterLoop loop, Host host, DistributedSwitch wanted) throws InterruptedException {
         for (int wait = 0; wait < REPORT_WAITS && sights.stage(loop.state(), host, wanted) == Stage.PENDING; wait++) {
-            Thread.sleep(100);
+            workers.sleep(100);
         }
     }
 

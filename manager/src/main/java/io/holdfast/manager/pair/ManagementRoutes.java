@@ -16,9 +16,9 @@ import io.holdfast.manager.store.OperationRecord;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.store.SwitchOverRecord;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.work.Workers;
 import io.javalin.http.Context;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public final class ManagementRoutes {
     private final Supplier<List<SwitchOverRecord>> history;
     private final Writes writes;
     private final HandOver handOver;
-    private final LongSupplier nanos;
+    private final Workers workers;
 
     /** Gives the leadership up, after it has stored the answer to the request. */
     public interface HandOver {
@@ -46,8 +46,8 @@ public final class ManagementRoutes {
             Supplier<List<SwitchOverRecord>> history,
             Writes writes,
             HandOver handOver,
-            LongSupplier nanos) {
-        this.nanos = nanos;
+            Workers workers) {
+        this.workers = workers;
         this.leadership = leadership;
         this.view = view;
         this.supervisor = supervisor;
@@ -108,6 +108,6 @@ public final class ManagementRoutes {
 
     /** Throws {@link ProblemException} unless the other node is seen to be ready within a few seconds. */
     public void requireReadyPeer() {
-        StandbyReadiness.require(supervisor, StandbyReadiness.PATIENCE, nanos);
+        StandbyReadiness.require(supervisor, StandbyReadiness.PATIENCE, workers);
     }
 }

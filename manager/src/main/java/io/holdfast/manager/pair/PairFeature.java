@@ -33,7 +33,7 @@ public final class PairFeature {
                 () -> frame.ledger().switchOvers(SWITCH_OVERS),
                 frame.writes(),
                 handOver,
-                frame.workers()::nanos);
+                frame.workers());
         Tasks tasks = frame.tasks();
         List.of(TaskKind.PAIR_SETUP, TaskKind.PAIR_UPGRADE, TaskKind.PAIR_REMOVAL)
                 .forEach(kind -> tasks.follow(kind, new SetupTask(setup::progress, frame::wallMillis)));

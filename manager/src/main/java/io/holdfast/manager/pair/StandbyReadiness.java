@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.work.Workers;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,18 +17,23 @@ final class StandbyReadiness {
      */
     static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    private static final long LOOK_NANOS = 100_000_000;
+    private static final Duration LOOK = Duration.ofMillis(100);
 
     private StandbyReadiness() {}
 
     /** Throws {@link ProblemException} unless the standby is seen to be ready within this time. */
-    static void require(Supplier<SupervisorWatch.Sight> supervisor, Duration patience, LongSupplier nanos) {
-        long until = nanos.getAsLong() + patience.toNanos();
+    static void require(Supplier<SupervisorWatch.Sight> supervisor, Duration patience, Workers workers) {
+        long until = workers.nanos() + patience.toNanos();
         for (String why = whyNot(supervisor.get()); why != null; why = whyNot(supervisor.get())) {
-            if (nanos.getAsLong() - until >= 0) {
+            if (workers.nanos() - until >= 0) {
                 throw ProblemException.of(ProblemText.PEER_NOT_READY, why);
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            try {
+                workers.sleep(LOOK);
+            } catch (InterruptedException stop) {
+                Thread.currentThread().interrupt();
+                throw ProblemException.of(ProblemText.PEER_NOT_READY, why);
+            }
         }
     }
 

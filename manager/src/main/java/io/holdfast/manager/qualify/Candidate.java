@@ -115,7 +115,7 @@ record Candidate(Frame frame, ClusterLoop loop, HostId id, long epoch) {
 
     void pause(Duration pause) {
         try {
-            Thread.sleep(pause);
+            frame.workers().sleep(pause);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }

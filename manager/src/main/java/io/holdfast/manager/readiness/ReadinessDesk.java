@@ -113,7 +113,7 @@ public final class ReadinessDesk {
 
     /** Begins to judge. */
     public void start(Workers workers) {
-        workers.every("readiness", Duration.ZERO, this::pause, this::round);
+        workers.every("readiness", Duration.ZERO, this::pause, () -> round(workers));
         workers.every("recovery-times", Duration.ofSeconds(5), () -> recoveryTimes.round(parts.clusters()));
     }
 
@@ -126,9 +126,9 @@ public final class ReadinessDesk {
     }
 
     /** Judging would slow a failover down. And a cluster whose agents are still dialling would be judged as broken. */
-    private void awaitCalm(long latestNanos) throws InterruptedException {
+    private void awaitCalm(Workers workers, long latestNanos) throws InterruptedException {
         while (parts.clusters().busy() && now().monotonicNanos() - latestNanos < 0) {
-            Thread.sleep(PAUSE_MILLIS);
+            workers.sleep(PAUSE_MILLIS);
         }
     }
 
@@ -143,11 +143,11 @@ public final class ReadinessDesk {
                 .toList();
     }
 
-    private void round() throws InterruptedException {
+    private void round(Workers workers) throws InterruptedException {
         long latestNanos = now().monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(MOST_WAIT_MILLIS);
         try {
             for (ClusterLoop loop : parts.clusters().all()) {
-                awaitCalm(latestNanos);
+                awaitCalm(workers, latestNanos);
                 State state = loop.state();
                 if (state.leading()) {
                     look(state);

@@ -146,7 +146,7 @@ final class RevertWithRestart implements Follower {
             if (workers.nanos() - begun > limit.toNanos()) {
                 throw TaskText.NOT_STOPPED.refusal(name(asked));
             }
-            Thread.sleep(LOOK);
+            workers.sleep(LOOK);
         }
     }
 

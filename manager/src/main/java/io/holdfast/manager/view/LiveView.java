@@ -88,7 +88,7 @@ public final class LiveView implements AutoCloseable {
             try {
                 look();
             } finally {
-                Thread.sleep(pauseMillis());
+                workers.sleep(pauseMillis());
             }
         })::wake;
     }

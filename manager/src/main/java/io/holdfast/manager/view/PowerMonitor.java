@@ -137,7 +137,7 @@ public final class PowerMonitor {
 
     private void read(HostId host, long waitMillis) {
         try {
-            Thread.sleep(waitMillis);
+            workers.sleep(waitMillis);
             places.acquire();
             try {
                 Bmc bmc = bmcOf(host);

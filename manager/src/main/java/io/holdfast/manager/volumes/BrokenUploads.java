@@ -46,7 +46,7 @@ public record BrokenUploads(HostCalls hosts, Workers workers) {
             if (held.isPresent() || allAsked || workers.nanos() - end > 0) {
                 return held.orElse(null);
             }
-            Thread.sleep(1000);
+            workers.sleep(1000);
         }
     }
 

@@ -60,7 +60,7 @@ final class CopyBehind {
                 if (look % LOOKS_PER_WATCH == 0) {
                     watch(session, volumes, look % LOOKS_PER_EVENTS == 0);
                 }
-                Thread.sleep(LOOK_MILLIS);
+                parts.frame().workers().sleep(LOOK_MILLIS);
             }
         } finally {
             parts.alarms().clear(id);

@@ -65,7 +65,7 @@ record FullCopy(Frame frame, ClusterLoop loop, BrokenUploads broken, Supplier<Or
                 }
                 LOG.info("The copy into {} goes on later: {}", volume.name(), failed.getMessage());
                 watcher.heldUp(Words.of(failed));
-                Thread.sleep(pause);
+                frame.workers().sleep(pause);
                 pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
             }
         }

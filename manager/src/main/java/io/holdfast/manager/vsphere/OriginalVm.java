@@ -108,7 +108,7 @@ record OriginalVm(VsphereSession session, Original original) {
             if (info.text("state").equals("error")) {
                 throw VsphereText.REFUSES.refusal(method, info.text("error", "localizedMessage"));
             }
-            Thread.sleep(LOOK_MILLIS);
+            session.workers().sleep(LOOK_MILLIS);
         }
         throw VsphereText.REFUSES.refusal(method, task);
     }

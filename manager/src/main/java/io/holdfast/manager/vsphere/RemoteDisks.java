@@ -75,7 +75,7 @@ public final class RemoteDisks implements VolumeMaker.RemoteOverlays {
             throws InterruptedException {
         requireTrust(volume);
         try {
-            OverlayRuns.awaitCopy(now, volume, percent, jobs::run);
+            OverlayRuns.awaitCopy(now, volume, percent, frame.workers(), jobs::run);
         } catch (IOException failure) {
             requireTrust(volume);
             throw VsphereText.COPY_HELD_UP.refusal(volume.name(), HostJobs.why(failure));
@@ -106,7 +106,7 @@ public final class RemoteDisks implements VolumeMaker.RemoteOverlays {
                         .source()
                         .login()
                         .open(frame.box()),
-                frame.workers()::nanos,
+                frame.workers(),
                 patience);
     }
 

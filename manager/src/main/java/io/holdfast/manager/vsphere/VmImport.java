@@ -205,7 +205,7 @@ final class VmImport implements Follower {
                         && made.failure() instanceof ProblemException failure) {
                     throw failure;
                 }
-                Thread.sleep(LOOK_MILLIS);
+                parts.frame().workers().sleep(LOOK_MILLIS);
             }
         }
     }
@@ -246,7 +246,7 @@ final class VmImport implements Follower {
         }
         while (!there().off()) {
             requireInTime();
-            Thread.sleep(2 * LOOK_MILLIS);
+            parts.frame().workers().sleep(2 * LOOK_MILLIS);
         }
     }
 
@@ -331,7 +331,7 @@ final class VmImport implements Follower {
             while (original().baseline() == null
                     && !there().off()
                     && parts.frame().wallMillis() < end) {
-                Thread.sleep(5 * LOOK_MILLIS);
+                parts.frame().workers().sleep(5 * LOOK_MILLIS);
             }
             boolean off = there().off();
             there().powerOn();

@@ -1,9 +1,9 @@
 package io.holdfast.manager.vsphere;
 
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.work.Workers;
 import java.time.Duration;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,15 +12,19 @@ final class VsphereSession implements AutoCloseable {
     private static final long PAUSE_MILLIS = 500;
 
     private final Supplier<VsphereLogin> login;
-    private final LongSupplier nanos;
+    private final Workers workers;
     private final Duration patience;
     private @Nullable VsphereClient client;
 
     /** @param patience with a server that can't be reached */
-    VsphereSession(Supplier<VsphereLogin> login, LongSupplier nanos, Duration patience) {
+    VsphereSession(Supplier<VsphereLogin> login, Workers workers, Duration patience) {
         this.login = login;
-        this.nanos = nanos;
+        this.workers = workers;
         this.patience = patience;
+    }
+
+    Workers workers() {
+        return workers;
     }
 
     static boolean unreachable(ProblemException problem) {
@@ -29,7 +33,7 @@ final class VsphereSession implements AutoCloseable {
 
     /** The question may be asked more than once. For one thread. */
     <T> T ask(Function<VsphereClient, T> question) throws InterruptedException {
-        long end = nanos.getAsLong() + patience.toNanos();
+        long end = workers.nanos() + patience.toNanos();
         while (true) {
             VsphereClient former = client;
             try {
@@ -42,10 +46,10 @@ final class VsphereSession implements AutoCloseable {
                 }
                 close();
                 if (former == null) {
-                    if (!unreachable(failed) || nanos.getAsLong() - end >= 0) {
+                    if (!unreachable(failed) || workers.nanos() - end >= 0) {
                         throw failed;
                     }
-                    Thread.sleep(PAUSE_MILLIS);
+                    workers.sleep(PAUSE_MILLIS);
                 }
             }
         }

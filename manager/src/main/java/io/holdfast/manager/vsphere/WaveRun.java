@@ -53,7 +53,7 @@ final class WaveRun {
         this.loop = loop;
         this.wave = wave;
         frame = parts.frame();
-        session = new VsphereSession(() -> wave.login().open(frame.box()), frame.workers()::nanos, PATIENCE);
+        session = new VsphereSession(() -> wave.login().open(frame.box()), frame.workers(), PATIENCE);
     }
 
     /** Looks for waves that have work to do, while this manager leads. */
@@ -78,7 +78,7 @@ final class WaveRun {
                 wave = now;
                 step();
                 if (wave.equals(now)) {
-                    Thread.sleep(LOOK);
+                    frame.workers().sleep(LOOK);
                 }
             }
         }
@@ -335,7 +335,7 @@ final class WaveRun {
                 .sorted(Comparator.comparingInt(Wave.Move::group))
                 .toList()) {
             if (former != 0 && move.group() > former) {
-                Thread.sleep(Duration.ofSeconds(wave.plan().pauseSeconds()));
+                frame.workers().sleep(Duration.ofSeconds(wave.plan().pauseSeconds()));
             }
             former = move.group();
             try {

@@ -7,11 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Jobs<K> {
     private final String name;
     private final Failures failures;
+    private final ManagerClock clock;
     private final Set<K> underWay = ConcurrentHashMap.newKeySet();
 
-    Jobs(String name, Failures failures) {
+    Jobs(String name, Failures failures, ManagerClock clock) {
         this.name = name;
         this.failures = failures;
+        this.clock = clock;
     }
 
     /** Returns at once; false: the subject's former step has not ended, and this one is dropped. */
@@ -19,13 +21,13 @@ public final class Jobs<K> {
         if (!underWay.add(subject)) {
             return false;
         }
-        Thread.ofVirtual().name(name).start(() -> {
+        Thread.ofVirtual().name(name).start(clock.tracked(name, () -> {
             try {
                 failures.watch(name, name + "/" + subject, step);
             } finally {
                 underWay.remove(subject);
             }
-        });
+        }));
         return true;
     }
 

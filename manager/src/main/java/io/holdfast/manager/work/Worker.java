@@ -1,8 +1,7 @@
 package io.holdfast.manager.work;
 
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Repeats one step on a thread of its own. So runs never overlap, and a slow step delays no other. */
@@ -14,22 +13,24 @@ public final class Worker {
     private final Supplier<Duration> pause;
     private final Step step;
     private final Failures failures;
-    private final Semaphore woken = new Semaphore(0);
+    private final ManagerClock clock;
     private final Thread thread;
+    private volatile CompletableFuture<Boolean> woken = new CompletableFuture<>();
     private volatile boolean stopped;
 
-    Worker(String name, Duration first, Supplier<Duration> pause, Step step, Failures failures) {
+    Worker(String name, Duration first, Supplier<Duration> pause, Step step, Failures failures, ManagerClock clock) {
         this.name = name;
         this.pause = pause;
         this.step = step;
         this.failures = failures;
+        this.clock = clock;
         // Not a virtual thread: some steps compute for seconds, and would hold a carrier.
-        thread = Thread.ofPlatform().daemon().name(name).unstarted(() -> repeat(first));
+        thread = Thread.ofPlatform().daemon().name(name).unstarted(clock.tracked(name, () -> repeat(first)));
     }
 
     /** Has the step run now, or once more if it is running. */
     public void wake() {
-        woken.release();
+        woken.complete(true);
     }
 
     void start() {
@@ -49,11 +50,15 @@ public final class Worker {
         Duration next = first;
         while (!stopped) {
             try {
-                boolean _ = woken.tryAcquire(next.toNanos(), TimeUnit.NANOSECONDS);
+                clock.awaitSignal(woken, next);
             } catch (InterruptedException stoppedOrStray) {
                 continue;
             }
-            woken.drainPermits();
+            // A signal that has come already hides an interrupt.
+            if (Thread.interrupted()) {
+                continue;
+            }
+            woken = new CompletableFuture<>();
             boolean lasting = failures.watch(name, name, step);
             next = pause.get();
             if (lasting && next.compareTo(PAUSE_WHILE_FAILING) < 0) {

@@ -4,7 +4,6 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.Now;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -21,12 +20,12 @@ public final class Workers implements AutoCloseable {
     private static final int IDLE_SECONDS = 10;
     private static final Duration END_LIMIT = Duration.ofSeconds(1);
 
-    private final Supplier<Now> clock;
+    private final ManagerClock clock;
     private final Failures failures;
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
 
     /** @param told hears of each alarm that begins (true) or ends; must not wait */
-    public Workers(Supplier<Now> clock, BiConsumer<Alarm, Boolean> told) {
+    public Workers(ManagerClock clock, BiConsumer<Alarm, Boolean> told) {
         this.clock = clock;
         failures = new Failures(clock, told);
     }
@@ -38,7 +37,7 @@ public final class Workers implements AutoCloseable {
 
     /** @param pause is asked after each run, and must not fail */
     public Worker every(String name, Duration first, Supplier<Duration> pause, Step step) {
-        Worker worker = new Worker(name, first, pause, step, failures);
+        Worker worker = new Worker(name, first, pause, step, failures, clock);
         workers.add(worker);
         worker.start();
         return worker;
@@ -46,17 +45,20 @@ public final class Workers implements AutoCloseable {
 
     /** For work that waits for hosts, so that a silent one holds up no other. */
     public <K> Jobs<K> jobs(String name) {
-        return new Jobs<>(name, failures);
+        return new Jobs<>(name, failures, clock);
     }
 
     /** Runs the step once, and returns at once. A failure counts under the name, like a worker's. */
     public void once(String name, Step step) {
-        Thread.ofVirtual().name(name).start(() -> failures.watch(name, name, step));
+        Thread.ofVirtual().name(name).start(clock.tracked(name, () -> failures.watch(name, name, step)));
     }
 
     /** The same after a delay. */
     public void after(String name, Duration delay, Step step) {
-        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS).execute(() -> once(name, step));
+        once(name, () -> {
+            sleep(delay);
+            step.run();
+        });
     }
 
     /** Runs what it is given, one after the other. Its thread ends by itself while there is nothing. */
@@ -68,7 +70,16 @@ public final class Workers implements AutoCloseable {
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().name(name).daemon().factory());
-        return work -> queue.execute(() -> failures.watch(name, name, work::run));
+        return work -> queue.execute(clock.tracked(name, () -> failures.watch(name, name, work::run)));
+    }
+
+    /** Waits on the manager's clock. A feature waits in no other way, so that a test can advance the time. */
+    public void sleep(Duration time) throws InterruptedException {
+        clock.sleep(time);
+    }
+
+    public void sleep(long millis) throws InterruptedException {
+        sleep(Duration.ofMillis(millis));
     }
 
     /** For durations: it only grows. */
