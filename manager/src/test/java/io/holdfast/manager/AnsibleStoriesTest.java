@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every module and the inventory, and what goes wrong on the way, with the real Ansible. */
-@Tag("long")
 class AnsibleStoriesTest {
     private static final String VM = """
             - vm: {name: db, state: started, cpu_cores: 1, memory_mib: 512, shutdown_grace_millis: 1000, tags: [b, a],

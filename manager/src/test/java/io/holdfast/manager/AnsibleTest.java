@@ -3,12 +3,10 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guide's example, with the real Ansible. {@link AnsibleStoriesTest} has the rest. */
-@Tag("long")
 class AnsibleTest {
     @Test
     void aSecondRunOfAPlaybookChangesNothing(@TempDir Path folder) throws Exception {

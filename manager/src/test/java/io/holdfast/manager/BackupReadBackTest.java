@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.protocol.agent.PinBackup;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the manager makes of the hosts' checks. The agent's tests have the real restic. */
@@ -37,7 +36,6 @@ class BackupReadBackTest extends BackupRoutesRig {
     }
 
     @Test
-    @Tag("long")
     void lineIsGreenOnlyAfterReadingBackAndASpoiltBackupIsMadeAgain() {
         agents.repository.slowCheck = true;
         agents.repository.unfrozen = true;
@@ -62,7 +60,6 @@ class BackupReadBackTest extends BackupRoutesRig {
     }
 
     @Test
-    @Tag("long")
     void startAtOncePinsItsBackupUntilTheCopyIsOver() {
         String id = ended(backUp(), "done");
         agents.repository.slowCopy = true;

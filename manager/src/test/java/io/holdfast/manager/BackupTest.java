@@ -53,14 +53,6 @@ class BackupTest {
     }
 
     @Test
-    void theDatabaseOfAPairIsCopiedWhileItIsWritten() throws Exception {
-        Database replicated = RealMariaDb.empty();
-        DatabaseCopy.begin(replicated);
-        Database copy = Database.sqlite(directory.resolve("copy.db"));
-        assertThat(new DatabaseCopy(replicated, copy, line -> {}).snapshot()).isPositive();
-    }
-
-    @Test
     void aFolderThatHoldsSomethingIsRefusedAndKept() throws Exception {
         Path state = Files.createDirectories(directory.resolve("state"));
         Files.createDirectories(state.resolve("pki"));

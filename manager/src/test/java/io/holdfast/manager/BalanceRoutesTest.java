@@ -1,7 +1,7 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.Now;
@@ -63,8 +63,8 @@ class BalanceRoutesTest {
                     manager.manager.clusters(),
                     manager.ledger,
                     () -> new Now(
-                            System.nanoTime() + ahead.addAndGet(60_000) * 1_000_000,
-                            System.currentTimeMillis() + ahead.get()),
+                            agents.clock.nanos() + ahead.addAndGet(60_000) * 1_000_000,
+                            agents.clock.wallMillis() + ahead.get()),
                     Map::of,
                     Set::of);
             for (int look = 0; look < 10; look++) {

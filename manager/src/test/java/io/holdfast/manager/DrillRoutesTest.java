@@ -1,7 +1,7 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,8 +52,8 @@ class DrillRoutesTest {
                                 .body()
                                 .toString())
                         .contains("No standby");
-                assertThat(schedule(manager, -60)).isEqualTo(422);
-                await().atMost(LONG).until(() -> schedule(manager, 1) == 201);
+                assertThat(schedule(manager, agents, -60)).isEqualTo(422);
+                await().atMost(LONG).until(() -> schedule(manager, agents, 1) == 201);
                 assertThat(manager.get("/audit").body().toString()).contains("\"object\":\"drill-schedule ");
                 assertThat(ended(manager, 1).at("/drills/0/result").asText()).isEqualTo("refused");
                 assertThat(manager.get("/alarms").body().toString()).contains("alarm-drill");
@@ -94,6 +95,7 @@ class DrillRoutesTest {
                      "peer": {"primary": true, "fit": true, "role": "standby"}}"""), 1, "");
             RestClient.Answer begun = pair.first.post(DRILLS, "{\"kind\": \"management\"}");
             assertThat(begun.status()).as("%s", begun.body()).isEqualTo(202);
+            Awaitility.await().atMost(LONG).until(pair.second::leads);
             assertThat(ended(pair.second, 1).at("/drills/0/result").asText()).isEqualTo("passed");
         }
     }
@@ -129,10 +131,10 @@ class DrillRoutesTest {
         }
     }
 
-    private static int schedule(RestClient manager, int seconds) {
+    private static int schedule(RestClient manager, TwinAgents agents, int seconds) {
         return manager.post(
                         SCHEDULES,
-                        VM.replace("}", ", \"first\": \"" + Instant.now().plusSeconds(seconds) + "\"}"))
+                        VM.replace("}", ", \"first\": \"" + Instant.ofEpochMilli(agents.clock.wallMillis()).plusSeconds(seconds) + "\"}"))
                 .status();
     }
 }

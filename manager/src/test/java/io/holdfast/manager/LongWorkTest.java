@@ -1,17 +1,16 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.protocol.agent.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Work on large disks outlasts every usual time limit, but not its host. These tests wait in real time. */
-@Tag("long")
+/** Work on large disks outlasts every usual time limit, but not its host. */
 class LongWorkTest extends InventoryRig {
     private static final String VOLUME = "{'datastore': 'shared', 'name': 'huge', 'sizeBytes': 1048576}";
 
@@ -19,7 +18,7 @@ class LongWorkTest extends InventoryRig {
         int before = agents.slowAnswers.size();
         // The client of the tests gives up sooner than the manager.
         var _ = CompletableFuture.runAsync(() -> send(root, method, path, body), Thread::startVirtualThread);
-        await().until(() -> agents.slowAnswers.size() > before);
+        Awaitility.await().until(() -> agents.slowAnswers.size() > before);
     }
 
     private List<String> stages(String path) {
@@ -38,8 +37,7 @@ class LongWorkTest extends InventoryRig {
         inBackground("POST", "/vms/takes/snapshots", "{'name': 'new'}");
         inBackground("DELETE", "/vms/deletes/snapshots/old", "");
 
-        await().pollInterval(Duration.ofSeconds(2))
-                .during(Duration.ofSeconds(114))
+        await().during(Duration.ofSeconds(114))
                 .atMost(Duration.ofSeconds(120))
                 .until(() -> root.get("/tasks").body().path("active").asInt() == 2);
         agents.finishSlowWork();
@@ -53,8 +51,7 @@ class LongWorkTest extends InventoryRig {
     void volumeIsAwaitedUntilItsHostsConnectionBreaks() {
         agents.slow = Command::hasCreateVolume;
         inBackground("POST", "/volumes", VOLUME);
-        await().pollInterval(Duration.ofSeconds(1))
-                .during(Duration.ofSeconds(12))
+        await().during(Duration.ofSeconds(12))
                 .atMost(Duration.ofSeconds(20))
                 .until(() -> stages("/volumes").equals(List.of("creating")));
 

@@ -15,7 +15,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends what openapi.yaml allows, and much that it doesn't, to a manager with a small cluster. Nothing is an error
  * inside, what is refused changes nothing, and every answer has the form that the document promises.
  */
-@Tag("long")
 class OpenApiFuzzTest {
     private static final int REQUESTS = 10_000;
     private static final int CLIENTS = 4;

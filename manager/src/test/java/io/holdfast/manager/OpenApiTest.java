@@ -1,5 +1,6 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,10 +56,10 @@ class OpenApiTest {
             String victim = cluster.hostOf("vm1");
             panel.set(cluster.bmc(victim), PowerState.OFF);
             cluster.host(victim).powerOff();
-            Awaitility.await()
+            await()
                     .until(() -> cluster.openFailovers() == 1
                             || !cluster.hostOf("vm1").equals(victim));
-            Awaitility.await().until(() -> cluster.openFailovers() == 0);
+            await().until(() -> cluster.openFailovers() == 0);
             List<String> wrong = new ArrayList<>();
             check("Status", manager.get("/status").body(), wrong);
             check("ManagementStatus", manager.get("/management").body(), wrong);

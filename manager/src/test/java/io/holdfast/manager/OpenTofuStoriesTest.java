@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every resource through its life, and what goes wrong on the way, with the real OpenTofu. */
-@Tag("long")
 class OpenTofuStoriesTest {
     private static final String VM = """
             resource "holdfast_vm" "db" {

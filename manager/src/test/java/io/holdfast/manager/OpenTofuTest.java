@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guide's example, with the real OpenTofu. {@link OpenTofuStoriesTest} has the rest. */
-@Tag("long")
 class OpenTofuTest {
     @Test
     void threeVmsWithARuleAreMadeOutlastAFailoverAndLeaveNothing(@TempDir Path folder) throws Exception {

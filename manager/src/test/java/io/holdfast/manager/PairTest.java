@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,11 +37,11 @@ class PairTest {
 
     private TestPair pair(Kind kind) throws IOException, SQLException {
         if (kind == Kind.MARIADB) {
-            return new TestPair(directory, RealMariaDb.fresh());
+            return TestPair.onTheBootClock(directory, RealMariaDb.fresh());
         }
         Database file = Database.sqlite(directory.resolve("shared.db"));
         DatabaseCopy.begin(file);
-        return new TestPair(directory, file);
+        return TestPair.onTheBootClock(directory, file);
     }
 
     @ParameterizedTest
@@ -173,7 +172,6 @@ class PairTest {
     }
 
     @Test
-    @Tag("long")
     void theOtherManagerWritesTheMarkOfAMovedDiskThatTheLeaderCouldNot() throws Exception {
         try (TestPair pair = pair(Kind.FILE)) {
             SmallCluster.build(pair.first, pair.agents, pair.panel, 2, 0);
@@ -189,7 +187,8 @@ class PairTest {
 
             pair.first.vanish();
             pair.agents.findings.byVolume.clear();
-            await().atMost(Duration.ofSeconds(45)).until(() -> pair.agents.findings.byVolume.containsKey(oldDisk));
+            await().atMost(Duration.ofSeconds(20)).until(pair.second::leads);
+            OnTheClock.await().atMost(Duration.ofSeconds(40)).until(() -> pair.agents.findings.byVolume.containsKey(oldDisk));
         }
     }
 

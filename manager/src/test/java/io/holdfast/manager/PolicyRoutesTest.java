@@ -1,12 +1,12 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,7 +139,7 @@ class PolicyRoutesTest {
             assertThat(calm.body().path("rows")).hasSize(1);
             assertThat(calm.body().path("rows").get(0).path("vms").asInt()).isEqualTo(1);
             cluster.host("host1").uplinkDown(true);
-            Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+            await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
                 Answer preview = manager.post("/clusters/default/policy/preview", change);
                 assertThat(preview.body().path("items")).hasSize(1);
                 JsonNode item = preview.body().path("items").get(0);

@@ -1,5 +1,6 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.HardwareFault;
@@ -10,7 +11,6 @@ import io.holdfast.manager.power.PowerReading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,7 +55,7 @@ class PowerMonitorTest {
             String bmc = "{\"bmc\": {\"address\": \"127.0.0.1\", \"username\": \"admin\", \"password\": \"secret\"}}";
             assertThat(manager.send("PATCH", "/hosts/host1", bmc).status()).isEqualTo(200);
 
-            Awaitility.await()
+            await()
                     .untilAsserted(
                             () -> assertThat(manager.get("/alarms").body().toString())
                                     .contains("alarm-hardware", "FAN2", "alarm-bmc", "outlet pdu1/7"));

@@ -1,7 +1,7 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.health.PowerState;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,7 +123,6 @@ class QualifyRoutesTest {
     }
 
     @Test
-    @Tag("long")
     void theNextLeaderSwitchesTheHostOnAgain() {
         try (TwinAgents agents = new TwinAgents()) {
             try (TestManager manager = TestManager.start(directory, agents, panel)) {

@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -32,7 +31,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +52,7 @@ class ReleasedStateTest {
             |/clusters.*\\.renewMillis""", Pattern.COMMENTS);
 
     private static final String HISTORY = "flyway_schema_history";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir
     Path directory;
@@ -181,12 +179,12 @@ class ReleasedStateTest {
                 .isEmpty();
     }
 
-    private static SqlLedger ledger(Database database, Path state) throws IOException {
+    static SqlLedger ledger(Database database, Path state) throws IOException {
         return new SqlLedger(
                 database, new RecordJson(), SecretBox.openOrCreate(state.resolve("pki/secrets.key")), () -> 0);
     }
 
-    private static StoredState loaded(SqlLedger ledger) {
+    static StoredState loaded(SqlLedger ledger) {
         return ledger.load(ledger.clusters().getFirst());
     }
 
@@ -197,25 +195,7 @@ class ReleasedStateTest {
         keepsACopy(Database.sqlite(state.resolve("holdfast.db")), state);
     }
 
-    /** The rows that the release wrote, in the database of a pair. */
-    @ParameterizedTest
-    @MethodSource("states")
-    void aPairKeepsTheDatabaseOfBefore(Release release) throws Exception {
-        Path state = release.unpack("manager.tar.gz", directory);
-        Database single = Database.sqlite(state.resolve("holdfast.db"));
-        Database pair = pairWithRowsOf(single);
-
-        keepsACopy(pair, state);
-
-        single.migrate();
-        try (SqlLedger one = ledger(single, state);
-                SqlLedger other = ledger(pair, state)) {
-            assertThat(loaded(other).cluster()).isEqualTo(loaded(one).cluster());
-            assertThat(loaded(other).vms()).isEqualTo(loaded(one).vms());
-        }
-    }
-
-    private static void keepsACopy(Database database, Path state) throws Exception {
+    static void keepsACopy(Database database, Path state) throws Exception {
         execute(database, "update leadership set holder = ''");
         int schema = schema(database);
         Map<String, List<List<String>>> before = rows(database);
@@ -258,14 +238,14 @@ class ReleasedStateTest {
                 .hasMessageContaining("install the newer version again");
     }
 
-    private static void execute(Database database, String sql) throws SQLException {
+    static void execute(Database database, String sql) throws SQLException {
         try (Connection connection = database.open(PATIENCE);
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    private static int schema(Database database) throws SQLException {
+    static int schema(Database database) throws SQLException {
         try (Connection connection = database.open(PATIENCE)) {
             return Integer.parseInt(rows(connection, "select max(version + 0) from " + HISTORY)
                     .getFirst()
@@ -274,7 +254,7 @@ class ReleasedStateTest {
     }
 
     /** Every row of every table, as texts. */
-    private static Map<String, List<List<String>>> rows(Database database) throws SQLException {
+    static Map<String, List<List<String>>> rows(Database database) throws SQLException {
         Map<String, List<List<String>>> tables = new TreeMap<>();
         try (Connection connection = database.open(PATIENCE);
                 ResultSet names = connection
@@ -304,34 +284,5 @@ class ReleasedStateTest {
         }
         rows.sort(Comparator.comparing(List::toString));
         return rows;
-    }
-
-    private static Database pairWithRowsOf(Database single) throws SQLException {
-        String url = RealMariaDb.emptyUrl();
-        Database pair = Database.mariadb(url, "root", null);
-        pair.prepareSchema();
-        Flyway.configure()
-                .dataSource(url, "root", "")
-                .locations("classpath:io/holdfast/manager/migrations")
-                .target(Integer.toString(schema(single)))
-                .load()
-                .migrate();
-        execute(pair, "delete from leadership");
-        try (Connection connection = pair.open(PATIENCE)) {
-            connection.setAutoCommit(false);
-            for (Map.Entry<String, List<List<String>>> table : rows(single).entrySet()) {
-                for (List<String> row : table.getValue()) {
-                    try (PreparedStatement insert = connection.prepareStatement(
-                            "insert into " + table.getKey() + " values (?" + ",?".repeat(row.size() - 1) + ")")) {
-                        for (int column = 0; column < row.size(); column++) {
-                            insert.setString(column + 1, row.get(column));
-                        }
-                        insert.execute();
-                    }
-                }
-            }
-            connection.commit();
-        }
-        return pair;
     }
 }

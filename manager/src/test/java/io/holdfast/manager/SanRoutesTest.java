@@ -1,7 +1,7 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +76,7 @@ class SanRoutesTest {
             agents.slow = Command::hasInspectLun;
 
             var refused = CompletableFuture.supplyAsync(() -> refusal(manager, SAN));
-            await().until(() -> agents.slowAnswers.size() == 2);
+            Awaitility.await().until(() -> agents.slowAnswers.size() == 2);
             agents.finishSlowWork();
 
             assertThat(refused.join()).contains("no two separate paths");

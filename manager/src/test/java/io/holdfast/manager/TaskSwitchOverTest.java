@@ -15,17 +15,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills the leader at each step of each kind of task. The next leader knows the task, and ends it as usual or as
+ * Kills the leader in each kind of task. The next leader knows the task, and ends it as usual or as
  * interrupted. The kinds mostly wait for timers, so several run side by side.
  */
 class TaskSwitchOverTest {
     private static final int SIDE_BY_SIDE = 4;
-    private static final int MOST_STEPS = 30;
+    static final int MOST_STEPS = 30;
     private static final ApiDocument DOCUMENT = new ApiDocument();
 
     @TempDir
@@ -33,26 +32,20 @@ class TaskSwitchOverTest {
 
     @TestFactory
     Stream<DynamicTest> everyKindOutlivesALeaderThatDiesBeforeItAnswers() {
-        return everyKind(1);
+        return everyKind(directory, 1);
     }
 
-    @Tag("long")
-    @TestFactory
-    Stream<DynamicTest> everyKindOutlivesALeaderThatDiesAtAnyStep() {
-        return everyKind(MOST_STEPS);
-    }
-
-    private Stream<DynamicTest> everyKind(int steps) {
+    static Stream<DynamicTest> everyKind(Path directory, int steps) {
         ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE);
         List<DynamicTest> tests = new ArrayList<>();
         for (TaskKind kind : TaskKind.values()) {
-            Future<?> tried = threads.submit(() -> tryOut(kind, steps));
+            Future<?> tried = threads.submit(() -> tryOut(directory, kind, steps));
             tests.add(DynamicTest.dynamicTest(kind.name(), tried::get));
         }
         return tests.stream().onClose(threads::close);
     }
 
-    private void tryOut(TaskKind kind, int steps) {
+    private static void tryOut(Path directory, TaskKind kind, int steps) {
         try (TaskWorld world = new TaskWorld(directory.resolve(kind.name()))) {
             TaskTrials trials = new TaskTrials(world);
             for (int variant = 0; variant < TaskTrials.variants(kind); variant++) {

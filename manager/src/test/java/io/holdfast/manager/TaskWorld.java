@@ -1,7 +1,7 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.store.AccessRecord;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Two twin hosts with a repository, and a leader that can be killed at any write of a task. */
@@ -225,13 +224,13 @@ final class TaskWorld implements AutoCloseable {
 
     void until(String what, Callable<Boolean> holds) {
         try {
-            await().pollInSameThread()
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(50))
-                    .atMost(Duration.ofSeconds(60))
-                    .until(holds);
-        } catch (ConditionTimeoutException late) {
+            if (!holds.call()) {
+                await().atMost(Duration.ofSeconds(60)).until(holds);
+            }
+        } catch (OnTheClock.Late late) {
             throw new AssertionError("Waited in vain for " + what + ". Tasks: " + get("/tasks?limit=3"), late);
+        } catch (Exception failure) {
+            throw new IllegalStateException(what, failure);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.holdfast.manager;
 
-import io.holdfast.core.Now;
 import io.holdfast.core.Request;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.HostId;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A complete manager with twins for the world: agents in memory, a BMC that a test sets, the real core, database and
@@ -37,6 +37,7 @@ final class TestManager extends RestClient {
 
     final Manager manager;
     final Ledger ledger;
+    private final TestClock clock;
 
     /** A BMC panel: what each address answers. */
     static final class Panel implements PowerControl, PowerPanel {
@@ -82,10 +83,17 @@ final class TestManager extends RestClient {
         }
     }
 
-    private TestManager(Manager manager, Ledger ledger, Path state) {
+    private TestManager(Manager manager, Ledger ledger, Path state, TestClock clock) {
         super(manager.restPort(), state);
         this.manager = manager;
         this.ledger = ledger;
+        this.clock = clock;
+        clock.watch(manager.clusters());
+    }
+
+    @Override
+    Answer send(String method, String path, @Nullable String body, String... headers) {
+        return clock.asking(() -> super.send(method, path, body, headers));
     }
 
     static TestManager start(Path state, TwinAgents agents, Panel panel) {
@@ -117,13 +125,12 @@ final class TestManager extends RestClient {
             boolean https) {
         try {
             Files.createDirectories(state.resolve("pki"));
-            Database database = Database.sqlite(state.resolve("holdfast.db"));
-            database.migrate();
+            Database database = MigratedDatabase.at(state.resolve("holdfast.db"));
             Ledger ledger = wrap.apply(new SqlLedger(
                     database,
                     new RecordJson(),
                     SecretBox.openOrCreate(state.resolve("pki/secrets.key")),
-                    System::currentTimeMillis));
+                    agents.clock::wallMillis));
             ManagerSettings settings = new ManagerSettings(
                     "manager-1",
                     state,
@@ -146,7 +153,7 @@ final class TestManager extends RestClient {
             Manager manager = new Manager(
                     settings,
                     new Manager.World(
-                            () -> new Now(System.nanoTime(), System.currentTimeMillis()),
+                            agents.clock,
                             ledger,
                             "sqlite",
                             panel,
@@ -154,7 +161,7 @@ final class TestManager extends RestClient {
                             why -> deposed.run(),
                             null,
                             () -> {}));
-            return new TestManager(manager, ledger, state);
+            return new TestManager(manager, ledger, state, agents.clock);
         } catch (IOException | GeneralSecurityException failure) {
             throw new IllegalStateException(failure);
         }
@@ -172,6 +179,7 @@ final class TestManager extends RestClient {
     @Override
     public void close() {
         super.close();
+        clock.forget(manager.clusters());
         manager.close();
     }
 }

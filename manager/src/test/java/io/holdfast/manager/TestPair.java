@@ -2,7 +2,6 @@ package io.holdfast.manager;
 
 import static org.awaitility.Awaitility.await;
 
-import io.holdfast.core.Now;
 import io.holdfast.core.leadership.LeadershipRow;
 import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.leadership.BootClock;
@@ -30,7 +29,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Two complete managers on one database, with twins for the world: agents that report to both, a BMC panel, clocks and
- * rows that can stop.
+ * rows that can stop. A test cannot advance the lease, which guards a real database.
  */
 final class TestPair implements AutoCloseable {
     final TwinAgents agents = new TwinAgents();
@@ -39,6 +38,7 @@ final class TestPair implements AutoCloseable {
     final Node second;
     private final Path state;
     private final Database database;
+    private final LongSupplier leaseClock;
 
     /** One management node. */
     final class Node extends RestClient {
@@ -55,6 +55,7 @@ final class TestPair implements AutoCloseable {
             this.row = parts.row;
             this.clock = parts.clock;
             this.listener = Objects.requireNonNull(parts.listener.get());
+            agents.clock.watch(manager.clusters());
         }
 
         boolean leads() {
@@ -71,6 +72,7 @@ final class TestPair implements AutoCloseable {
         public void close() {
             super.close();
             row.go();
+            agents.clock.forget(manager.clusters());
             manager.close();
         }
     }
@@ -80,8 +82,12 @@ final class TestPair implements AutoCloseable {
 
     /** Stands still on demand, as that of a process that has been stopped. */
     static final class StoppableClock implements LongSupplier {
-        private final LongSupplier inner = new BootClock();
+        private final LongSupplier inner;
         private long stoppedAt;
+
+        StoppableClock(LongSupplier inner) {
+            this.inner = inner;
+        }
 
         synchronized void stop() {
             stoppedAt = inner.getAsLong();
@@ -171,7 +177,18 @@ final class TestPair implements AutoCloseable {
     /** What both supervisors say. */
     volatile SupervisorWatch.Sight sight = SupervisorWatch.NONE;
 
+    /** Its lease does not run out while the test JVM stands still. */
     TestPair(Path state, Database database) {
+        this(state, database, false);
+    }
+
+    /** For tests of the lease itself. */
+    static TestPair onTheBootClock(Path state, Database database) {
+        return new TestPair(state, database, true);
+    }
+
+    private TestPair(Path state, Database database, boolean bootClock) {
+        leaseClock = bootClock ? new BootClock() : agents.clock::pacedNanos;
         this.state = state;
         this.database = database;
         first = start("node-1");
@@ -192,7 +209,7 @@ final class TestPair implements AutoCloseable {
             Parts parts = new Parts(
                     name,
                     new StoppableRow(new SqlLeadershipStore(database, Duration.ofSeconds(3))),
-                    new StoppableClock(),
+                    new StoppableClock(leaseClock),
                     new AtomicReference<>());
             Leading.Pair pair =
                     new Leading.Pair(parts.row, LeadershipTerms.STANDARD, parts.clock, database::migrate, () -> sight);
@@ -217,8 +234,8 @@ final class TestPair implements AutoCloseable {
                             false,
                             true),
                     new Manager.World(
-                            () -> new Now(System.nanoTime(), System.currentTimeMillis()),
-                            new SqlLedger(database, new RecordJson(), box, System::currentTimeMillis),
+                            agents.clock,
+                            new SqlLedger(database, new RecordJson(), box, agents.clock::wallMillis),
                             database.kind(),
                             panel,
                             (authority, names, address, listener) -> {

@@ -2,8 +2,8 @@ package io.holdfast.manager;
 
 import static io.holdfast.manager.InventoryRig.done;
 import static io.holdfast.manager.InventoryRig.refused;
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.protocol.agent.Command;

@@ -10,6 +10,7 @@ import io.holdfast.protocol.agent.LunStatus;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.SnapshotWork;
 import io.holdfast.protocol.agent.UsageSample;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,9 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -66,8 +66,10 @@ final class TwinAgents implements AutoCloseable {
     /** Volumes that hosts have made. */
     final Set<String> files = ConcurrentHashMap.newKeySet();
 
-    final TwinTransfers transfers = new TwinTransfers(files);
+    final TwinTransfers transfers = new TwinTransfers(files, this::aside);
     final TwinRepository repository = new TwinRepository(files);
+    final TwinFindings findings = new TwinFindings();
+    final TwinStorage storage = new TwinStorage();
 
     /** The copies that hosts were asked to make. */
     final List<CopyVolume> copies = new CopyOnWriteArrayList<>();
@@ -80,12 +82,26 @@ final class TwinAgents implements AutoCloseable {
 
     private final List<String> starts = new ArrayList<>();
     private final Map<String, byte[]> probeSectors = new LinkedHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+    private final ExecutorService network = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("twin-agents").daemon().factory());
     private final Set<AgentListener> listeners = new LinkedHashSet<>();
 
-    TwinAgents() {
-        var unused = timer.scheduleAtFixedRate(this::beat, 50, 50, TimeUnit.MILLISECONDS);
+    /** Of these hosts, and of every manager that is started for them. The last field, for it calls them at once. */
+    final TestClock clock = new TestClock(this::beat);
+
+    /** See {@link TestClock#advance}. */
+    void advance(Duration time) {
+        clock.advance(time);
+    }
+
+    /** See {@link TestClock#settle}. */
+    void settle() {
+        clock.settle();
+    }
+
+    /** Has a host do something on a thread of its own. */
+    private void aside(Runnable work) {
+        Thread.startVirtualThread(clock.tracked("a host", work));
     }
 
     /** Adds a host that will connect to every manager that gets attached. */
@@ -126,7 +142,7 @@ final class TwinAgents implements AutoCloseable {
                         return false;
                     }
                     // The network is never the sender's own thread.
-                    timer.execute(() -> receive(newListener, host, message));
+                    network.execute(clock.tracked("a message to a host", () -> receive(newListener, host, message)));
                     return true;
                 }
             }
@@ -171,13 +187,11 @@ final class TwinAgents implements AutoCloseable {
             try {
                 host.beat(List.copyOf(listeners), List.copyOf(hosts.values()));
             } catch (RuntimeException failure) {
-                // A timer that throws is never called again, and all hosts would fall silent.
+                // It would stop the clock.
                 failure.printStackTrace();
             }
         }
     }
-
-    final TwinFindings findings = new TwinFindings();
 
     synchronized void snapshot(SnapshotWork work) {
         snapshots.add(work.getAction() + " of " + work.getDisksCount());
@@ -200,8 +214,6 @@ final class TwinAgents implements AutoCloseable {
                 .toList();
     }
 
-    final TwinStorage storage = new TwinStorage();
-
     synchronized void write(String datastore, byte[] token) {
         probeSectors.put(datastore, token);
     }
@@ -212,6 +224,7 @@ final class TwinAgents implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        clock.close();
+        network.shutdownNow();
     }
 }

@@ -94,7 +94,7 @@ final class TwinHost {
             connected.clear();
             running.clear();
             ended.clear();
-            offSinceNanos = System.nanoTime();
+            offSinceNanos = world.clock.nanos();
         }
     }
 
@@ -263,7 +263,7 @@ final class TwinHost {
     }
 
     private static LeaseObservation observe(TwinHost other, String datastore) {
-        long unchanged = other.powered ? 10 : (System.nanoTime() - other.offSinceNanos) / 1_000_000;
+        long unchanged = other.powered ? 10 : (other.world.clock.nanos() - other.offSinceNanos) / 1_000_000;
         return LeaseObservation.newBuilder()
                 .setDatastoreId(datastore)
                 .setHostId(other.id)

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,10 +51,12 @@ final class TwinTransfers {
     final List<Command> uploads = new CopyOnWriteArrayList<>();
 
     private final Set<String> files;
+    private final Executor aside;
     /** What has come of raw disks, by host and file. */
     private final Map<String, ByteString> received = new ConcurrentHashMap<>();
 
-    TwinTransfers(Set<String> files) {
+    TwinTransfers(Set<String> files, Executor aside) {
+        this.aside = aside;
         this.files = files;
     }
 
@@ -128,7 +131,7 @@ final class TwinTransfers {
             @Override
             public void onCompleted() {
                 result.setToken(ByteString.copyFrom(sum.digest()));
-                Thread.startVirtualThread(() -> manager.resulted(host, result.build()));
+                aside.execute(() -> manager.resulted(host, result.build()));
             }
         });
     }
@@ -186,7 +189,7 @@ final class TwinTransfers {
             }
             if (atOnce) {
                 // Its length, then "disk".
-                Thread.startVirtualThread(() -> Stream.of("0000000000000004", "6469736b")
+                aside.execute(() -> Stream.of("0000000000000004", "6469736b")
                         .forEach(piece -> call.onNext(Carried.newBuilder()
                                 .setData(ByteString.fromHex(piece))
                                 .build())));

@@ -1,7 +1,7 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
@@ -22,16 +22,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Types {@link Trials} at a whole manager with three played hosts and the running VMs vm1 and vm2. */
 final class Typist implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    /** A command pauses in real time. The manager's time flies meanwhile, so that one pause is mostly enough. */
+    private static final Duration GLANCE = Duration.ofMillis(80);
+
+    private static final Duration PER_GLANCE = Duration.ofMillis(500);
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
     private static final Pattern VALUE = Pattern.compile("\\$([a-z]+)");
@@ -113,7 +116,6 @@ final class Typist implements AutoCloseable {
     String read(String path, String pointer, Predicate<String> wanted) {
         return await(path + " at " + pointer)
                 .atMost(PATIENCE)
-                .pollDelay(Duration.ZERO)
                 .until(() -> manager.get(filled(path)).body().at(pointer).asText(""), wanted);
     }
 
@@ -128,7 +130,7 @@ final class Typist implements AutoCloseable {
         while (command.repeated
                 && !command.codes.contains(said.code())
                 && System.nanoTime() - began < PATIENCE.toNanos()) {
-            Thread.sleep(100);
+            agents.clock.pass(Duration.ofMillis(500));
             said = run(arguments, command.input);
         }
         String told = "$ holdfast %s\n%s%s(exit code %d, %d ms)\n"
@@ -164,12 +166,24 @@ final class Typist implements AutoCloseable {
     private Said run(List<String> arguments) throws Exception {
         variables.put("HOLDFAST_SERVER", (https ? "https" : "http") + "://127.0.0.1:" + manager.manager.restPort());
         FutureTask<Said> task = new FutureTask<>(() -> commandLine.run(variables, arguments));
-        Thread.ofPlatform().daemon().name("holdfast").start(task);
-        try {
-            return task.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException endless) {
-            throw new AssertionError("holdfast " + String.join(" ", arguments) + " does not end", endless);
+        Thread command = Thread.ofPlatform().daemon().name("holdfast").start(task);
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (!command.join(GLANCE)) {
+            if (System.nanoTime() - end > 0) {
+                throw new AssertionError("holdfast " + String.join(" ", arguments) + " does not end");
+            }
+            if (pauses(command)) {
+                agents.clock.pass(PER_GLANCE);
+            }
         }
+        return task.get();
+    }
+
+    /** Between two looks at the manager. */
+    private static boolean pauses(Thread command) {
+        return Stream.of(command.getStackTrace())
+                .anyMatch(call -> call.getClassName().endsWith(".Waiting")
+                        && call.getMethodName().equals("pause"));
     }
 
     private String fault(Trials.Command command, Said said) {

@@ -1,8 +1,8 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -404,7 +405,7 @@ class VolumeRoutesTest {
 
     private Future<Answer> download(String path, Runnable meanwhile) {
         Future<Answer> answer = CompletableFuture.supplyAsync(() -> manager.get(path), Thread::startVirtualThread);
-        var host = await().atMost(Duration.ofSeconds(60)).until(agents.transfers.downloads::poll, Objects::nonNull);
+        var host = Awaitility.await().atMost(Duration.ofSeconds(60)).until(agents.transfers.downloads::poll, Objects::nonNull);
         host.onNext(Carried.newBuilder()
                 .setData(ByteString.fromHex("0000000000000004"))
                 .build());

@@ -1,13 +1,14 @@
 package io.holdfast.manager;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.protocol.agent.RemoteDisk;
 import io.holdfast.protocol.agent.ServedDisk;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** One VM leaves vSphere: at once, or by a copy or an upload that breaks off. */
@@ -156,7 +157,7 @@ class VsphereCutOverTest extends VsphereRig {
                 "/volumes",
                 "{\"datastore\": \"shared\", \"name\": \"data\", \"sizeBytes\": 600000, \"upload\": true}"));
         String file = "a".repeat(300_000) + "b".repeat(300_000);
-        manager.breakOff(content + 0, file, 400_000, () -> await().atMost(SOON).until(agents.transfers::holdsBytes));
+        manager.breakOff(content + 0, file, 400_000, () -> Awaitility.await().atMost(SOON).until(agents.transfers::holdsBytes));
         restart();
         await().atMost(SOON)
                 .until(() -> manager.post("/volumes/data/actions/resume-upload", "")
@@ -173,7 +174,7 @@ class VsphereCutOverTest extends VsphereRig {
         assertThat(manager.send("PUT", content + 599_999, "c", binary).code()).isEqualTo("field-value");
         var sent = CompletableFuture.supplyAsync(
                 () -> manager.send("PUT", content + offset, file.substring(offset), binary));
-        TwinTransfers.Arrival whole = await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
+        TwinTransfers.Arrival whole = Awaitility.await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
         assertThat(whole.content().toStringUtf8()).isEqualTo(file);
         whole.answer().run();
         assertThat(accepted(sent.join()).path("stage").asText()).isEqualTo("ready");

@@ -17,12 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's fence_apc_snmp against snmpd, which plays an APC MasterSwitch; fence-agents, snmp and snmpd are needed. */
-@Tag("long")
 class FenceAgentTest {
     private static final String OUTLET = ".1.3.6.1.4.1.318.1.1.4.4.2.1.3.";
     private static final String COMMUNITY = "c0mmunity";

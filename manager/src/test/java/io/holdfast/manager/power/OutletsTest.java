@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,7 +82,6 @@ class OutletsTest {
     }
 
     @Test
-    @Tag("long")
     void aDeadBmcIsNotWaitedForAndThePowerOnRestoresTheOutlets() throws IOException {
         BmcAccess access = withBmc();
         bmc.fed = () -> false;
@@ -125,7 +123,6 @@ class OutletsTest {
     }
 
     @Test
-    @Tag("long")
     void outletsWithoutWhichTheHostRanProveNothingLater() throws IOException {
         BmcAccess access = withBmc();
         set("ON", "broken");

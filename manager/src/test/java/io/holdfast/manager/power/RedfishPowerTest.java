@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What real Redfish services are known to answer. */
@@ -97,7 +96,6 @@ class RedfishPowerTest {
     }
 
     @Test
-    @Tag("long")
     void aSlowHandshakeIsNoDeadBmc() {
         BmcAccess access = set();
         bmc.nextHandshakeMillis.set(5000);

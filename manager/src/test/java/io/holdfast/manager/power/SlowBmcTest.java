@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The real ipmitool against BMCs that are slow, busy or strict. */
@@ -42,7 +41,6 @@ class SlowBmcTest {
     }
 
     @Test
-    @Tag("long")
     void oneSecondForEachPacketFourSessionsAndOnlySuite17IsReadAndSwitchedAndNoSessionStaysOpen() {
         bmc.delayMillis = 1000;
         BmcAccess access = access(Bmc.DEFAULT_TIMEOUT_MILLIS);
@@ -84,7 +82,6 @@ class SlowBmcTest {
     }
 
     @Test
-    @Tag("long")
     void aQuestionThatRunsOutOfTimeClosesItsSession() {
         bmc.ignored = command -> command != SET_PRIVILEGE && command != CLOSE_SESSION;
         PowerReading reading = power.read(access(4000));
@@ -103,7 +100,6 @@ class SlowBmcTest {
     }
 
     @Test
-    @Tag("long")
     void aBmcThatStaysBusyIsAskedEverMoreSeldomAndTheErrorSaysWhy() {
         bmc.taken = 4;
         assertThat(power.read(access(14_000)).detail()).contains("busy", "insufficient resources for session");

@@ -143,4 +143,12 @@ class DatabaseCopyTest {
                 .hasSameElementsAs(DefaultSchema.DEFAULT_SCHEMA.getTables())
                 .allSatisfy(table -> assertThat(table.getPrimaryKey()).isNotNull());
     }
+
+    @Test
+    void theDatabaseOfAPairIsCopiedWhileItIsWritten() throws Exception {
+        Database replicated = RealMariaDb.empty();
+        DatabaseCopy.begin(replicated);
+        Database copy = Database.sqlite(directory.resolve("copy.db"));
+        assertThat(new DatabaseCopy(replicated, copy, line -> {}).snapshot()).isPositive();
+    }
 }

@@ -23,7 +23,6 @@ import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.manager.RealMariaDb;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -32,7 +31,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database that an older version wrote is read as it was meant, on both engines. */
+/** A database that an older version wrote is read as it was meant. */
 class MigrationTest {
     private static final ClusterId CLUSTER = new ClusterId("c1");
 
@@ -127,7 +126,7 @@ class MigrationTest {
         }
     }
 
-    private void fromVersionOne(Database database) throws Exception {
+    void fromVersionOne(Database database) throws Exception {
         fill(database);
         backToVersionOne(database);
         try (SqlLedger ledger = ledger(database)) {
@@ -160,7 +159,7 @@ class MigrationTest {
         }
     }
 
-    private void fromVersionFour(Database database) throws Exception {
+    void fromVersionFour(Database database) throws Exception {
         ArbiterPlacement placed = new ArbiterPlacement(
                 7,
                 new HostId("h1"),
@@ -211,19 +210,9 @@ class MigrationTest {
     }
 
     @Test
-    void anArbiterOfVersionFourOnMariadb() throws Exception {
-        fromVersionFour(RealMariaDb.fresh());
-    }
-
-    @Test
     void sqliteOfVersionOne() throws Exception {
         Database database = Database.sqlite(directory.resolve("test.db"));
         database.migrate();
         fromVersionOne(database);
-    }
-
-    @Test
-    void mariadbOfVersionOne() throws Exception {
-        fromVersionOne(RealMariaDb.fresh());
     }
 }
