@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 /** The real Ansible in a rig's folder, with the collection as it is packaged. */
 final class Ansible {
     /** One for each test JVM. */
-    private static final Path BUILT = Path.of("target/collection-" + ProcessHandle.current().pid()).toAbsolutePath();
+    private static final Path BUILT =
+            Path.of("target/collection-" + ProcessHandle.current().pid()).toAbsolutePath();
+
     private static boolean packaged;
 
     private final AutomationRig rig;

@@ -134,7 +134,11 @@ class DrillRoutesTest {
     private static int schedule(RestClient manager, TwinAgents agents, int seconds) {
         return manager.post(
                         SCHEDULES,
-                        VM.replace("}", ", \"first\": \"" + Instant.ofEpochMilli(agents.clock.wallMillis()).plusSeconds(seconds) + "\"}"))
+                        VM.replace(
+                                "}",
+                                ", \"first\": \""
+                                        + Instant.ofEpochMilli(agents.clock.wallMillis())
+                                                .plusSeconds(seconds) + "\"}"))
                 .status();
     }
 }

@@ -29,7 +29,8 @@ class FloodTest {
         try (ManagerProcess process = new ManagerProcess(directory);
                 RestClient rest = process.answering()) {
             int port = process.restPort();
-            String key = "Authorization: Bearer " + Files.readString(directory.resolve("state/root.key")).strip() + "\r\n";
+            String key = "Authorization: Bearer "
+                    + Files.readString(directory.resolve("state/root.key")).strip() + "\r\n";
             String head = "POST /api/v1/hosts HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n" + key;
             String stream = "GET /api/v1/events/stream HTTP/1.1\r\nHost: localhost\r\n" + key + "\r\n";
             for (int number = 0; number < 150; number++) {

@@ -56,9 +56,8 @@ class OpenApiTest {
             String victim = cluster.hostOf("vm1");
             panel.set(cluster.bmc(victim), PowerState.OFF);
             cluster.host(victim).powerOff();
-            await()
-                    .until(() -> cluster.openFailovers() == 1
-                            || !cluster.hostOf("vm1").equals(victim));
+            await().until(() ->
+                    cluster.openFailovers() == 1 || !cluster.hostOf("vm1").equals(victim));
             await().until(() -> cluster.openFailovers() == 0);
             List<String> wrong = new ArrayList<>();
             check("Status", manager.get("/status").body(), wrong);

@@ -188,7 +188,9 @@ class PairTest {
             pair.first.vanish();
             pair.agents.findings.byVolume.clear();
             await().atMost(Duration.ofSeconds(20)).until(pair.second::leads);
-            OnTheClock.await().atMost(Duration.ofSeconds(40)).until(() -> pair.agents.findings.byVolume.containsKey(oldDisk));
+            OnTheClock.await()
+                    .atMost(Duration.ofSeconds(40))
+                    .until(() -> pair.agents.findings.byVolume.containsKey(oldDisk));
         }
     }
 

@@ -55,10 +55,8 @@ class PowerMonitorTest {
             String bmc = "{\"bmc\": {\"address\": \"127.0.0.1\", \"username\": \"admin\", \"password\": \"secret\"}}";
             assertThat(manager.send("PATCH", "/hosts/host1", bmc).status()).isEqualTo(200);
 
-            await()
-                    .untilAsserted(
-                            () -> assertThat(manager.get("/alarms").body().toString())
-                                    .contains("alarm-hardware", "FAN2", "alarm-bmc", "outlet pdu1/7"));
+            await().untilAsserted(() -> assertThat(manager.get("/alarms").body().toString())
+                    .contains("alarm-hardware", "FAN2", "alarm-bmc", "outlet pdu1/7"));
             assertThat(manager.get("/hosts/host1").body().at("/power/state").asText())
                     .isEqualTo("on");
         }

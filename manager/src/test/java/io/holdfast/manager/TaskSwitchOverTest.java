@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills the leader in each kind of task. The next leader knows the task, and ends it as usual or as
- * interrupted. The kinds mostly wait for timers, so several run side by side.
+ * Kills the leader in each kind of task. The next leader knows the task, and ends it as usual or as interrupted. The
+ * kinds mostly wait for timers, so several run side by side.
  */
 class TaskSwitchOverTest {
     private static final int SIDE_BY_SIDE = 4;

@@ -106,7 +106,8 @@ public final class TestClock implements ManagerClock, AutoCloseable {
         if (!settles(System.nanoTime() + SETTLE_LIMIT.toNanos())) {
             List<String> names =
                     locked(() -> busy.stream().map(work -> work.name).toList());
-            throw new AssertionError("The manager does not settle. Busy: " + (names.isEmpty() ? "a request or a loop" : names));
+            throw new AssertionError(
+                    "The manager does not settle. Busy: " + (names.isEmpty() ? "a request or a loop" : names));
         }
     }
 

@@ -405,7 +405,9 @@ class VolumeRoutesTest {
 
     private Future<Answer> download(String path, Runnable meanwhile) {
         Future<Answer> answer = CompletableFuture.supplyAsync(() -> manager.get(path), Thread::startVirtualThread);
-        var host = Awaitility.await().atMost(Duration.ofSeconds(60)).until(agents.transfers.downloads::poll, Objects::nonNull);
+        var host = Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(agents.transfers.downloads::poll, Objects::nonNull);
         host.onNext(Carried.newBuilder()
                 .setData(ByteString.fromHex("0000000000000004"))
                 .build());

@@ -157,7 +157,11 @@ class VsphereCutOverTest extends VsphereRig {
                 "/volumes",
                 "{\"datastore\": \"shared\", \"name\": \"data\", \"sizeBytes\": 600000, \"upload\": true}"));
         String file = "a".repeat(300_000) + "b".repeat(300_000);
-        manager.breakOff(content + 0, file, 400_000, () -> Awaitility.await().atMost(SOON).until(agents.transfers::holdsBytes));
+        manager.breakOff(
+                content + 0,
+                file,
+                400_000,
+                () -> Awaitility.await().atMost(SOON).until(agents.transfers::holdsBytes));
         restart();
         await().atMost(SOON)
                 .until(() -> manager.post("/volumes/data/actions/resume-upload", "")
@@ -174,7 +178,8 @@ class VsphereCutOverTest extends VsphereRig {
         assertThat(manager.send("PUT", content + 599_999, "c", binary).code()).isEqualTo("field-value");
         var sent = CompletableFuture.supplyAsync(
                 () -> manager.send("PUT", content + offset, file.substring(offset), binary));
-        TwinTransfers.Arrival whole = Awaitility.await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
+        TwinTransfers.Arrival whole =
+                Awaitility.await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
         assertThat(whole.content().toStringUtf8()).isEqualTo(file);
         whole.answer().run();
         assertThat(accepted(sent.join()).path("stage").asText()).isEqualTo("ready");

@@ -109,8 +109,7 @@ public record BackupTasks(
     }
 
     /** A run that works on the snapshots of a VM that is off has no guest to back up. It is over in seconds. */
-    private State afterDiskWork(BackupJob job, ClusterLoop loop, VmId vm)
-            throws IOException, InterruptedException {
+    private State afterDiskWork(BackupJob job, ClusterLoop loop, VmId vm) throws IOException, InterruptedException {
         for (int look = 0; look < DISK_WORK_LOOKS; look++) {
             State state = loop.state();
             if (state.snapshots().values().stream()

@@ -245,7 +245,11 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
         Repository repository = records.repository(source.repository());
         try {
             OverlayRuns.awaitCopy(
-                    now, volume, percent, workers, (state, host, work, watcher) -> run(state, host, repository, work, watcher));
+                    now,
+                    volume,
+                    percent,
+                    workers,
+                    (state, host, work, watcher) -> run(state, host, repository, work, watcher));
             return whole(volume);
         } catch (IOException failure) {
             throw problem(repository, failure);

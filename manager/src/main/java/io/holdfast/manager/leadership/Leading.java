@@ -131,7 +131,10 @@ public final class Leading {
     /** Starts the ticks, at a fixed rate. They end when the returned thread is interrupted. */
     public Thread startTicks(Duration period) {
         lastTickNanos = nanos();
-        return Thread.ofPlatform().name("timers").daemon().start(node.clock().tracked("timers", () -> tickEvery(period)));
+        return Thread.ofPlatform()
+                .name("timers")
+                .daemon()
+                .start(node.clock().tracked("timers", () -> tickEvery(period)));
     }
 
     private void tickEvery(Duration period) {
