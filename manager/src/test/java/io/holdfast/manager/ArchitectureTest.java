@@ -56,7 +56,10 @@ class ArchitectureTest {
             + "|java\\.util\\.concurrent\\.locks\\.LockSupport\\.park(Nanos|Until)\\(.*"
             + "|.*\\.wait\\(long.*");
 
-    /** Those that are named wait for the database, a BMC, the supervisor or the end of a training run. */
+    /**
+     * Those that are named wait for the database, a BMC, the supervisor, the network or a training run. The queue of
+     * backups is woken by each job that ends.
+     */
     @Test
     void nothingSleepsButOnTheManagersClock() {
         assertThat(product.stream()
@@ -68,7 +71,14 @@ class ArchitectureTest {
                         .distinct())
                 .as("Wait with Workers.sleep, so that tests can advance the time")
                 .containsExactlyInAnyOrder(
-                        "ManagerClock", "Budget", "ClusterLoop", "DatabaseCopy", "SupervisorWatch", "TrainingRun");
+                        "ManagerClock",
+                        "BackupQueue",
+                        "Budget",
+                        "ClusterLoop",
+                        "DatabaseCopy",
+                        "HostSessions",
+                        "SupervisorWatch",
+                        "TrainingRun");
     }
 
     /** They write other JSON: stored records, the stakes of an approval, messages to other products. */

@@ -38,23 +38,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** People sign in at a real manager: passwords, lock-out, links, and what ends a session. */
 class SignInTest {
-    private static final String GOOD = "correct horse battery";
+    static final String GOOD = "correct horse battery";
 
     @TempDir
     Path directory;
 
-    private static Answer signIn(RestClient anybody, String name, String password) {
+    static Answer signIn(RestClient anybody, String name, String password) {
         return anybody.post("/session", "{\"name\": \"" + name + "\", \"password\": \"" + password + "\"}");
     }
 
-    private static String key(Answer signedIn) {
+    static String key(Answer signedIn) {
         assertThat(signedIn.status()).as("%s", signedIn.body()).isEqualTo(200);
         String cookie = signedIn.headers().firstValue("Set-Cookie").orElseThrow();
         assertThat(cookie).contains("HttpOnly", "SameSite=Strict", "Path=/");
         return cookie.substring(cookie.indexOf('=') + 1, cookie.indexOf(';'));
     }
 
-    private static void create(RestClient root, String name, String role) {
+    static void create(RestClient root, String name, String role) {
         Answer made = root.post(
                 "/accounts",
                 "{\"name\": \"" + name + "\", \"roles\": [\"" + role + "\"], \"password\": \"" + GOOD + "\"}");
@@ -155,7 +155,7 @@ class SignInTest {
         return "{\"code\": \"" + code + "\", \"present\": \"" + password + "\"}";
     }
 
-    private static Answer signIn(RestClient anybody, String code) {
+    static Answer signIn(RestClient anybody, String code) {
         return anybody.post(
                 "/session", "{\"name\": \"li.na\", \"password\": \"" + GOOD + "\", \"code\": \"" + code + "\"}");
     }
@@ -526,27 +526,6 @@ class SignInTest {
                 assertThat(person.get("/hosts").status())
                         .as("switched on again, the old session stays ended")
                         .isEqualTo(401);
-            }
-        }
-    }
-
-    /** People and programs that know nothing of accounts can be let in until they have one. */
-    @Test
-    void whereTheSettingIsOffWhoShowsNoKeyMayDoWhatAnAdministratorMay() throws Exception {
-        try (ManagerProcess process = new ManagerProcess(directory, List.of(), "--sign-in", "off");
-                RestClient root = process.answering();
-                RestClient anybody = new RestClient(process.restPort(), "")) {
-            assertThat(anybody.post("/clusters", "{\"name\": \"west\"}").status())
-                    .isEqualTo(201);
-            assertThat(anybody.get("/session").body().path("name").asText()).isEqualTo("operator");
-            assertThat(anybody.post("/tokens", "{\"name\": \"later\", \"roles\": [\"administrator\"]}")
-                            .code())
-                    .as("it would still count when signing in is demanded")
-                    .isEqualTo("role-missing");
-            create(root, "li.na", "viewer");
-            try (RestClient viewer = new RestClient(process.restPort(), key(signIn(anybody, "li.na", GOOD)))) {
-                assertThat(viewer.post("/clusters", "{\"name\": \"east\"}").code())
-                        .isEqualTo("role-missing");
             }
         }
     }

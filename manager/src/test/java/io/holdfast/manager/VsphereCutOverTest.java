@@ -133,7 +133,9 @@ class VsphereCutOverTest extends VsphereRig {
         vsphere.ask("off", "web");
         vsphere.ask("break", 600_000, 500);
         accepted(begin(""));
-        TwinTransfers.Arrival first = await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
+        // The link comes back in real time.
+        TwinTransfers.Arrival first =
+                Awaitility.await().atMost(SOON).until(agents.transfers.arrivals::poll, Objects::nonNull);
         assertThat(first.content().toStringUtf8()).startsWith("the pages").hasSize(1 << 20);
         assertThat(vsphere.deeds()).containsExactly("break:link");
         assertThat(Long.parseLong(vsphere.ask("served"))).isLessThan(3 << 19);
