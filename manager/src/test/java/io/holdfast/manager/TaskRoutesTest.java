@@ -45,6 +45,16 @@ class TaskRoutesTest {
         new TaskTrials(world).tidy();
     }
 
+    @Test
+    void aSnapshotThatIsDeletedAtOnceWasStillTaken() {
+        String snapshots = "/vms/" + world.runningVm() + "/snapshots";
+        String task = begin(snapshots, "{'name': 'brief'}");
+
+        world.must("DELETE", snapshots + "/brief", "");
+
+        assertThat(world.ended(task).path("state").asText()).isEqualTo("done");
+    }
+
     private String begin(String path, String body) {
         return world.must("POST", path, body).path("taskId").asText();
     }

@@ -116,6 +116,8 @@ public final class SnapshotRoutes {
         boolean taken =
                 SnapshotTask.taking(tasks, id, () -> works.take(loop, store, add, later(context, loop, id.value())));
         answer(context, loop, id, taken ? 201 : 202, task);
+        // Ends the task now. If the snapshot is deleted before the next look, that look would call it failed.
+        var _ = tasks.get(id.value());
     }
 
     private void change(Context context) {
