@@ -8,10 +8,10 @@ import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits as Awaitility does, but advances the {@link TestClock} of the test's played hosts between two looks. Limits are
+ * Waits as Awaitility does, but advances the test's {@link TestClock} between two looks. Limits are
  * in that clock's time. What happens outside that clock, such as a change of leader in a pair, needs Awaitility.
  */
-final class OnTheClock {
+public final class OnTheClock {
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
     /** Between those two, a pause is this part of the time that has passed. */
@@ -26,30 +26,30 @@ final class OnTheClock {
         this.what = what;
     }
 
-    static OnTheClock await() {
+    public static OnTheClock await() {
         return await("the condition");
     }
 
-    static OnTheClock await(String what) {
+    public static OnTheClock await(String what) {
         return new OnTheClock(what);
     }
 
-    OnTheClock atMost(Duration time) {
+    public OnTheClock atMost(Duration time) {
         limit = time;
         return this;
     }
 
     /** The condition must hold for so long without a break. */
-    OnTheClock during(Duration time) {
+    public OnTheClock during(Duration time) {
         lasting = time;
         return this;
     }
 
-    void until(Callable<Boolean> holds) {
+    public void until(Callable<Boolean> holds) {
         boolean _ = until(holds, held -> held);
     }
 
-    void untilAsserted(ThrowingRunnable assertion) {
+    public void untilAsserted(ThrowingRunnable assertion) {
         AtomicReference<@Nullable AssertionError> last = new AtomicReference<>();
         Callable<Boolean> holds = () -> {
             try {
@@ -72,7 +72,7 @@ final class OnTheClock {
     }
 
     /** Gives the value that fits. */
-    <T extends @Nullable Object> T until(Callable<T> look, Predicate<? super T> fits) {
+    public <T extends @Nullable Object> T until(Callable<T> look, Predicate<? super T> fits) {
         long begun = clock.nanos();
         long heldSince = begun;
         boolean held = false;

@@ -90,7 +90,7 @@ public final class TestClock implements ManagerClock, AutoCloseable {
     static TestClock ofThisTest() {
         List<TestClock> open = MADE_HERE.get();
         if (open.isEmpty()) {
-            throw new IllegalStateException("This thread has no played hosts: wait in real time, with Awaitility");
+            throw new IllegalStateException("This thread has made no test clock: wait with Awaitility");
         }
         return open.getLast();
     }
@@ -160,7 +160,7 @@ public final class TestClock implements ManagerClock, AutoCloseable {
         return pacedNanos;
     }
 
-    long wallMillis() {
+    public long wallMillis() {
         return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(skippedNanos);
     }
 

@@ -1,7 +1,7 @@
 package io.holdfast.manager.notify;
 
+import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -9,7 +9,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
 import io.holdfast.core.Alarm;
-import io.holdfast.core.Now;
+import io.holdfast.manager.TestClock;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.leadership.SoloLeadership;
 import io.holdfast.manager.notify.Receiver.Mail;
@@ -30,11 +30,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +49,7 @@ class NotifierTest {
     @TempDir
     Path folder;
 
+    private final TestClock clock = new TestClock(() -> {});
     private final List<Notice> standing = new CopyOnWriteArrayList<>();
     private final List<Alarm> own = new CopyOnWriteArrayList<>();
     private final ServerSetup setup = new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP);
@@ -61,7 +62,8 @@ class NotifierTest {
     }
 
     @AfterEach
-    void stopMail() {
+    void stop() {
+        clock.close();
         mail.stop();
     }
 
@@ -73,7 +75,7 @@ class NotifierTest {
                     database,
                     new RecordJson(),
                     SecretBox.openOrCreate(folder.resolve("secrets.key")),
-                    System::currentTimeMillis);
+                    clock::wallMillis);
             ledger.takeLeadership("test");
             return ledger;
         } catch (IOException e) {
@@ -83,13 +85,13 @@ class NotifierTest {
 
     private Running start(Ledger ledger) {
         LeadershipView leadership = new SoloLeadership("node1", () -> 1);
-        Notifier notifier = new Notifier(ledger, leadership, System::currentTimeMillis, QUICK, (alarm, active) -> {
+        Notifier notifier = new Notifier(ledger, leadership, clock::wallMillis, QUICK, (alarm, active) -> {
             if (active) {
                 own.add(alarm);
             }
         });
         Workers workers =
-                new Workers(() -> new Now(System.nanoTime(), System.currentTimeMillis()), (alarm, active) -> {});
+                new Workers(clock, (alarm, active) -> {});
         notifier.start(workers, () -> Optional.of(List.copyOf(standing)));
         return new Running(notifier, workers);
     }
@@ -101,15 +103,19 @@ class NotifierTest {
         }
     }
 
-    private static Notice notice(String id, Severity severity) {
+    private Notice notice(String id, Severity severity) {
         return new Notice(
-                id, "alarm-vm-down", severity, System.currentTimeMillis(), id + " is down.", "虚拟机 " + id + " 未运行。");
+                id, "alarm-vm-down", severity, clock.wallMillis(), id + " is down.", "虚拟机 " + id + " 未运行。");
     }
 
     private Receiver admins(int port, String language) {
         Mail channel = new Mail(
                 "127.0.0.1", port, Security.NONE, "holdfast", "holdfast@example.com", List.of("ops@example.com"));
         return new Receiver("admins", Severity.ERROR, language, channel);
+    }
+
+    private static String next(BlockingQueue<String> bodies) {
+        return Objects.requireNonNull(await().atMost(LONG).until(bodies::poll, Objects::nonNull));
     }
 
     private String subject(int number) throws Exception {
@@ -238,8 +244,8 @@ class NotifierTest {
             notifier.put(new Receiver("chat", Severity.WARNING, "en", new Webhook(url)), "token");
             standing.add(notice("web1", Severity.ERROR));
 
-            JsonNode first = new JsonMapper().readTree(bodies.poll(30, TimeUnit.SECONDS));
-            JsonNode second = new JsonMapper().readTree(bodies.poll(30, TimeUnit.SECONDS));
+            JsonNode first = new JsonMapper().readTree(next(bodies));
+            JsonNode second = new JsonMapper().readTree(next(bodies));
             assertThat(second).isEqualTo(first);
             assertThat(first.path("text").asText()).startsWith("Holdfast: web1 is down.");
             assertThat(first.path("raised").path(0).path("severity").asText()).isEqualTo("error");
