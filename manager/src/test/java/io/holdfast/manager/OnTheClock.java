@@ -8,8 +8,8 @@ import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits as Awaitility does, but advances the test's {@link TestClock} between two looks. Limits are
- * in that clock's time. What happens outside that clock, such as a change of leader in a pair, needs Awaitility.
+ * Waits as Awaitility does, but advances the test's {@link TestClock} between two looks. Limits are in that clock's
+ * time. What happens outside that clock, such as a change of leader in a pair, needs Awaitility.
  */
 public final class OnTheClock {
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);

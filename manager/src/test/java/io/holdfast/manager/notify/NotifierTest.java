@@ -90,8 +90,7 @@ class NotifierTest {
                 own.add(alarm);
             }
         });
-        Workers workers =
-                new Workers(clock, (alarm, active) -> {});
+        Workers workers = new Workers(clock, (alarm, active) -> {});
         notifier.start(workers, () -> Optional.of(List.copyOf(standing)));
         return new Running(notifier, workers);
     }
@@ -104,8 +103,7 @@ class NotifierTest {
     }
 
     private Notice notice(String id, Severity severity) {
-        return new Notice(
-                id, "alarm-vm-down", severity, clock.wallMillis(), id + " is down.", "虚拟机 " + id + " 未运行。");
+        return new Notice(id, "alarm-vm-down", severity, clock.wallMillis(), id + " is down.", "虚拟机 " + id + " 未运行。");
     }
 
     private Receiver admins(int port, String language) {
