@@ -153,6 +153,7 @@ class HardwareTest {
         one.done(Command.newBuilder()
                 .setResumeVm(ResumeVm.newBuilder().setVmId(VM).setRun(3).addGenerations(one.lease())));
         awaitSaved(3, first.after(2));
+        awaitGuestCpu(one, "after a live migration");
         assertThat(one.virsh("domblklist")).containsPattern("sdb .*drivers.iso").containsPattern("sdd .*more.img");
         one.done(Command.newBuilder()
                 .setUnplugDevice(UnplugDevice.newBuilder().setVmId(VM).setRun(3).setDisk(MORE)));
@@ -163,6 +164,7 @@ class HardwareTest {
         one.agent().start();
         one.virsh("reset");
         one.manager().awaitReport("a failed save is told", SOON, r -> r.containsUnsavedTpms("vm1"));
+        awaitGuestCpu(one, "after a restart of the agent");
         Files.delete(obstacle);
         awaitSaved(3, first.after(3));
         one.manager().awaitReport("and its end", SOON, r -> r.getUnsavedTpmsCount() == 0);
@@ -475,6 +477,18 @@ class HardwareTest {
                         .setMachine(Machine.Q35_TPM)
                         .setSecondDrive(true)
                         .setDisc(Disc.newBuilder().setDatastoreId("store").setVolume("drivers.iso"))));
+    }
+
+    private static void awaitGuestCpu(Side side, String when) {
+        side.manager()
+                .awaitReport(
+                        "the guest's CPU " + when,
+                        SOON,
+                        report -> report.getVmsList().stream()
+                                .filter(vm -> vm.getRun() == 3)
+                                .map(vm -> report.getGuestCpus(vm.getCpu()))
+                                .anyMatch(cpu -> cpu.getModel().equals("qemu64")
+                                        && cpu.getFeatures().startsWith("aes apic ")));
     }
 
     private static void stop(Side side, long run) {

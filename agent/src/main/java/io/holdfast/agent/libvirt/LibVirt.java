@@ -64,6 +64,8 @@ final class LibVirt {
             integer("virConnectDomainEventRegisterAny", ADDRESS, ADDRESS, JAVA_INT, ADDRESS, ADDRESS, ADDRESS);
     static final MethodHandle DEREGISTER_EVENT = integer("virConnectDomainEventDeregisterAny", ADDRESS, JAVA_INT);
     static final MethodHandle LIST_DOMAINS = integer("virConnectListAllDomains", ADDRESS, ADDRESS, JAVA_INT);
+    static final MethodHandle QEMU_VERSION = integer("virConnectGetVersion", ADDRESS, ADDRESS);
+    static final MethodHandle LIBVIRT_VERSION = integer("virConnectGetLibVersion", ADDRESS, ADDRESS);
     static final MethodHandle CAPABILITIES =
             pointer("virConnectGetDomainCapabilities", ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS, JAVA_INT);
     static final MethodHandle BASELINE = pointer(

@@ -285,6 +285,17 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
                         LibVirt.BASELINE_EXPANDED_MIGRATABLE)));
     }
 
+    @Override
+    public Versions versions() throws Failure {
+        return use("ask", (borrowed, arena) -> {
+            MemorySegment qemu = arena.allocate(ValueLayout.JAVA_LONG);
+            MemorySegment own = arena.allocate(ValueLayout.JAVA_LONG);
+            check((int) LibVirt.QEMU_VERSION.invokeExact(borrowed, qemu), "tell QEMU's version", borrowed);
+            check((int) LibVirt.LIBVIRT_VERSION.invokeExact(borrowed, own), "tell its version", borrowed);
+            return new Versions((int) qemu.get(ValueLayout.JAVA_LONG, 0), (int) own.get(ValueLayout.JAVA_LONG, 0));
+        });
+    }
+
     private static String described(MemorySegment connection, MemorySegment text) throws Throwable {
         if (text.address() == 0) {
             throw failure("describe the host", connection);

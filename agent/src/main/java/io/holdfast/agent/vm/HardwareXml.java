@@ -11,11 +11,16 @@ import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.StartVm;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What kind of computer a domain is: machine, firmware, CD-ROM drive, mouse. */
 final class HardwareXml {
+    /** Intel's and AMD's. With one of them a guest can be a hypervisor. */
+    static final List<String> HYPERVISOR_FEATURES = List.of("vmx", "svm");
+
     private static final int BOOT_AGAIN_MILLIS = 30_000;
 
     private HardwareXml() {}
@@ -46,20 +51,30 @@ final class HardwareXml {
     /** Libvirt need not check a named model at the start, for {@link CpuModels} has. It does check a live move. */
     static Xml cpu(Hardware hardware, Shape shape, boolean kvm) {
         Xml topology = shape.ofCpu();
+        Stream<String> unasked = HYPERVISOR_FEATURES.stream()
+                .filter(name -> !hardware.getNestedVirtualization()
+                        && !hardware.getCpuFeaturesList().contains(name));
+        Xml features = Xml.all(
+                Xml.each(hardware.getCpuFeaturesList(), name -> feature("require", name)),
+                Xml.each(
+                        Stream.concat(unasked, hardware.getHiddenCpuFeaturesList().stream())
+                                .toList(),
+                        name -> feature("disable", name)));
         if (hardware.getCpuModel().isEmpty()) {
             return element("cpu")
                     .withIf(kvm, "mode", "host-model")
-                    .add(topology)
+                    .add(topology, features.onlyIf(kvm))
                     .onlyIf(kvm || !topology.toString().isEmpty());
         }
         return element("cpu")
                 .with("mode", "custom")
                 .with("match", "exact")
                 .with("check", "none")
-                .add(element("model").with("fallback", "forbid").text(hardware.getCpuModel()), topology)
-                .add(Xml.each(
-                        hardware.getCpuFeaturesList(),
-                        name -> element("feature").with("policy", "require").with("name", name)));
+                .add(element("model").with("fallback", "forbid").text(hardware.getCpuModel()), topology, features);
+    }
+
+    private static Xml feature(String policy, String name) {
+        return element("feature").with("policy", policy).with("name", name);
     }
 
     /** Secure Boot keeps its variables from the guest by SMM. Relaxed timing spares Windows a crash after a pause. */
@@ -71,6 +86,8 @@ final class HardwareXml {
                 .add(fast.onlyIf(hardware.getTuning().getFast()));
         return Xml.all(
                 on("smm").onlyIf(FirmwareXml.secure(hardware)),
+                // A core that waits for a lock then sleeps, while the holder's core may not be running.
+                on("pvspinlock").onlyIf(kvm && !hardware.getDevices().getWindows()),
                 hyperV.onlyIf(kvm && hardware.getDevices().getWindows()));
     }
 

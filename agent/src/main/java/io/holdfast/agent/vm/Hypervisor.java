@@ -147,6 +147,14 @@ public interface Hypervisor {
         throw new Failure("nothing runs here", false, false);
     }
 
+    /** As libvirt counts: 7.2.1 is 7002001. */
+    record Versions(int qemu, int libvirt) {}
+
+    /** Of the QEMU and the libvirtd that would start a guest now. */
+    default Versions versions() throws Failure {
+        throw new Failure("nothing runs here", false, false);
+    }
+
     /** Defines a secret of libvirt, or replaces its value. */
     default void setSecret(String xml, byte[] value) throws Failure {
         throw new Failure("no secrets are kept here", false, false);

@@ -81,7 +81,7 @@ public final class VmCommands {
         diskWork = new DiskWork(parts);
         shutdowns = new GuestShutdowns(parts);
         cpus = new CpuModels(parts);
-        views = new GuestViews(parts);
+        views = new GuestViews(parts, cpus);
         firmware = new FirmwareSaver(parts);
         parts.ends().beforeReport(firmware::finish);
     }

@@ -73,7 +73,7 @@ class DomainXmlTest {
                 StartVm.newBuilder().setCpuCores(4).setHardware(windows).build(), true);
         String topology = "<topology sockets='1' cores='4' threads='1'/>";
         assertThat(HardwareXml.cpu(windows.build(), shape, true).toString())
-                .isEqualTo("<cpu mode='host-model'>" + topology + "</cpu>");
+                .startsWith("<cpu mode='host-model'>" + topology);
         assertThat(HardwareXml.cpu(windows.setCpuModel("EPYC").build(), shape, true)
                         .toString())
                 .contains("EPYC", topology);

@@ -85,7 +85,7 @@ class TuningTest {
     @Test
     void aVmWithoutTuningKeepsItsHardware() {
         assertThat(xml(true, false))
-                .contains("<vcpu>4</vcpu>", "<cpu mode='host-model'/>", "<memballoon model='none'/>")
+                .contains("<vcpu>4</vcpu>", "<cpu mode='host-model'><feature", "<memballoon model='none'/>")
                 .doesNotContain("iothread", "queues", "maxMemory", "iotune", "bandwidth");
         start.getHardwareBuilder().getDevicesBuilder().setWindows(true);
         assertThat(xml(true, false)).contains("<spinlocks state='on' retries='8191'/></hyperv>");

@@ -16,6 +16,9 @@ public final class Shape {
     /** Each is a region of memory to vhost, which takes 64 of them. */
     static final int MEMORY_SLOTS = 32;
 
+    /** More need an IOMMU in the guest. */
+    private static final int MOST_CORES = 255;
+
     private static final long GIBIBYTE = 1L << 30;
     private static final long TEBIBYTE = 1L << 40;
 
@@ -28,12 +31,18 @@ public final class Shape {
     /** Whether the cores' APIC ids may have gaps. QEMU's emulated APIC sends no interrupt beyond one. */
     private final boolean gaps;
 
+    /**
+     * Libvirt refuses to migrate a socket with several cores between QEMU before 10 and from 10 on. The machine version
+     * decides, not this host's QEMU: it says whether an older one can run the VM, and it is the same at every start.
+     */
+    private final boolean socketForEachCore;
+
     private final int cores;
     private final int mostCores;
     private final int nodes;
     private final long bytes;
 
-    /** @throws IllegalArgumentException the nodes can't have equal parts */
+    /** @throws IllegalArgumentException the nodes can't have equal parts, or there are too many cores */
     public Shape(StartVm start, boolean kvm) {
         gaps = kvm;
         tuning = start.getHardware().getTuning();
@@ -42,6 +51,12 @@ public final class Shape {
         mostCores = Math.max(cores, tuning.getMaxCpuCores());
         nodes = Math.max(1, tuning.getNumaNodes());
         bytes = start.getMemoryBytes();
+        socketForEachCore =
+                kvm && !windows && !start.getLayout().getMachineVersion().matches("\\d{2,}\\..*");
+        if (mostCores > MOST_CORES) {
+            throw new IllegalArgumentException("a VM can have at most " + MOST_CORES + " cores, and this one has "
+                    + mostCores + "; give it fewer");
+        }
         if (mostCores % nodes != 0 || (nodes > 1 && bytes < nodes * HugePages.PAGE_BYTES)) {
             throw new IllegalArgumentException(mostCores + " cores and " + bytes + " bytes can't be shared among "
                     + nodes + " NUMA nodes; change the VM's size or its nodes");
@@ -97,7 +112,7 @@ public final class Shape {
                 .with("sockets", nodes)
                 .with("cores", mostCores / nodes)
                 .with("threads", 1)
-                .onlyIf(sockets && (windows || tuning.getFast() || nodes > 1));
+                .onlyIf(sockets && !socketForEachCore && (windows || tuning.getFast() || nodes > 1));
         // Libvirt adds memory only to a node.
         Xml numa = element("numa").add(Xml.each(numbers(nodes), this::node)).onlyIf(nodes > 1 || memoryGrows());
         return Xml.all(topology, addressBits(), numa);
