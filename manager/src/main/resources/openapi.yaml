@@ -602,6 +602,39 @@ paths:
       responses:
         '202': {description: Released, content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/cpu:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: getClusterCpu
+      x-role: viewer
+      x-scope: cluster
+      summary: The CPU baseline, the CPU of each host, and the guests that must restart to get to another host
+      responses:
+        '200': {description: The CPUs, content: {application/json: {schema: {$ref: '#/components/schemas/ClusterCpu'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/actions/raise-cpu:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    post:
+      operationId: raiseClusterCpu
+      x-role: administrator
+      x-scope: cluster
+      summary: Set each vendor's CPU baseline to all that its hosts share
+      description: Running guests keep their CPU until their next start. A host that is away counts with the CPU that it last told.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                allowLower: {type: boolean, default: false, description: Also when the baseline loses features by that}
+                allVms: {type: boolean, default: false, description: Every VM gets the CPU model `auto` at its next start}
+            examples:
+              raise: {value: {allVms: true}}
+      responses:
+        '200': {description: The CPUs afterwards, content: {application/json: {schema: {$ref: '#/components/schemas/ClusterCpu'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/shutdown:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     get:
@@ -3685,7 +3718,7 @@ components:
     BootOrder: {type: array, minItems: 1, items: {type: string, enum: [disk, cdrom, network]}, description: 'Devices that the firmware tries. Default: `disk`, `cdrom`'}
     BootDisks: {type: array, items: {type: string}, description: 'Ids of the disks that `disk` of the boot order stands for. None that the VM has: its first disk'}
     MachineVersion: {type: string, description: "Version of QEMU's machine, such as `7.2`. Empty: it is pinned at the next start. In a request also `auto`: the newest that every host has now; an empty one changes nothing"}
-    CpuModel: {type: string, description: '`host-model`, or a model of libvirt with features besides, such as `EPYC,+ibpb`. In a request also `auto`, the default: the newest model that every host has now'}
+    CpuModel: {type: string, description: '`auto`, the default: the CPU baseline of the cluster at each start. `host-model`: all that its host has. Or a model of libvirt with features besides, such as `EPYC,+ibpb`'}
     PowerSchedule:
       type: object
       description: When the VM is started and shut down by itself. A request replaces the whole schedule; one without a time removes it.
@@ -5231,6 +5264,7 @@ components:
         tags: {type: array, items: {type: string}}
         notes: {type: string}
         contact: {type: string, description: Whom to ask about it}
+        nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
         schedule: {$ref: '#/components/schemas/PowerSchedule'}
         desired: {$ref: '#/components/schemas/RequestedState'}
         state:
@@ -5368,6 +5402,44 @@ components:
         host: {$ref: '#/components/schemas/Reference'}
         before: {type: number}
         after: {type: number}
+    ClusterCpu:
+      type: object
+      description: Models and features have libvirt's names. Hosts that emulate are left out.
+      required: [baselines, hosts, untoldHosts, restarts, restartsForQemu10, vmsWithOwnModel]
+      properties:
+        baselines: {type: array, description: One for each vendor, items: {$ref: '#/components/schemas/CpuBaseline'}}
+        hosts: {type: array, items: {$ref: '#/components/schemas/HostCpu'}}
+        untoldHosts: {type: array, description: 'Hosts that have not told their CPU, or not its vendor', items: {$ref: '#/components/schemas/Reference'}}
+        restarts: {type: array, description: 'Running guests that some host of their vendor, or every other host, cannot take live', items: {$ref: '#/components/schemas/CpuRestart'}}
+        restartsForQemu10: {type: array, description: Running guests that a host with Debian 13 cannot take live, items: {$ref: '#/components/schemas/Reference'}}
+        vmsWithOwnModel: {type: integer, description: So many VMs do not follow the baseline}
+    CpuBaseline:
+      type: object
+      required: [vendor, pinned, model, features, gains]
+      properties:
+        vendor: {type: string}
+        pinned: {type: boolean, description: '`false`: this is what the hosts share now. The first start of a VM with the CPU model `auto` pins it'}
+        model: {type: string}
+        features: {type: array, items: {type: string}}
+        gains: {type: array, items: {type: string}, description: The features that raising it would add}
+    HostCpu:
+      type: object
+      required: [host, vendor, qemuVersion, libvirtVersion, features, lacks]
+      properties:
+        host: {$ref: '#/components/schemas/Reference'}
+        vendor: {type: string, description: 'Empty, as are the versions, with an older agent'}
+        qemuVersion: {type: string}
+        libvirtVersion: {type: string}
+        features: {type: array, items: {type: string}}
+        lacks: {type: array, items: {type: string}, description: Of the baseline}
+    CpuRestart:
+      type: object
+      required: [vm, host, tied, reason]
+      properties:
+        vm: {$ref: '#/components/schemas/Reference'}
+        host: {$ref: '#/components/schemas/Reference'}
+        tied: {type: boolean, description: No other host can take it live}
+        reason: {$ref: '#/components/schemas/Text'}
     Balance:
       type: object
       description: Loads are shares, and 1 is full
@@ -5675,12 +5747,13 @@ components:
         firmwareDatastore: {type: string, description: 'For the volume with the UEFI variables and the TPM state. Default: that of the first writable disk that is no single iSCSI LUN'}
         tpmState: {type: string, enum: [copy, new], description: 'Whether it gets the keys in the TPM of its original. Default: `copy` for a clone, `new` with a template'}
         datastore: {type: string, description: 'Of the copied disks; default: where those of the other VM are'}
-        cpuCores: {type: integer, minimum: 1}
+        cpuCores: {type: integer, minimum: 1, description: At most 255}
         memoryBytes: {type: integer, minimum: 16777216}
         disks: {type: array, items: {$ref: '#/components/schemas/NewDisk'}}
         nics: {type: array, items: {$ref: '#/components/schemas/Nic'}}
         boot: {$ref: '#/components/schemas/Boot'}
         hardware: {$ref: '#/components/schemas/NewHardware'}
+        nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
         limits: {$ref: '#/components/schemas/IoLimits'}
         cloudInit:
           type: object
@@ -5721,10 +5794,11 @@ components:
         tags: {type: array, items: {type: string}, description: Words by which you group virtual machines}
         notes: {type: string, maxLength: 4000}
         contact: {type: string, maxLength: 200, description: Whom to ask about it}
+        nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
         schedule: {$ref: '#/components/schemas/PowerSchedule'}
         hardware: {$ref: '#/components/schemas/HardwareChange'}
         limits: {$ref: '#/components/schemas/IoLimits'}
-        cpuCores: {type: integer, minimum: 1}
+        cpuCores: {type: integer, minimum: 1, description: At most 255}
         memoryBytes: {type: integer, minimum: 16777216}
         desired: {$ref: '#/components/schemas/RequestedState'}
         restart: {type: boolean, description: 'Short for priority: `false` is `never`'}

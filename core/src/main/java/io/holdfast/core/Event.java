@@ -3,11 +3,13 @@ package io.holdfast.core;
 import io.holdfast.core.guests.Probe;
 import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.Hello;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
@@ -52,6 +54,9 @@ public sealed interface Event {
      * @param forged the datastores with a forged record
      */
     record SealsChecked(Now now, HostId host, long slotKey, List<DatastoreId> forged) implements Event {}
+
+    /** The host's last report named a CPU that {@link HostFacts#isNews is news}. It is too large for every report. */
+    record CpuTold(Now now, HostId host, HostCpu cpu) implements Event {}
 
     /**
      * A service's probe has asked the guest of this run.

@@ -42,6 +42,14 @@ public sealed interface Request {
     /** Another name of the cluster. That no other cluster has it is the caller's to know: a state is one cluster's. */
     record RenameCluster(String name) implements Request {}
 
+    /**
+     * Each vendor's CPU baseline becomes what its hosts share. Running guests keep their CPU.
+     *
+     * @param allowLower also when it loses features by that
+     * @param allVms every VM gets the CPU model auto at its next start
+     */
+    record RaiseCpuBaseline(boolean allowLower, boolean allVms) implements Request {}
+
     /** The cluster's networks. */
     record ChangeNetworks(List<String> networks) implements Request {
         public ChangeNetworks {

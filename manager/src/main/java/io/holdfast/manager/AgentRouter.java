@@ -4,8 +4,10 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.core.Event;
 import io.holdfast.core.State;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.manager.arbiter.ArbiterSights;
@@ -166,9 +168,6 @@ final class AgentRouter implements AgentListener {
         hosts.clock(id, report.getWallMillis());
         hosts.switches().reported(id, report);
         hosts.unsavedTpms(id, report.getUnsavedTpmsMap());
-        if (report.hasCpu()) {
-            hosts.cpu(id, report.getCpu().getModelsList(), report.getCpu().getFeaturesList());
-        }
         hosts.disk(id, new DiskSpace(report.getDiskFreeBytes(), report.getDiskTotalBytes(), report.getDiskReadOnly()));
         clusters.of(id).ifPresent(loop -> {
             SlotKeys.Checked checked = configurations.slotKeys().check(loop.state(), id, report);
@@ -176,6 +175,14 @@ final class AgentRouter implements AgentListener {
             loop.learn(now -> new Event.HostReported(now, id, translated));
             if (checked.news()) {
                 loop.learn(now -> new Event.SealsChecked(now, id, checked.keyInUse(), checked.forged()));
+            }
+            if (report.hasCpu()
+                    && loop.state().leading()
+                    && loop.state().facts().get(id) instanceof HostFacts facts) {
+                HostCpu cpu = AgentReports.cpu(report.getCpu());
+                if (facts.isNews(cpu)) {
+                    loop.learn(now -> new Event.CpuTold(now, id, cpu));
+                }
             }
         });
     }

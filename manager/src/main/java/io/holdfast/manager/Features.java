@@ -112,7 +112,7 @@ record Features(
                 BackupsFeature.add(frame, backupRecords, repositories, volumes.maker(), readiness, settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);
         SnapshotsFeature.add(frame, volumes, admission);
-        ScreenRoutes screens = VmsFeature.add(frame, volumes, readiness, admission);
+        ScreenRoutes screens = VmsFeature.add(frame, volumes, admission);
         FolderRoutes.add(frame);
         SearchFeature.add(frame);
         MoveTask.add(frame);

@@ -112,6 +112,7 @@ public final class Core {
                 }
             }
             case Event.SealsChecked checked -> ForgedRecords.checked(turn, checked);
+            case Event.CpuTold told -> HostReports.cpuTold(turn, told.host(), told.cpu());
             case Event.CommandResult result -> HostReports.result(turn, result);
             case Event.PeerProbed probed -> SuspectProbing.probed(turn, probed);
             case Event.PowerRead read -> SuspectProbing.powerRead(turn, read);

@@ -1,5 +1,6 @@
 package io.holdfast.core.health;
 
+import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param slotKey number of the oldest key whose seal counts on the host's lease slots; 0: slots without a seal count
  * @param granted a leader may have given it grants in this boot; stored before the first one
  * @param graced the same for grants with a grace, on shared paths
+ * @param cpu as it last told; null: it never has, or it emulates
+ * @param cpuOfThisBoot it has told that since its last boot, which may have brought another kernel or microcode
  */
 public record HostFacts(
         HostId host,
@@ -33,9 +36,46 @@ public record HostFacts(
         @Nullable FormerLease formerLease,
         long slotKey,
         boolean granted,
-        boolean graced) {
+        boolean graced,
+        @Nullable HostCpu cpu,
+        boolean cpuOfThisBoot) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
+    }
+
+    /** Of a host that has not told its CPU. */
+    public HostFacts(
+            HostId host,
+            String bootId,
+            int cpuCores,
+            long memoryBytes,
+            String accelerator,
+            String agentVersion,
+            boolean watchdogArmed,
+            int watchdogTimeoutMillis,
+            String machine,
+            List<LockOut> lockOuts,
+            @Nullable FormerLease formerLease,
+            long slotKey,
+            boolean granted,
+            boolean graced) {
+        this(
+                host,
+                bootId,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                agentVersion,
+                watchdogArmed,
+                watchdogTimeoutMillis,
+                machine,
+                lockOuts,
+                formerLease,
+                slotKey,
+                granted,
+                graced,
+                null,
+                false);
     }
 
     /** With other lock-outs. */
@@ -54,7 +94,9 @@ public record HostFacts(
                 formerLease,
                 slotKey,
                 granted,
-                graced);
+                graced,
+                cpu,
+                cpuOfThisBoot);
     }
 
     /** Of another machine. */
@@ -73,7 +115,9 @@ public record HostFacts(
                 formerLease,
                 slotKey,
                 granted,
-                graced);
+                graced,
+                cpu,
+                cpuOfThisBoot);
     }
 
     /** With other lease times that may still be in force there; null: none. */
@@ -92,7 +136,9 @@ public record HostFacts(
                 other,
                 slotKey,
                 granted,
-                graced);
+                graced,
+                cpu,
+                cpuOfThisBoot);
     }
 
     /** With another key for its slots. */
@@ -111,7 +157,9 @@ public record HostFacts(
                 formerLease,
                 other,
                 granted,
-                graced);
+                graced,
+                cpu,
+                cpuOfThisBoot);
     }
 
     /** Of a host that gets grants, perhaps with a grace. */
@@ -130,6 +178,39 @@ public record HostFacts(
                 formerLease,
                 slotKey,
                 true,
-                graced || grace);
+                graced || grace,
+                cpu,
+                cpuOfThisBoot);
+    }
+
+    /** Of a host that has told this CPU in its present boot. */
+    public HostFacts withCpu(HostCpu told) {
+        return new HostFacts(
+                host,
+                bootId,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                agentVersion,
+                watchdogArmed,
+                watchdogTimeoutMillis,
+                machine,
+                lockOuts,
+                formerLease,
+                slotKey,
+                granted,
+                graced,
+                told,
+                true);
+    }
+
+    /** It has no KVM. An emulated CPU is the same everywhere. */
+    public boolean emulates() {
+        return accelerator.equalsIgnoreCase("tcg");
+    }
+
+    /** This CPU is not what is stored for the present boot. */
+    public boolean isNews(HostCpu told) {
+        return !emulates() && !(cpuOfThisBoot && told.equals(cpu));
     }
 }

@@ -1,6 +1,8 @@
 package io.holdfast.core.health;
 
+import io.holdfast.core.inventory.VmId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an agent reads of its machine every few seconds.
@@ -8,12 +10,30 @@ import java.util.List;
  * @param addresses of IPv4, without their prefixes
  * @param correctedMemoryErrors within the last 24 hours
  * @param hugePagePoolBytes memory that somebody has set aside as huge pages
+ * @param guestCpus of the guests that run there; none: an older agent
  */
-public record HostHardware(List<String> addresses, long correctedMemoryErrors, long hugePagePoolBytes) {
+public record HostHardware(
+        List<String> addresses, long correctedMemoryErrors, long hugePagePoolBytes, List<GuestCpu.OfGuests> guestCpus) {
     /** Of an older agent. */
     public static final HostHardware UNKNOWN = new HostHardware(List.of(), 0, 0);
 
     public HostHardware {
         addresses = List.copyOf(addresses);
+        guestCpus = List.copyOf(guestCpus);
+    }
+
+    /** Of a host that does not tell its guests' CPUs. */
+    public HostHardware(List<String> addresses, long correctedMemoryErrors, long hugePagePoolBytes) {
+        this(addresses, correctedMemoryErrors, hugePagePoolBytes, List.of());
+    }
+
+    /** Null: not told. */
+    public @Nullable GuestCpu cpuOf(VmId vm) {
+        for (GuestCpu.OfGuests guests : guestCpus) {
+            if (guests.vms().contains(vm)) {
+                return guests.cpu();
+            }
+        }
+        return null;
     }
 }

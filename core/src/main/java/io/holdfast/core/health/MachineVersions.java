@@ -51,6 +51,11 @@ public final class MachineVersions {
         return result;
     }
 
+    /** This host is one of {@link #lacking}. */
+    public static boolean lacks(HostHealth host, Hardware hardware) {
+        return !lacking(List.of(host), hardware).isEmpty();
+    }
+
     /** Some hosts have told their versions, and none has the one of this computer. */
     public static boolean nowhere(Collection<HostHealth> hosts, Hardware hardware) {
         int lacking = lacking(hosts, hardware).size();

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param networks names of the business networks that VMs may be attached to
  * @param nextLeaseSlot where the search for the next host's slot begins, 0..250
+ * @param cpuBaselines one for each vendor; it is pinned when the first VM with the CPU model auto starts on such a host
  */
 public record Cluster(
         ClusterId id,
@@ -15,7 +16,8 @@ public record Cluster(
         ClusterSettings settings,
         List<String> networks,
         List<DistributedSwitch> switches,
-        int nextLeaseSlot) {
+        int nextLeaseSlot,
+        List<CpuBaseline> cpuBaselines) {
     /** How many hosts a cluster can have at a time: the lease area has this many slots. */
     public static final int LEASE_SLOTS = 250;
 
@@ -25,31 +27,32 @@ public record Cluster(
     public Cluster {
         networks = List.copyOf(networks);
         switches = List.copyOf(switches);
+        cpuBaselines = List.copyOf(cpuBaselines);
     }
 
     /** A new cluster with default settings. */
     public static Cluster of(ClusterId id, String name) {
-        return new Cluster(id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0);
+        return new Cluster(id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0, List.of());
     }
 
     /** This cluster under another name. */
     public Cluster withName(String other) {
-        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot);
+        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot, cpuBaselines);
     }
 
     /** This cluster with other settings. */
     public Cluster withSettings(ClusterSettings other) {
-        return new Cluster(id, name, other, networks, switches, nextLeaseSlot);
+        return new Cluster(id, name, other, networks, switches, nextLeaseSlot, cpuBaselines);
     }
 
     /** This cluster with other networks. */
     public Cluster withNetworks(List<String> other) {
-        return new Cluster(id, name, settings, other, switches, nextLeaseSlot);
+        return new Cluster(id, name, settings, other, switches, nextLeaseSlot, cpuBaselines);
     }
 
     /** This cluster with other distributed switches. */
     public Cluster withSwitches(List<DistributedSwitch> other) {
-        return new Cluster(id, name, settings, networks, other, nextLeaseSlot);
+        return new Cluster(id, name, settings, networks, other, nextLeaseSlot, cpuBaselines);
     }
 
     /** The distributed switch of this name, or null. */
@@ -67,6 +70,19 @@ public record Cluster(
 
     /** This cluster after its next lease slot has been given away. */
     public Cluster withNextLeaseSlot(int other) {
-        return new Cluster(id, name, settings, networks, switches, other);
+        return new Cluster(id, name, settings, networks, switches, other, cpuBaselines);
+    }
+
+    /** This cluster with other CPU baselines. */
+    public Cluster withCpuBaselines(List<CpuBaseline> other) {
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, other);
+    }
+
+    /** Null: none is pinned for this vendor. */
+    public @Nullable CpuBaseline cpuBaseline(String vendor) {
+        return cpuBaselines.stream()
+                .filter(one -> one.vendor().equals(vendor))
+                .findFirst()
+                .orElse(null);
     }
 }

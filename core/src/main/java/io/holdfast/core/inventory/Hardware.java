@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param disc what lies in the drive; null: nothing. It is only read, so it needs neither a lease nor a proof
  * @param bootOrder devices that the firmware tries, each once
  * @param tpm it has a TPM 2.0; needs Q35 and UEFI
- * @param cpuModel {@link CpuBaseline#HOST_MODEL}, or a model of libvirt with features besides: {@code EPYC,+ibpb}
+ * @param cpuModel {@link CpuBaseline#AUTO}, {@link CpuBaseline#HOST_MODEL}, or a model of libvirt with features
+ *     besides: {@code EPYC,+ibpb}
  * @param machineVersion of QEMU's machine, such as {@code 7.2}; empty: it is pinned at the next start
  * @param bootDisks ids of the disks that {@link BootDevice#DISK} stands for; none that the VM has: its first disk
  */
@@ -104,6 +105,12 @@ public record Hardware(
     public Hardware withMachineVersion(String other) {
         return new Hardware(
                 machine, firmware, drive, disc, bootOrder, tpm, cpuModel, devices, other, bootDisks, tuning);
+    }
+
+    /** The same computer with another CPU model. */
+    public Hardware withCpuModel(String other) {
+        return new Hardware(
+                machine, firmware, drive, disc, bootOrder, tpm, other, devices, machineVersion, bootDisks, tuning);
     }
 
     /** The same computer, booted from other disks. */

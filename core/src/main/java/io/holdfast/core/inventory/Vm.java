@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param displayName its name as people write it; empty: it has only its name
  * @param folder id of its folder; empty, or a folder that is gone: it lies in none
  * @param limits on its disks and cards
+ * @param nestedVirtualization its guest can be a hypervisor, from its next start on
  */
 public record Vm(
         VmId id,
@@ -43,7 +44,8 @@ public record Vm(
         String contact,
         String displayName,
         String folder,
-        IoLimits limits) {
+        IoLimits limits,
+        boolean nestedVirtualization) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
 
@@ -95,7 +97,8 @@ public record Vm(
                 "",
                 "",
                 "",
-                IoLimits.NONE);
+                IoLimits.NONE,
+                false);
     }
 
     /** A VM of the kind that all were once. */
@@ -341,6 +344,7 @@ public record Vm(
         private String displayName;
         private String folder;
         private IoLimits limits;
+        private boolean nestedVirtualization;
 
         private Builder(Vm vm) {
             id = vm.id;
@@ -365,6 +369,7 @@ public record Vm(
             displayName = vm.displayName;
             folder = vm.folder;
             limits = vm.limits;
+            nestedVirtualization = vm.nestedVirtualization;
         }
 
         public Builder name(String other) {
@@ -467,6 +472,11 @@ public record Vm(
             return this;
         }
 
+        public Builder nestedVirtualization(boolean other) {
+            nestedVirtualization = other;
+            return this;
+        }
+
         public Vm build() {
             return new Vm(
                     id,
@@ -490,7 +500,8 @@ public record Vm(
                     contact,
                     displayName,
                     folder,
-                    limits);
+                    limits,
+                    nestedVirtualization);
         }
     }
 }

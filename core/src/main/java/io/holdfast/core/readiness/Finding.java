@@ -118,14 +118,29 @@ public enum Finding {
             "The other site has put {1} into recovery plan {0}. Remove the plan here, and import it again.",
             "另一站点已将 {1} 加入恢复计划 {0}。请删除本站点的该计划，然后重新导入。"),
     CPU_COMMON(
-            "Every host has the CPU model of every virtual machine. New ones get {0}.",
-            "所有主机都支持各虚拟机的 CPU 型号。新建虚拟机将使用 {0}。"),
+            "Every host has the CPU of every virtual machine. The baseline has the model {0}.",
+            "所有主机都支持各虚拟机的 CPU。CPU 基线的型号为 {0}。"),
+    CPU_CAN_RISE(
+            "Every host has the CPU of every virtual machine. All hosts also have {0}, which guests can get: \"holdfast cluster raise-cpu {1}\".",
+            "所有主机都支持各虚拟机的 CPU。所有主机还支持 {0}，可将其提供给虚拟机：\"holdfast cluster raise-cpu {1}\"。"),
+    CPU_BEFORE_QEMU_10(
+            "These guests have several cores in a socket, so they must restart to get to a host with Debian 13: {0}.",
+            "以下虚拟机的每个插槽含多个核心，必须重启才能迁移到 Debian 13 主机：{0}。"),
+    CPU_VENDORS(
+            "The hosts have CPUs of different vendors ({0}). Guests restart across them, but cannot migrate live. Give each vendor a cluster of its own.",
+            "各主机的 CPU 来自不同厂商（{0}）。虚拟机可跨厂商重启，但无法热迁移。请为每个厂商单独建立集群。"),
+    CPU_BELOW_BASELINE(
+            "Some hosts ({0}) lack a part of the CPU baseline: {1}. Update them, or lower the baseline: \"holdfast cluster raise-cpu {2} --allow-lower\".",
+            "部分主机（{0}）缺少 CPU 基线中的特性：{1}。请更新这些主机，或降低基线：\"holdfast cluster raise-cpu {2} --allow-lower\"。"),
+    CPU_RESTARTS(
+            "These guests must restart to get to some hosts: {0}. \"holdfast cluster cpu {1}\" says why. Plan to stop and start them.",
+            "以下虚拟机必须重启才能迁移到部分主机：{0}。\"holdfast cluster cpu {1}\" 会说明原因。请安排关机再开机。"),
     CPU_LACKING(
-            "The hosts have different CPUs, so some virtual machines may not move live to every host ({0} in all). Give each the common model {2}, then stop and start it: \"holdfast vm set {1} --cpu-model auto\".",
-            "各主机的 CPU 不同，有 {0} 台虚拟机可能无法热迁移到所有主机。请改用通用型号 {2}，然后关机再开机：\"holdfast vm set {1} --cpu-model auto\"。"),
+            "The hosts have different CPUs, and these virtual machines do not follow the CPU baseline: {0}. Change that for their next start: \"holdfast vm set {1} --cpu-model auto\".",
+            "各主机的 CPU 不同，而以下虚拟机未使用 CPU 基线：{0}。请修改设置，下次启动时生效：\"holdfast vm set {1} --cpu-model auto\"。"),
     CPU_UNKNOWN(
-            "Some host has not told its CPU models. See that every host is connected, is up to date and has KVM.",
-            "有主机尚未上报 CPU 型号。请确认所有主机均已连接、已更新并启用了 KVM。"),
+            "Some hosts have not told their CPU: {0}. See that they are connected, and that their agents are up to date.",
+            "部分主机尚未上报 CPU：{0}。请确认这些主机已连接，且代理已更新。"),
     CERTIFICATE_VALID("The certificate is valid for {0} more days.", "证书还有 {0} 天到期。"),
     CERTIFICATE_UNKNOWN("Nobody knows how long the certificate is valid.", "不知道证书的有效期。"),
     MANAGER_CERTIFICATE_ENDS(

@@ -49,6 +49,10 @@ public record Waiting(Reason reason, List<String> arguments) {
         MOVE_DISK_MOVES(Message.MOVE_DISK_MOVES),
         /** Work on its host waits, because live moves fail and it may not be stopped. Arguments: why, the VM. */
         MOVE_NEEDS_STOP(Message.WAIT_MOVE_NEEDS_STOP),
+        /** A host's CPU can't take the running guest. Arguments: the host, why, the VM. */
+        CPU(Message.WAIT_CPU),
+        /** The host has not told its CPU since its boot, or not yet the guest's. */
+        CPU_UNREAD(Message.WAIT_CPU_UNREAD),
         MOVES_AT_A_TIME(Message.WAIT_MOVES_AT_A_TIME),
         OTHERS_MOVE_FIRST(Message.WAIT_OTHERS_MOVE_FIRST),
         RECOVERY_FIRST(Message.WAIT_RECOVERY_FIRST);

@@ -146,6 +146,14 @@ public enum Message implements Wording {
             ERROR,
             "{0} on host {1} is paused: one of its disks returns errors. It goes on by itself when the disk works again.",
             "主机 {1} 上的 {0} 因磁盘返回错误而暂停，磁盘恢复后会自动继续运行。"),
+    VM_CPU_REDUCED(
+            WARNING,
+            "{0} starts with less than its CPU model, because host {1} lacks {2}",
+            "{0} 启动时未获得完整的 CPU 型号，因为主机 {1} 缺少 {2}"),
+    HOST_CPU_REDUCED(
+            WARNING,
+            "Host {0} has lost CPU features: {1}. Look at \"holdfast cluster cpu\".",
+            "主机 {0} 失去了部分 CPU 特性：{1}。请查看 \"holdfast cluster cpu\"。"),
     VM_MACHINE_VERSION_DROPPED(
             WARNING,
             "No host has machine version {1} of {0}. It gets the newest one that all hosts have.",
@@ -264,6 +272,12 @@ public enum Message implements Wording {
             "it cannot be moved live ({0}). Shut it down yourself, or allow that: holdfast vm set {1} --may-power-off true",
             "无法热迁移（{0}）。请自行关机，或允许自动关机：“holdfast vm set {1} --may-power-off true”"),
     WAIT_MOVES_AT_A_TIME("others are moved from or to these hosts first", "先完成这些主机上的其他迁移"),
+    WAIT_CPU(
+            "host {0} cannot take it live, because {1}. Move it with a restart: holdfast vm move {2} {0} --cold",
+            "主机 {0} 无法接收其热迁移，因为{1}。请改用冷迁移：“holdfast vm move {2} {0} --cold”"),
+    WAIT_CPU_UNREAD(
+            "host {0} has not told its CPU and that of its guests yet; if this lasts, look at its libvirtd",
+            "主机 {0} 尚未上报自身及其虚拟机的 CPU；若持续如此，请检查其 libvirtd"),
     WAIT_OTHERS_MOVE_FIRST("others have to leave its new host first", "须等待其他虚拟机先离开目标主机"),
     WAIT_RECOVERY_FIRST("virtual machines that are down are recovered first", "先恢复未运行的虚拟机"),
 

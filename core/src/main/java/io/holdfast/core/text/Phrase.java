@@ -14,6 +14,14 @@ public enum Phrase implements Wording {
             "{0} cores and {1} MiB are needed; it has {2} cores and {3} MiB free", "需要 {0} 核、{1} MiB；仅剩 {2} 核、{3} MiB"),
     TARGET_AGAINST_RULE("the strict rule {0} forbids it", "严格规则 {0} 不允许"),
 
+    // Why a host's CPU can't take a running guest
+    CPU_OTHER_VENDOR(
+            "the guest runs on a CPU of {0}, and that host has one of {1}", "虚拟机运行在 {0} 的 CPU 上，而该主机使用 {1} 的 CPU"),
+    CPU_LACKS("that host lacks a part of the guest's CPU: {0}", "该主机缺少虚拟机 CPU 的部分特性：{0}"),
+    CPU_SOCKETS(
+            "a guest with several cores in a socket cannot cross between QEMU before 10 and from 10 on, and that host has {0}",
+            "每个插槽含多个核心的虚拟机无法在 QEMU 10 之前与之后的版本间热迁移，而该主机的版本为 {0}"),
+
     // What is wrong with a host's hardware or mounts
     FAULT_POWER_SUPPLY("a power supply has failed ({0})", "电源故障（{0}）"),
     FAULT_FAN("a fan has failed ({0})", "风扇故障（{0}）"),
@@ -174,6 +182,7 @@ public enum Phrase implements Wording {
 
     // What an operator did; the name of the thing follows
     DID_CHANGE_SETTINGS("changed the settings of cluster", "更改集群设置："),
+    DID_RAISE_CPU_BASELINE("set the CPU baseline of the cluster", "设置了集群的 CPU 基线"),
     DID_RENAME_CLUSTER("renamed the cluster to", "将集群改名为"),
     DID_CHANGE_NETWORKS("changed the networks of cluster", "更改集群网络："),
     DID_PUT_SWITCH("stored switch", "保存交换机"),

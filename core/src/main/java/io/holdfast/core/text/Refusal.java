@@ -190,6 +190,12 @@ public enum Refusal implements Text {
             "Only a Windows VM has a drive for drivers. Mark the VM as Windows, or leave that drive empty.",
             "只有 Windows 虚拟机才有驱动光驱。请将虚拟机标记为 Windows，或不放入驱动光盘。"),
     REJECT_BOOT_ORDER("The boot order is empty. Name disk, cdrom or network.", "启动顺序不能为空。请指定 disk、cdrom 或 network。"),
+    REJECT_CPU_UNTOLD(
+            "Not every host has told its CPU: {0}. Connect and upgrade their agents, or remove these hosts.",
+            "有主机尚未上报 CPU：{0}。请连接并升级其代理，或移除这些主机。"),
+    REJECT_CPU_LOWER(
+            "This would lower the CPU baseline, because host {0} lacks {1}. Guests would lose that at their next start. Update or remove the host, or allow it with --allow-lower.",
+            "此操作会降低 CPU 基线，因为主机 {0} 缺少 {1}，虚拟机将在下次启动时失去这些特性。请更新或移除该主机，或使用 --allow-lower 予以允许。"),
     REJECT_CPU_MODEL(
             "{0} is no CPU model. Choose auto, host-model, or a model of libvirt such as EPYC.",
             "{0} 不是有效的 CPU 型号。请选择 auto、host-model 或 libvirt 的型号（如 EPYC）。"),

@@ -117,6 +117,8 @@ public final class Permissions {
             viewer            GET    /clusters/{cluster}                             cluster
             administrator     PATCH  /clusters/{cluster}                             cluster  two-if
             administrator     POST   /clusters/{cluster}/actions/release-brake       cluster  two
+            viewer            GET    /clusters/{cluster}/cpu                         cluster
+            administrator     POST   /clusters/{cluster}/actions/raise-cpu           cluster  one
             viewer            GET    /clusters/{cluster}/shutdown                    cluster
             administrator     POST   /clusters/{cluster}/actions/shutdown            cluster  one
             administrator     POST   /clusters/{cluster}/actions/start               cluster  one

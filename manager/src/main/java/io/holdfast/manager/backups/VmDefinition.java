@@ -240,8 +240,12 @@ public final class VmDefinition {
                 .toList();
         Vm vm = VmSettings.apply(fields, plain.withSlots(slots));
         // Under another name it is another VM, and must not be taken for its original.
+        // An older version took more cores than a guest can start with, and that must not keep its data away.
+        int mostCores = Tuning.MOST_CPU_CORES
+                - Tuning.MOST_CPU_CORES % Math.max(1, hardware.tuning().numaNodes());
         return new Restored(
                 vm.but()
+                        .cpuCores(vm.cpuCores() > Tuning.MOST_CPU_CORES ? mostCores : vm.cpuCores())
                         .requested(RequestedState.STOPPED)
                         .displayName(name.equals(name()) ? vm.displayName() : "")
                         .folder(fields.text("folder", ""))

@@ -190,6 +190,9 @@ public final class AgentCommands {
         if (!vm.hardware().classic()) {
             result.setHardware(hardware(vm.hardware()));
         }
+        if (vm.nestedVirtualization()) {
+            result.getHardwareBuilder().setNestedVirtualization(true);
+        }
         Layout.Builder layout = result.getLayoutBuilder()
                 .setMachineVersion(vm.hardware().machineVersion())
                 .addAllBootDisks(vm.bootDisks());
@@ -222,7 +225,7 @@ public final class AgentCommands {
         if (!hardware.tuning().equals(Tuning.NONE)) {
             result.setTuning(tuning(hardware));
         }
-        if (!hardware.cpuModel().equals(CpuBaseline.HOST_MODEL)) {
+        if (CpuBaseline.named(hardware.cpuModel())) {
             result.setCpuModel(CpuBaseline.nameOf(hardware.cpuModel()))
                     .addAllCpuFeatures(CpuBaseline.featuresOf(hardware.cpuModel()));
         }

@@ -2,6 +2,7 @@ package io.holdfast.manager.link;
 
 import io.holdfast.core.Event;
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.GuestCpu;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.GuestLayout;
 import io.holdfast.core.health.HostHardware;
@@ -23,11 +24,13 @@ import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.health.Watchdog;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.Hello;
 import io.holdfast.protocol.agent.Layout;
 import io.holdfast.protocol.agent.Outcome;
@@ -35,6 +38,7 @@ import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.lease.HandOverMarks;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,7 +109,38 @@ public final class AgentReports {
                 new HostHardware(
                         report.getHardware().getAddressesList(),
                         report.getHardware().getCorrectedMemoryErrors(),
-                        Math.clamp(report.getHardware().getHugePagePoolBytes(), 0, 1L << 50)));
+                        Math.clamp(report.getHardware().getHugePagePoolBytes(), 0, 1L << 50),
+                        guestCpus(report)));
+    }
+
+    /** What a host can give a guest. */
+    public static HostCpu cpu(CpuAbilities told) {
+        return new HostCpu(
+                told.getVendor(),
+                told.getModelsList(),
+                told.getFeaturesList(),
+                told.getQemuVersion(),
+                told.getLibvirtVersion());
+    }
+
+    private static List<GuestCpu.OfGuests> guestCpus(Report report) {
+        List<GuestCpu.OfGuests> result = new ArrayList<>();
+        for (var told : report.getGuestCpusList()) {
+            int position = result.size();
+            result.add(new GuestCpu.OfGuests(
+                    new GuestCpu(
+                            told.getVendor(),
+                            told.getModel(),
+                            told.getFeatures(),
+                            told.getMultiCoreSockets(),
+                            told.getHt()),
+                    report.getVmsList().stream()
+                            .filter(vm -> vm.getCpu() == position
+                                    && vm.getState() != io.holdfast.protocol.agent.VmState.VM_ENDED)
+                            .map(vm -> new VmId(vm.getVmId()))
+                            .toList()));
+        }
+        return result;
     }
 
     private static LeaseProfile profile(io.holdfast.protocol.agent.LeaseProfile told) {

@@ -1,25 +1,18 @@
 package io.holdfast.manager.readiness;
 
-import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.manager.network.SwitchSights;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What agents show of their hosts that decides nothing: clocks, disks, CPUs, and how long their certificates are valid.
- */
+/** What agents show of their hosts that decides nothing: clocks, disks, and how long their certificates are valid. */
 public final class HostSights {
     private final Map<HostId, Long> aheadMillis = new ConcurrentHashMap<>();
     private final Map<HostId, DiskSpace> disks = new ConcurrentHashMap<>();
     private final Map<HostId, Long> certificateEnds = new ConcurrentHashMap<>();
-    private final Map<HostId, CpuBaseline.HostCpu> cpus = new ConcurrentHashMap<>();
     private final Map<HostId, Map<String, String>> unsavedTpms = new ConcurrentHashMap<>();
     private final SwitchSights switches = new SwitchSights();
     private final LongSupplier wallMillis;
@@ -51,16 +44,6 @@ public final class HostSights {
     /** @param endsWallMillis when the certificate ends with which its agent has connected */
     public void certificate(HostId host, long endsWallMillis) {
         certificateEnds.put(host, endsWallMillis);
-    }
-
-    /** What the host can give a guest, by libvirt's names. */
-    public void cpu(HostId host, List<String> models, List<String> features) {
-        cpus.put(host, new CpuBaseline.HostCpu(Set.copyOf(models), Set.copyOf(features)));
-    }
-
-    /** Of those of these hosts that have told theirs. */
-    List<CpuBaseline.HostCpu> cpus(Set<HostId> hosts) {
-        return hosts.stream().map(cpus::get).filter(Objects::nonNull).toList();
     }
 
     /** @param reasons why the host can't save a TPM, by the name of the VM */

@@ -10,7 +10,6 @@ import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.ClusterId;
-import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
@@ -173,18 +172,13 @@ public final class ReadinessDesk {
         List<Check> checks = new ArrayList<>(judged.checks());
         int ofCluster =
                 (int) checks.stream().takeWhile(check -> check.host() == null).count();
-        CpuModelCheck.of(state, cpus(state)).ifPresent(line -> checks.add(ofCluster, line));
+        checks.addAll(ofCluster, CpuModelCheck.of(state));
         checks.addAll(ofCluster, backups.apply(state));
         checks.addAll(
                 ofCluster, recoveryTimes.of(state).stream().map(Outlook::line).toList());
         Readiness readiness = new Readiness(checks, judged.vms());
         latest.put(state.cluster().id(), readiness);
         return readiness;
-    }
-
-    /** The CPUs of a cluster's hosts, as far as they have told them since this manager started. */
-    public List<CpuBaseline.HostCpu> cpus(State state) {
-        return parts.hosts().cpus(state.hosts().keySet());
     }
 
     /** Why the reserve would not be proven after this request, or null. Can take a second. */

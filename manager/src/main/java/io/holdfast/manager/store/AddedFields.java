@@ -7,7 +7,9 @@ import io.holdfast.core.backup.BackupStatus;
 import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.backup.Repository;
 import io.holdfast.core.drill.Drill;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Bmc;
+import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore.Location;
 import io.holdfast.core.inventory.Hardware;
@@ -66,7 +68,11 @@ final class AddedFields {
             Field.of(ClusterSettings.class, "hardwareAction", "\"ALARM\""),
             Field.of(Drill.Outcome.class, "services", "[]"),
             Field.of(RecoveryPlan.class, "maxAgeHours", "48"),
-            Field.of(RecoveryPlan.class, "lineages", "{}"));
+            Field.of(RecoveryPlan.class, "lineages", "{}"),
+            Field.of(Cluster.class, "cpuBaselines", "[]"),
+            Field.of(HostFacts.class, "cpu", "null"),
+            Field.of(HostFacts.class, "cpuOfThisBoot", "false"),
+            Field.of(Vm.class, "nestedVirtualization", "false"));
 
     private AddedFields() {}
 

@@ -35,6 +35,7 @@ public final class VmSettings {
                 .tags(fields.has("tags") ? fields.texts("tags") : vm.tags())
                 .notes(fields.text("notes", vm.notes()))
                 .contact(fields.text("contact", vm.contact()))
+                .nestedVirtualization(fields.flag("nestedVirtualization", vm.nestedVirtualization()))
                 .schedule(schedule(fields.object("schedule"), vm.schedule()))
                 .build();
     }
@@ -91,6 +92,7 @@ public final class VmSettings {
                 .tags(vm.tags())
                 .notes(vm.notes())
                 .contact(vm.contact())
+                .nestedVirtualization(vm.nestedVirtualization())
                 .limits(TuningFields.view(vm.limits()))
                 .priority(Texts.code(vm.priority()))
                 .nextWhen(Texts.code(ha.nextWhen()))

@@ -1,12 +1,14 @@
 package io.holdfast.manager.vms;
 
 import io.holdfast.core.State;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.MachineVersions;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
@@ -32,7 +34,7 @@ final class HardwareFields {
      *
      * @param ownKernel it boots a kernel of its own
      */
-    static Hardware of(Fields body, State state, boolean ownKernel, List<CpuBaseline.HostCpu> cpus) {
+    static Hardware of(Fields body, State state, boolean ownKernel) {
         Fields fields = Objects.requireNonNullElse(body.object("hardware"), Fields.of("{}"));
         Hardware.Machine usual = ownKernel ? Hardware.Machine.PC : Hardware.Machine.Q35;
         Hardware.Machine machine =
@@ -56,11 +58,11 @@ final class HardwareFields {
                 && body.objects("disks").stream().limit(1).anyMatch(first -> first.has("volume"));
         GuestDevices devices =
                 ownKernel || adopted ? GuestDevices.CLASSIC.with(drivers) : GuestDevices.suiting(windows, drivers);
-        return changed(fields, result.withDevices(devices).withTuning(Tuning.FAST), CpuBaseline.of(cpus), state, cpus);
+        return changed(fields, result.withDevices(devices).withTuning(Tuning.FAST), CpuBaseline.AUTO, state);
     }
 
     /** Of a new VM that begins with a template: what the fields do not name is as there. */
-    static Hardware of(Fields body, State state, Hardware template, List<CpuBaseline.HostCpu> cpus) {
+    static Hardware of(Fields body, State state, Hardware template) {
         Fields fields = Objects.requireNonNullElse(body.object("hardware"), Fields.of("{}"));
         Hardware.Machine machine =
                 fields.has("machine") ? fields.constant("machine", Hardware.Machine.values()) : template.machine();
@@ -82,19 +84,18 @@ final class HardwareFields {
                 template.machineVersion(),
                 List.of(),
                 template.tuning());
-        return changed(fields, result, state, cpus);
+        return changed(fields, result, state);
     }
 
     /**
      * This computer with the boot order, the TPM, the CPU model, the version, the devices and the tuning that the
      * fields name.
      */
-    static Hardware changed(Fields fields, Hardware present, State state, List<CpuBaseline.HostCpu> cpus) {
-        return changed(fields, present, present.cpuModel(), state, cpus);
+    static Hardware changed(Fields fields, Hardware present, State state) {
+        return changed(fields, present, present.cpuModel(), state);
     }
 
-    private static Hardware changed(
-            Fields fields, Hardware present, String usualModel, State state, List<CpuBaseline.HostCpu> cpus) {
+    private static Hardware changed(Fields fields, Hardware present, String usualModel, State state) {
         Hardware result = new Hardware(
                 present.machine(),
                 present.firmware(),
@@ -104,7 +105,7 @@ final class HardwareFields {
                         ? fields.constants("bootOrder", Hardware.BootDevice.values())
                         : present.bootOrder(),
                 fields.flag("tpm", present.tpm()),
-                cpuModel(fields, usualModel, cpus),
+                cpuModel(fields, usualModel, state),
                 GuestDeviceFields.apply(fields, present.devices()),
                 machineVersion(fields, present, state),
                 fields.has("bootDisks") ? fields.texts("bootDisks") : present.bootDisks(),
@@ -149,13 +150,14 @@ final class HardwareFields {
     }
 
     /** A model that no host has was mistyped. */
-    private static String cpuModel(Fields fields, String usual, List<CpuBaseline.HostCpu> cpus) {
+    private static String cpuModel(Fields fields, String usual, State state) {
         String asked = fields.text("cpuModel", usual);
-        if (asked.equals("auto")) {
-            return CpuBaseline.of(cpus);
-        }
+        List<HostCpu> cpus = state.facts().values().stream()
+                .map(HostFacts::cpu)
+                .filter(Objects::nonNull)
+                .toList();
         if (asked.equals(usual)
-                || asked.equals(CpuBaseline.HOST_MODEL)
+                || !CpuBaseline.named(asked)
                 || cpus.isEmpty()
                 || cpus.stream().anyMatch(cpu -> cpu.has(asked))) {
             return asked;

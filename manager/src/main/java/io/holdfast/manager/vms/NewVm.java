@@ -3,7 +3,6 @@ package io.holdfast.manager.vms;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Boot;
-import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
@@ -57,7 +56,7 @@ public final class NewVm {
     private final Vm vm;
 
     /** @throws ProblemException a field is wrong, by itself */
-    public NewVm(VmId id, Fields fields, State state, List<CpuBaseline.HostCpu> cpus) {
+    public NewVm(VmId id, Fields fields, State state) {
         this.id = id;
         origin = id.toString();
         this.state = state;
@@ -69,7 +68,7 @@ public final class NewVm {
                         .filter(other -> !other.id().equals(id))
                         .map(Vm::name));
         String folder = folder(fields);
-        vm = read(fields, cpus)
+        vm = read(fields)
                 .but()
                 .displayName(DisplayNames.read(fields, "", name))
                 .folder(folder)
@@ -149,7 +148,7 @@ public final class NewVm {
         return Directory.destination(state, fields, "folder");
     }
 
-    private Vm read(Fields fields, List<CpuBaseline.HostCpu> cpus) {
+    private Vm read(Fields fields) {
         Vm model = fields.has("copyOf")
                 ? Directory.vmIn(state, "copyOf", fields.text("copyOf")).atNextStart()
                 : null;
@@ -170,10 +169,9 @@ public final class NewVm {
         Template template = model == null ? template(fields) : Template.of(model, null);
         Hardware hardware;
         if (template == null) {
-            hardware = HardwareFields.of(fields, state, !from.kernel().isEmpty(), cpus);
+            hardware = HardwareFields.of(fields, state, !from.kernel().isEmpty());
         } else {
-            hardware =
-                    model == null ? HardwareFields.of(fields, state, template.hardware(), cpus) : template.hardware();
+            hardware = model == null ? HardwareFields.of(fields, state, template.hardware()) : template.hardware();
         }
         NewFirmware firmware = new NewFirmware(state, fields, model, template);
         if (firmware.volume(id, name, hardware, disks) instanceof Volume volume) {
@@ -201,6 +199,8 @@ public final class NewVm {
                         hardware)
                 .but()
                 .limits(TuningFields.OF_REQUEST.limits(fields, model == null ? IoLimits.NONE : model.limits()))
+                .nestedVirtualization(
+                        fields.flag("nestedVirtualization", model != null && model.nestedVirtualization()))
                 .build();
         Vm placed = template == null ? result : template.placed(result);
         return model == null ? HardwareFields.withKnownBootDisks(placed, List.of()) : placed;

@@ -6,7 +6,6 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
-import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostId;
@@ -67,7 +66,6 @@ public final class VmRoutes {
     private final RunChanges runs;
     private final CloneSnapshots clones;
     private final AdmissionControl admission;
-    private final Function<State, List<CpuBaseline.HostCpu>> cpus;
 
     VmRoutes(
             Clusters clusters,
@@ -76,14 +74,12 @@ public final class VmRoutes {
             VmView view,
             DiskLook look,
             VolumeWorks works,
-            Function<State, List<CpuBaseline.HostCpu>> cpus,
             AdmissionControl admission,
             RunChanges runs,
             CloneSnapshots clones) {
         this.clones = clones;
         this.runs = runs;
         this.admission = admission;
-        this.cpus = cpus;
         this.works = works;
         this.clusters = clusters;
         this.directory = directory;
@@ -137,7 +133,7 @@ public final class VmRoutes {
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields, "folder");
         VmId id = new VmId(Writes.id(context));
-        NewVm asked = new NewVm(id, fields, loop.state(), cpus.apply(loop.state()));
+        NewVm asked = new NewVm(id, fields, loop.state());
         fields.end();
         // A former try under the same key, which was broken off in the middle, is brought to its end first.
         asked.made().keySet().stream()
@@ -160,7 +156,7 @@ public final class VmRoutes {
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields, "folder");
         State state = loop.state();
-        NewVm asked = new NewVm(new VmId(UUID.randomUUID().toString()), fields, state, cpus.apply(state));
+        NewVm asked = new NewVm(new VmId(UUID.randomUUID().toString()), fields, state);
         fields.end();
         Request.AddSnapshot snapshot = asked.snapshot();
         refuse(loop, snapshot == null ? state : CloneSnapshots.after(state, snapshot), asked);
@@ -270,7 +266,7 @@ public final class VmRoutes {
         return hardware == null
                 ? next
                 : HardwareFields.withKnownBootDisks(
-                        next.withHardware(HardwareFields.changed(hardware, next.hardware(), state, cpus.apply(state))),
+                        next.withHardware(HardwareFields.changed(hardware, next.hardware(), state)),
                         next.hardware().bootDisks());
     }
 

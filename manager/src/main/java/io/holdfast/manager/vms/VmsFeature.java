@@ -3,7 +3,6 @@ package io.holdfast.manager.vms;
 import io.holdfast.manager.engine.PowerScheduleTimer;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.readiness.AdmissionControl;
-import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.volumes.VolumesFeature;
@@ -12,8 +11,7 @@ import io.holdfast.manager.volumes.VolumesFeature;
 public final class VmsFeature {
     private VmsFeature() {}
 
-    public static ScreenRoutes add(
-            Frame frame, VolumesFeature volumes, ReadinessDesk readiness, AdmissionControl admission) {
+    public static ScreenRoutes add(Frame frame, VolumesFeature volumes, AdmissionControl admission) {
         DiskLook look = new DiskLook(frame.calls());
         VmView view = frame.views().vms();
         frame.tasks().follow(TaskKind.START, new StartTask());
@@ -27,7 +25,6 @@ public final class VmsFeature {
                         view,
                         look,
                         volumes.works(),
-                        readiness::cpus,
                         admission,
                         volumes.runs(),
                         new CloneSnapshots(frame.clusters(), volumes.snapshots(), frame.workers()))

@@ -82,7 +82,7 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
     }
 
     NewVm read(Fields fields, State state) {
-        return new NewVm(new VmId(UUID.randomUUID().toString()), fields, state, readiness.cpus(state)).imported();
+        return new NewVm(new VmId(UUID.randomUUID().toString()), fields, state).imported();
     }
 
     /** Only there can a volume be an overlay. */

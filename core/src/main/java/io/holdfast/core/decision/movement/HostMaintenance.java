@@ -6,6 +6,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.inventory.AdminState;
@@ -151,6 +152,16 @@ public final class HostMaintenance {
                 && (move == null || move.stage() == Move.Stage.WAITING);
     }
 
+    /** The work may have changed the host's CPU or QEMU. Nobody restarts a guest only to bring it back. */
+    private static boolean cannotReturn(StepDraft turn, HostWork work, Vm vm) {
+        return work.back()
+                && turn.hosts().containsKey(work.host())
+                && turn.health(work.host()).reporting()
+                && !work.frozen().contains(vm.id())
+                && !turn.recoveries.containsKey(vm.id())
+                && new LiveTargets(turn).whyNever(vm, work.host()) != null;
+    }
+
     /** Entries of VMs that are not to come back or never left, and works that are done, go. */
     static void tidy(StepDraft turn) {
         for (HostWork work : turn.hostWork().values()) {
@@ -160,7 +171,7 @@ public final class HostMaintenance {
             for (VmId id : all) {
                 Vm vm = turn.vms().get(id);
                 boolean stayed = work.back() && staysOn(turn, id, work.host());
-                if (vm == null || vm.requested() != RequestedState.STARTED || stayed) {
+                if (vm == null || vm.requested() != RequestedState.STARTED || stayed || cannotReturn(turn, work, vm)) {
                     left = left.settled(id);
                 }
             }

@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.placement.VmGroups;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.Recoveries;
@@ -138,9 +139,10 @@ public final class MigrationPlanning {
     }
 
     private static void begin(StepDraft turn, TreeMap<VmId, Move> wanted) {
+        LiveTargets targets = new LiveTargets(turn);
         TreeMap<VmId, Move> ready = new TreeMap<>();
         for (Move move : wanted.values()) {
-            Waiting why = notNow(turn, move);
+            Waiting why = notNow(turn, move, targets);
             if (why != null) {
                 wait(turn, move, why);
             } else {
@@ -151,7 +153,7 @@ public final class MigrationPlanning {
         if (ready.isEmpty()) {
             return;
         }
-        PlanProblem problem = problem(turn, ready);
+        PlanProblem problem = problem(turn, ready, targets);
         Plan plan = RestartPlanning.planAvoiding(
                 problem, List.of(HostCapacity.flapped(turn, problem.vms()), lastFailedTargets(turn, ready)));
         List<Move> order = new ArrayList<>(ready.values());
@@ -163,18 +165,33 @@ public final class MigrationPlanning {
             HostId to = plan.placed().get(move.vm());
             if (to == null) {
                 Waiting why = Objects.requireNonNull(plan.refused().get(move.vm()));
-                boolean old = cold(turn, move) || !lackMachine(turn, move).isEmpty();
-                refused(
-                        turn,
-                        move,
-                        old ? RestartPlanning.whyNotStarted(turn, move.vm(), why) : RestartPlanning.named(turn, why));
+                refused(turn, move, whyNoPlace(turn, move, why, targets));
             } else if (to.equals(
                     Objects.requireNonNull(turn.placements().get(move.vm())).host())) {
                 turn.removeMove(move.vm());
             } else {
-                start(turn, move, to, busy);
+                start(turn, move, to, busy, targets);
             }
         }
+    }
+
+    /** The planner does not know why a host was excluded. */
+    private static Waiting whyNoPlace(StepDraft turn, Move move, Waiting planned, LiveTargets targets) {
+        if (cold(turn, move, targets)) {
+            return RestartPlanning.whyNotStarted(turn, move.vm(), planned);
+        }
+        if (planned.reason() == Waiting.Reason.START_FAILED_EVERYWHERE) {
+            Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
+            for (HostId host : targets.barred(vm)) {
+                boolean meant = move.pinned()
+                        ? host.equals(move.target())
+                        : HostCapacity.whyNotEligible(turn, turn.host(host)) == null;
+                if (meant && targets.whyNot(vm, host) instanceof Waiting why) {
+                    return why;
+                }
+            }
+        }
+        return RestartPlanning.named(turn, planned);
     }
 
     /**
@@ -182,7 +199,9 @@ public final class MigrationPlanning {
      * Otherwise it would keep its alarm for good, or surprise everybody weeks later.
      */
     private static void refused(StepDraft turn, Move move, Waiting why) {
-        boolean taken = why.reason() == Waiting.Reason.RULES || why.reason() == Waiting.Reason.NO_CAPACITY;
+        boolean taken = why.reason() == Waiting.Reason.RULES
+                || why.reason() == Waiting.Reason.NO_CAPACITY
+                || why.reason() == Waiting.Reason.CPU;
         if (!taken || move.why() != Move.Why.OPERATOR) {
             wait(turn, move, why);
             return;
@@ -203,18 +222,23 @@ public final class MigrationPlanning {
     }
 
     /** Why this VM is not to be planned for at this moment; null: it is. */
-    private static @Nullable Waiting notNow(StepDraft turn, Move move) {
+    private static @Nullable Waiting notNow(StepDraft turn, Move move, LiveTargets targets) {
         boolean pressing = move.why() == Move.Why.OPERATOR || drains(move.why());
         boolean asked = pressing || move.why() == Move.Why.RETURN;
         if (turn.haFrozen() || (turn.haPaused() && !asked)) {
             return StepDraft.HA_PAUSED;
         }
-        if (stopsToLeave(turn, move)) {
+        if (stopsToLeave(turn, move, targets)) {
             return null;
+        }
+        if (whyTied(turn, move, targets) instanceof Waiting tied && !cold(turn, move, targets)) {
+            return new Waiting(
+                    Waiting.Reason.MOVE_NEEDS_STOP,
+                    List.of(tied.reason().message().asArgument(tied.arguments()), turn.name(move.vm())));
         }
         LeaderMemory.Backoff backoff = turn.moveBackoffs.get(move.vm());
         boolean backsOff = backoff != null && turn.nanos() < backoff.untilNanos();
-        if (cannotLeaveLive(turn, move) && (backsOff || staysPaused(turn, move)) && !cold(turn, move)) {
+        if (cannotLeaveLive(turn, move) && (backsOff || staysPaused(turn, move)) && !cold(turn, move, targets)) {
             String why = backsOff ? move.lastError() : Message.MOVE_NOT_RUNNING.asArgument();
             return new Waiting(Waiting.Reason.MOVE_NEEDS_STOP, List.of(why, turn.name(move.vm())));
         }
@@ -241,9 +265,20 @@ public final class MigrationPlanning {
     }
 
     /** Work on a host waits for its VMs. One that cannot be moved live is stopped, if its owner has allowed that. */
-    private static boolean stopsToLeave(StepDraft turn, Move move) {
+    private static boolean stopsToLeave(StepDraft turn, Move move, LiveTargets targets) {
         Vm vm = turn.vms().get(move.vm());
-        return vm != null && vm.ha().mayPowerOff() && cannotLeaveLive(turn, move);
+        return vm != null
+                && vm.ha().mayPowerOff()
+                && (cannotLeaveLive(turn, move) || whyTied(turn, move, targets) != null);
+    }
+
+    /** It holds up work on its host, because no other host's CPU can take its guest. */
+    private static @Nullable Waiting whyTied(StepDraft turn, Move move, LiveTargets targets) {
+        return drains(move.why())
+                        && turn.vms().get(move.vm()) instanceof Vm vm
+                        && LiveMigrations.obstacle(turn, vm.id()) == null
+                ? targets.whyTied(vm)
+                : null;
     }
 
     /** It holds up work on its host: live moves of it have failed, or its guest is paused and stays so. */
@@ -262,9 +297,9 @@ public final class MigrationPlanning {
     }
 
     /** This VM is stopped and started elsewhere. */
-    private static boolean cold(StepDraft turn, Move move) {
+    private static boolean cold(StepDraft turn, Move move, LiveTargets targets) {
         Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
-        return !vm.ha().liveMigration() || stopsToLeave(turn, move);
+        return !vm.ha().liveMigration() || stopsToLeave(turn, move, targets);
     }
 
     private static boolean recovering(StepDraft turn) {
@@ -289,7 +324,7 @@ public final class MigrationPlanning {
         }
     }
 
-    private static PlanProblem problem(StepDraft turn, TreeMap<VmId, Move> ready) {
+    private static PlanProblem problem(StepDraft turn, TreeMap<VmId, Move> ready, LiveTargets targets) {
         List<PlanVm> vms = new ArrayList<>();
         for (Move move : ready.values()) {
             Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
@@ -302,7 +337,7 @@ public final class MigrationPlanning {
                     vm.nics().stream().map(Nic::network).toList(),
                     vm.priority(),
                     at,
-                    excluded(turn, move, at)));
+                    excluded(turn, move, at, targets)));
         }
         PlanProblem whole = RestartPlanning.problem(turn, vms);
         List<PlanHost> hosts = new ArrayList<>();
@@ -312,12 +347,10 @@ public final class MigrationPlanning {
         return new PlanProblem(hosts, vms, whole.running(), whole.rules(), whole.score());
     }
 
-    private static List<HostId> lackMachine(StepDraft turn, Move move) {
-        return HostCapacity.lackMachine(turn, Objects.requireNonNull(turn.vms().get(move.vm())));
-    }
-
-    private static List<HostId> excluded(StepDraft turn, Move move, HostId at) {
-        List<HostId> result = lackMachine(turn, move);
+    private static List<HostId> excluded(StepDraft turn, Move move, HostId at, LiveTargets targets) {
+        Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
+        boolean cold = cold(turn, move, targets);
+        List<HostId> result = cold ? HostCapacity.lackMachine(turn, vm) : targets.barred(vm);
         result.remove(at); // Its QEMU may have been replaced under the guest.
         if (move.pinned()) {
             turn.hosts().keySet().stream()
@@ -328,13 +361,11 @@ public final class MigrationPlanning {
         if (move.why() != Move.Why.RULES) {
             result.add(at);
         }
-        if (cold(turn, move)) {
-            result.addAll(
-                    HostCapacity.tooOld(turn, Objects.requireNonNull(turn.vms().get(move.vm()))));
+        if (cold) {
+            result.addAll(HostCapacity.tooOld(turn, vm));
         }
         if (move.why() == Move.Why.DEGRADED) {
-            result.addAll(RestartPlanning.degradedFor(
-                    turn, Objects.requireNonNull(turn.vms().get(move.vm()))));
+            result.addAll(RestartPlanning.degradedFor(turn, vm));
             turn.hosts().values().stream()
                     .filter(host -> !HostCapacity.welcomes(turn, host))
                     .map(Host::id)
@@ -402,12 +433,12 @@ public final class MigrationPlanning {
         return busy;
     }
 
-    private static void start(StepDraft turn, Move move, HostId to, Map<HostId, Integer> busy) {
+    private static void start(StepDraft turn, Move move, HostId to, Map<HostId, Integer> busy, LiveTargets targets) {
         VmId id = move.vm();
         HostId from = Objects.requireNonNull(turn.placements().get(id)).host();
         Host host = Objects.requireNonNull(turn.hosts().get(to));
         Vm vm = Objects.requireNonNull(turn.vms().get(id));
-        if (cold(turn, move)) {
+        if (cold(turn, move, targets)) {
             turn.leftForWork(from, id);
             Recoveries.cold(turn, id, to, false);
             return;
@@ -440,7 +471,7 @@ public final class MigrationPlanning {
                 || why.reason() == Waiting.Reason.MOVE_NOT_RUNNING
                 || why.reason() == Waiting.Reason.MOVE_DISK_MOVES
                 || why.reason() == Waiting.Reason.RECOVERY_FIRST
-                || (why.reason() == Waiting.Reason.HOST_READS_LEASES
+                || ((why.reason() == Waiting.Reason.HOST_READS_LEASES || why.reason() == Waiting.Reason.CPU_UNREAD)
                         && turn.wall() - move.sinceWallMillis() < READS_LEASES_MILLIS);
         boolean wish = move.why() == Move.Why.RETURN || move.why() == Move.Why.FAILBACK;
         if (wish) {

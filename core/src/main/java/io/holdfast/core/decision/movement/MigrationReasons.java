@@ -2,6 +2,7 @@ package io.holdfast.core.decision.movement;
 
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.NetworkReach;
 import io.holdfast.core.inventory.AdminState;
@@ -18,6 +19,7 @@ import io.holdfast.core.policy.Action;
 import io.holdfast.core.settings.DegradedAction;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +43,12 @@ final class MigrationReasons {
     record Want(Move.Why why, @Nullable HostId target) {}
 
     private final StepDraft turn;
+    private final LiveTargets targets;
     private final TreeMap<VmId, Want> result = new TreeMap<>();
 
     private MigrationReasons(StepDraft turn) {
         this.turn = turn;
+        targets = new LiveTargets(turn);
     }
 
     static TreeMap<VmId, Want> collect(StepDraft turn) {
@@ -266,7 +270,10 @@ final class MigrationReasons {
         Vm vm = turn.vms().get(id);
         HostId at = steadyOn(id);
         boolean well = vm != null && vm.ha().failback() && !turn.health(to).degradedFor(vm);
-        if (well && at != null && rank(id, to) > rank(id, at)) {
+        if (well
+                && at != null
+                && rank(id, to) > rank(id, at)
+                && targets.whyNever(Objects.requireNonNull(vm), to) == null) {
             want(id, Move.Why.FAILBACK, to);
         }
     }

@@ -9,6 +9,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.TimelineEntry;
 import io.holdfast.core.decision.movement.BalancingMoves;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -151,12 +152,13 @@ public final class Balancing {
             }
         }
         List<PlanVm> vms = new ArrayList<>();
+        LiveTargets targets = new LiveTargets(turn);
         for (Vm vm : turn.vms().values()) {
             List<TimelineEntry> moves = begun.getOrDefault(vm.id(), List.of());
             if (!spared.contains(vm.id())
                     && BalancingMoves.movable(turn, vm.id())
                     && moves.stream().noneMatch(line -> within(line, STAY_MILLIS))) {
-                vms.add(demand(vm, moves));
+                vms.add(demand(vm, moves, targets));
             }
         }
         Map<VmId, HostId> homes = new HashMap<>();
@@ -170,8 +172,8 @@ public final class Balancing {
                 measuredCores);
     }
 
-    private PlanVm demand(Vm vm, List<TimelineEntry> moves) {
-        List<HostId> excluded = HostCapacity.lackMachine(turn, vm);
+    private PlanVm demand(Vm vm, List<TimelineEntry> moves, LiveTargets targets) {
+        List<HostId> excluded = targets.barred(vm);
         for (Host host : turn.hosts().values()) {
             if (!HostCapacity.welcomes(turn, host)
                     || turn.health(host.id()).degradedFor(vm)

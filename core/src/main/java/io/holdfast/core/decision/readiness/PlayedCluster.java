@@ -214,13 +214,17 @@ final class PlayedCluster {
 
     private Event obey(PlayedHost host, Command.ToAgent command, Now now) {
         switch (command) {
-            case Command.StartVm start -> host.put(run(start.vm().id(), start.run(), VmState.RUNNING));
+            case Command.StartVm start -> {
+                host.put(run(start.vm().id(), start.run(), VmState.RUNNING));
+                host.setCpu(start.vm().id(), null);
+            }
             case Command.StopVm stop -> host.end(stop.vm(), stop.run(), EndCause.COMMANDED);
             case Command.PrepareIncoming prepare -> host.put(run(prepare.vm().id(), prepare.run(), VmState.INCOMING));
             case Command.MigrateVm move -> {
                 if (!reachable(move.target())) {
                     return new Event.CommandResult(now, move.host(), move.operation(), Event.Outcome.FAILED, "", false);
                 }
+                requireNonNull(hosts.get(move.target())).setCpu(move.vm(), host.cpuOf(move.vm()));
                 host.end(move.vm(), move.run(), EndCause.MIGRATED);
             }
             case Command.ResumeVm resume -> host.put(run(resume.vm(), resume.run(), VmState.RUNNING));

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.readiness;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.GuestCpu;
 import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseLegs;
@@ -19,6 +20,8 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.settings.LeaseProfile;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +34,7 @@ final class PlayedHost {
     private final boolean granted;
     private final Map<VmId, Vm> vms;
     private final Map<VmId, VmStatus> runs = new TreeMap<>();
+    private final Map<VmId, GuestCpu> cpus = new TreeMap<>();
     private @Nullable Outage outage;
     private long outageMillis;
     private long reports;
@@ -43,6 +47,7 @@ final class PlayedHost {
         last.vms().stream()
                 .filter(run -> run.state() != VmState.ENDED && vms.containsKey(run.vm()))
                 .forEach(this::put);
+        last.hardware().guestCpus().forEach(guests -> guests.vms().forEach(vm -> setCpu(vm, guests.cpu())));
     }
 
     void suffer(Outage failure) {
@@ -84,6 +89,33 @@ final class PlayedHost {
 
     void put(VmStatus run) {
         runs.put(run.vm(), run);
+    }
+
+    @Nullable
+    GuestCpu cpuOf(VmId vm) {
+        return cpus.get(vm);
+    }
+
+    /** One that is unread today would stay so for the whole play, so it counts as not told. */
+    void setCpu(VmId vm, @Nullable GuestCpu cpu) {
+        if (cpu == null || cpu.unread()) {
+            cpus.remove(vm);
+        } else {
+            cpus.put(vm, cpu);
+        }
+    }
+
+    private HostHardware hardware() {
+        Map<GuestCpu, List<VmId>> guests = new LinkedHashMap<>();
+        cpus.forEach(
+                (vm, cpu) -> guests.computeIfAbsent(cpu, _ -> new ArrayList<>()).add(vm));
+        return new HostHardware(
+                List.of(),
+                0,
+                0,
+                guests.entrySet().stream()
+                        .map(alike -> new GuestCpu.OfGuests(alike.getKey(), alike.getValue()))
+                        .toList());
     }
 
     void end(VmId vm, long run, EndCause cause) {
@@ -182,6 +214,6 @@ final class PlayedHost {
                 last.leaseProfile(),
                 last.sentNanos(),
                 last.serviceMemoryBytes(),
-                HostHardware.UNKNOWN);
+                hardware());
     }
 }

@@ -7,6 +7,7 @@ import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.health.EndCause;
@@ -136,6 +137,7 @@ public final class LiveMigrations {
         List<LeaseGeneration> held = HostCapacity.heldGenerations(health, vm);
         if (placement.host().equals(targetId)
                 || HostCapacity.whyNotEligible(turn, target) != null
+                || new LiveTargets(turn).whyNot(vm, targetId) != null
                 || held == null
                 || health.hello() == null) {
             return false;

@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.Verdict;
@@ -264,7 +265,7 @@ public final class Recoveries {
                     recovery.operation(),
                     turn.epoch(),
                     placement.host(),
-                    vm,
+                    ClusterCpus.asStartedOn(turn, vm, placement.host()),
                     placement.run(),
                     placement.generations(),
                     DiskWork.of(turn, id)));

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
@@ -164,7 +165,11 @@ public final class RestartPlanning {
                 degraded.put(vm.id(), hosts);
             }
         }
-        return List.of(HostCapacity.changeHardware(turn, vms), HostCapacity.flapped(turn, vms), degraded);
+        return List.of(
+                HostCapacity.changeHardware(turn, vms),
+                ClusterCpus.weaker(turn, vms),
+                HostCapacity.flapped(turn, vms),
+                degraded);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
@@ -22,6 +23,7 @@ import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.Snapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -172,12 +174,16 @@ final class StartOrder {
         Placement placement = Placement.of(vm.id(), run, hostId, hello.bootId(), generations, List.of());
         OperationId operation = turn.nextOperation();
         keepPinned(turn, vm);
+        List<Snapshot.Work> work = DiskWork.of(turn, vm.id());
+        if (work.isEmpty()) {
+            ClusterCpus.starting(turn, vm, hostId);
+        }
         GuestFences.keep(turn, vm.id());
         turn.put(placement);
         turn.put(recovery.start(hostId, operation, turn.wall()));
         turn.startsSent = turn.startsSent.plus(vm.id(), turn.nanos());
-        turn.commands.add(
-                new Command.StartVm(operation, turn.epoch(), hostId, vm, run, generations, DiskWork.of(turn, vm.id())));
+        turn.commands.add(new Command.StartVm(
+                operation, turn.epoch(), hostId, ClusterCpus.asStartedOn(turn, vm, hostId), run, generations, work));
         turn.tell(
                 Message.VM_PLACED,
                 About.of(hostId, vm.id()).in(recovery.failover()),

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.report;
 
 import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.RunEnds;
@@ -207,10 +208,11 @@ public final class HostPlanes {
         if (blameSwitch(turn, network)) {
             return;
         }
+        LiveTargets targets = new LiveTargets(turn);
         for (VmId id : turn.liveOn(host)) {
             Vm vm = turn.vms().get(id);
             if (vm != null && vm.nics().stream().map(Nic::network).anyMatch(network::equals)) {
-                leave(turn, host, vm, network);
+                leave(turn, host, vm, network, targets);
             }
         }
     }
@@ -219,11 +221,11 @@ public final class HostPlanes {
      * Stopped here and restarted elsewhere, where the policy says so and another host can take it. Moving live is
      * {@code MigrationReasons}'.
      */
-    private static void leave(StepDraft turn, HostId host, Vm vm, String network) {
+    private static void leave(StepDraft turn, HostId host, Vm vm, String network, LiveTargets targets) {
         Action action = turn.policy(vm).action(false, false, true);
         boolean restarts = action == Action.STOP_AND_RESTART
                 || action == Action.RESTART_WHEN_PROVEN
-                || (action == Action.MIGRATE_OR_RESTART && !vm.ha().liveMigration());
+                || (action == Action.MIGRATE_OR_RESTART && (!vm.ha().liveMigration() || targets.whyTied(vm) != null));
         if (!restarts
                 || turn.haPaused()
                 || turn.recoveries.containsKey(vm.id())

@@ -9,6 +9,7 @@ import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.isolation.StrayRuns;
+import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
@@ -32,6 +33,7 @@ import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
+import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
@@ -125,7 +127,9 @@ public final class HostReports {
                 before == null ? null : before.formerLease(),
                 before == null ? 0 : before.slotKey(),
                 known != null && known.granted(),
-                known != null && known.graced()));
+                known != null && known.graced(),
+                before == null || hello.accelerator().equalsIgnoreCase("tcg") ? null : before.cpu(),
+                known != null && known.cpuOfThisBoot()));
         if (before == null || !before.accelerator().equals(hello.accelerator())) {
             Emulation.review(turn);
         }
@@ -237,6 +241,22 @@ public final class HostReports {
         }
         StorageFencing.letIn(turn, host);
         pursueObserved(turn, report);
+    }
+
+    /** The CPU is stored, so that a host counts for the cluster's baseline while it is away. */
+    public static void cpuTold(StepDraft turn, HostId host, HostCpu cpu) {
+        if (turn.leading
+                && !HostIdentity.spokenByAnother(turn, host)
+                && !ofAnotherBoot(turn, host)
+                && turn.facts().get(host) instanceof HostFacts facts
+                && facts.isNews(cpu)) {
+            List<String> lost = facts.cpu() instanceof HostCpu before ? cpu.lacking(before.features()) : List.of();
+            if (!lost.isEmpty()) {
+                turn.tell(Message.HOST_CPU_REDUCED, About.of(host), turn.name(host), ClusterCpus.some(lost));
+            }
+            turn.put(facts.withCpu(cpu));
+            turn.planDue = true;
+        }
     }
 
     /** Without a watchdog a dead host's VMs may wait for ever: people are told before that, not after. */

@@ -7,6 +7,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.movement.MigrationPlanning;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
@@ -43,16 +44,16 @@ final class MoveRequests {
         List<Vm> movers = MigrationPlanning.withMates(turn, vm.id()).stream()
                 .filter(each -> each.id().equals(vm.id()) || !isThere(turn, each, host))
                 .toList();
+        LiveTargets targets = new LiveTargets(turn);
         for (Vm each : movers) {
             Message obstacle = LiveMigrations.obstacle(turn, each.id());
             boolean coldDoes = obstacle == Message.MOVE_NOT_LIVE && !request.live();
             if (obstacle != null && !coldDoes) {
                 return refused(each, host, obstacle.asArgument());
             }
-            if ((request.live() ? HostCapacity.lackMachine(turn, each) : HostCapacity.tooOld(turn, each))
-                    .contains(host.id())) {
-                Waiting old = HostCapacity.whyTooOld(turn, each, host.id());
-                return refused(each, host, old.reason().message().asArgument(old.arguments()));
+            Waiting unfit = request.live() ? targets.whyNever(each, host.id()) : tooOld(turn, each, host);
+            if (unfit != null) {
+                return refused(each, host, unfit.reason().message().asArgument(unfit.arguments()));
             }
         }
         Waiting why = RestartPlanning.whyNotThere(turn, movers, host);
@@ -68,6 +69,10 @@ final class MoveRequests {
             }
         }
         return null;
+    }
+
+    private static @Nullable Waiting tooOld(StepDraft turn, Vm vm, Host host) {
+        return HostCapacity.tooOld(turn, vm).contains(host.id()) ? HostCapacity.whyTooOld(turn, vm, host.id()) : null;
     }
 
     private static boolean isThere(StepDraft turn, Vm vm, Host host) {

@@ -34,6 +34,7 @@ record RequestText(Phrase what, String subject, About about) {
         return switch (request) {
             case Request.ChangeSettings ignored -> new RequestText(Phrase.DID_CHANGE_SETTINGS, cluster);
             case Request.RenameCluster ignored -> new RequestText(Phrase.DID_RENAME_CLUSTER, cluster);
+            case Request.RaiseCpuBaseline ignored -> new RequestText(Phrase.DID_RAISE_CPU_BASELINE, cluster);
             case Request.ChangeNetworks ignored -> new RequestText(Phrase.DID_CHANGE_NETWORKS, cluster);
             case Request.PutSwitch put ->
                 new RequestText(Phrase.DID_PUT_SWITCH, put.definition().name());

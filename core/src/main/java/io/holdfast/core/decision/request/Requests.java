@@ -56,6 +56,7 @@ public final class Requests {
         return switch (request) {
             case Request.ChangeSettings change -> changeSettings(turn, change);
             case Request.RenameCluster rename -> renameCluster(turn, rename.name());
+            case Request.RaiseCpuBaseline raise -> CpuRequests.raise(turn, raise);
             case Request.ChangeNetworks change -> changeNetworks(turn, change.networks());
             case Request.PutSwitch put -> SwitchRequests.put(turn, put.definition());
             case Request.RemoveSwitch remove -> SwitchRequests.remove(turn, remove.name());
@@ -98,7 +99,10 @@ public final class Requests {
             case Request.PutSnapshotPlan put -> SnapshotRequests.plan(turn, put.plan());
             case Request.RemoveSnapshotPlan remove -> SnapshotRequests.removePlan(turn, remove.vm());
             case Request.SnapshotPlanFailed failed -> SnapshotRequests.planFailed(turn, failed);
-            case Request.AddVm add -> VmRequests.add(turn, add.vm());
+            case Request.AddVm add ->
+                CpuRequests.cores(add.vm(), null) instanceof Rejected tooMany
+                        ? tooMany
+                        : VmRequests.add(turn, add.vm());
             case Request.ChangeVm change -> VmRequests.change(turn, change.vm());
             case Request.PlugDisk plug -> DeviceRequests.plug(turn, plug);
             case Request.UnplugDisk unplug -> DeviceRequests.unplug(turn, unplug);

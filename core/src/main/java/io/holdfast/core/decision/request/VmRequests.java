@@ -99,6 +99,7 @@ final class VmRequests {
                 SnapshotRequests.keeps(turn, vm),
                 vm.hardware().equals(before.atNextStart().hardware()) ? null : DiskMirrors.underWay(turn, vm.id()),
                 PowerSchedules.check(vm),
+                CpuRequests.cores(vm, before),
                 starts ? Rejected.first(FenceRequests.held(turn, vm), SnapshotRequests.start(turn, vm)) : null,
                 Validation.vm(turn, vm, before));
         if (rejected == null) {
