@@ -7,6 +7,7 @@ const ago = (hours) => new Date(Date.now() - hours * 3_600_000).toISOString();
 const cluster = { id: "c1", name: "lab" };
 const hosts = [1, 2, 3].map((number) => ({ id: `h${number}`, name: `host${number}` }));
 const vms = ["billing", "ledger", "gateway", "mail"].map((name, index) => ({ id: `v${index + 1}`, name }));
+const cpuFeatures = ["aes", "avx", "avx2", "ibpb", "sse4.2", "xsaves"];
 const nfs = { id: "d2", name: "nfs" };
 const reached = hosts.map((host) => ({ host, state: "ok", lastWriteMillis: 4 }));
 const sum = (unplannedMillis, percent) => ({ serviceMillis: 172_800_000, unplannedMillis, plannedMillis: 0, percent });
@@ -175,6 +176,35 @@ const answers = {
     vms: vms.map((vm) => ({ vm, sum: vm === vms[1] ? sum(14_900, 99.991) : sum(0, 100) })),
     causes: [{ downMillis: 14_900 }],
     downtimes: [{ vm: vms[1], downMillis: 14_900, failover: "f1" }],
+  },
+  "/clusters/{cluster}/cpu": {
+    baselines: [{ vendor: "AMD", pinned: true, model: "EPYC-Rome", features: cpuFeatures, gains: ["gds-no"] }],
+    hosts: hosts.map((host, at) => ({
+      host,
+      vendor: "AMD",
+      qemuVersion: at ? "7.2.22" : "10.0.13",
+      libvirtVersion: at ? "9.0.0" : "11.3.0",
+      features: cpuFeatures.filter((name) => at || name !== "xsaves"),
+      lacks: at ? [] : ["xsaves"],
+    })),
+    untoldHosts: [],
+    restarts: [
+      {
+        vm: vms[1],
+        host: hosts[1],
+        tied: false,
+        reason: {
+          code: "wait-cpu",
+          arguments: [],
+          text: {
+            en: "host host1 cannot take it live, because that host lacks a part of the guest's CPU: xsaves",
+            zh: "主机 host1 无法接收其热迁移，因为该主机缺少虚拟机 CPU 的部分特性：xsaves",
+          },
+        },
+      },
+    ],
+    restartsForQemu10: [vms[0]],
+    vmsWithOwnModel: 1,
   },
   "/clusters/{cluster}/balance": {
     hosts: [

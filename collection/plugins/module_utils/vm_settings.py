@@ -52,6 +52,7 @@ SETTINGS = {
     "windows": Setting("hardware.windows", "bool"),
     "boot_order": Setting("hardware.bootOrder", "list", ("disk", "cdrom", "network")),
     "priority": Setting("priority", choices=("highest", "high", "medium", "low", "lowest", "never")),
+    "nested_virtualization": Setting("nestedVirtualization", "bool"),
     "live_migration": Setting("liveMigration", "bool"),
     "hung_action": Setting("hungAction", choices=("alarm", "reset")),
     "shutdown_grace_millis": Setting("shutdownGraceMillis", "int"),

@@ -41,6 +41,7 @@ options:
     description: Order of restart after a failure.
     type: str
     choices: [highest, high, medium, low, lowest, never]
+  nested_virtualization: {description: "Its guest can be a hypervisor, from its next start on.", type: bool}
   live_migration: {description: It can be moved while it runs., type: bool}
   hung_action: {description: When its guest hangs., type: str, choices: [alarm, reset]}
   shutdown_grace_millis: {description: How long its guest may take to shut down., type: int}

@@ -21,6 +21,7 @@ import { useNetworksOf } from "../network/networks";
 import { ClusterPower } from "../readiness/ClusterPower";
 import { lightOf } from "../readiness/lights";
 import { Space } from "../storage/Space";
+import { ClusterCpu } from "./ClusterCpu";
 import { ClusterHa } from "./ClusterHa";
 import { ClusterSettings } from "./ClusterSettings";
 import { clusterActions } from "./clusterActions";
@@ -54,6 +55,7 @@ export function ClusterDetailPage() {
         vmsTab(words, { cluster: id }),
         { key: "rules", label: words.t("clusterPage.rules"), children: <RulesOf cluster={id} /> },
         { key: "ha", label: words.t("clusterPage.ha"), children: <ClusterHa cluster={cluster} raw={raw} /> },
+        { key: "cpu", label: words.t("clusterCpu.tab"), children: <ClusterCpu cluster={cluster} /> },
         eventsTab(words, "cluster", id),
         { key: "settings", label: words.t("thing.settings"), children: <ClusterSettings raw={raw} /> },
       ]}
@@ -137,7 +139,7 @@ function Protection({ cluster }: { cluster: string }) {
           </p>
           <ul className="open-checks">
             {open.slice(0, mostChecks).map(({ topic, host, state, text }) => (
-              <li key={`${topic} ${host?.id}`}>
+              <li key={`${topic} ${host?.id} ${text.en}`}>
                 <StatusGlyph light={lightOf(state)} />
                 <span>
                   {host ? <strong>{host.name} · </strong> : null}

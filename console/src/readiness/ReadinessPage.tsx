@@ -105,7 +105,7 @@ function SubjectCard({ subject }: { subject: Subject }) {
       </h2>
       <ul>
         {subject.checks.map((check) => (
-          <li key={check.topic} data-topic={check.topic} data-state={check.state}>
+          <li key={`${check.topic} ${check.text.en}`} data-topic={check.topic} data-state={check.state}>
             <StatusGlyph light={lightOf(check.state)} />
             <span className="ready-topic">
               {words.t(`readiness.topic.${check.topic}`, { defaultValue: check.topic })}

@@ -4,7 +4,7 @@ import { useWords } from "../common/Words";
 
 const bootDevices = ["disk", "cdrom", "network"] as const;
 
-/** Boot order, machine version, CPU model, devices and TPM, as the fields below `hardware` of a form. */
+/** Boot order, machine version, CPU model, devices and TPM, as the fields below `hardware` of a form; and nesting. */
 export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardware"]; disks: Schemas["Disk"][] }) {
   const words = useWords();
   return (
@@ -40,7 +40,9 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
             options={[
               { value: "auto", label: words.t("hardware.auto") },
               { value: "host-model", label: words.t("hardware.hostModel") },
-              ...(hardware.cpuModel === "host-model" ? [] : [{ value: hardware.cpuModel, label: hardware.cpuModel }]),
+              ...(["auto", "host-model"].includes(hardware.cpuModel)
+                ? []
+                : [{ value: hardware.cpuModel, label: hardware.cpuModel }]),
             ]}
           />
         </Form.Item>
@@ -56,6 +58,9 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
       </Form.Item>
       <Form.Item name={["hardware", "tpm"]} valuePropName="checked" extra={words.t("hardware.tpmHint")}>
         <Checkbox disabled={hardware.firmware === "bios"}>{words.t("hardware.tpm")}</Checkbox>
+      </Form.Item>
+      <Form.Item name="nestedVirtualization" valuePropName="checked" extra={words.t("hardware.nestedHint")}>
+        <Checkbox>{words.t("hardware.nested")}</Checkbox>
       </Form.Item>
     </>
   );

@@ -63,12 +63,12 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
         {detail.limits ? <LimitsForm vm={detail} may={may} limits={detail.limits} /> : null}
       </div>
       {hardware ? (
-        <SettingsForm<{ hardware: Schemas["HardwareChange"] }>
+        <SettingsForm<Pick<Schemas["VmChange"], "hardware" | "nestedVirtualization">>
           vm={detail}
           may={may}
           name="boot"
           title={words.t("vmHardware.boot")}
-          values={{ hardware }}
+          values={{ hardware, nestedVirtualization: detail.nestedVirtualization ?? false }}
           change={(values) => values}
         >
           <HardwareFields hardware={hardware} disks={detail.disks} />

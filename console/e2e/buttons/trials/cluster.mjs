@@ -79,6 +79,17 @@ export async function balancing({ person, manager }) {
   await manager.patch(cluster, { balancing: "manual", cpuOvercommit, reserve });
 }
 
+export async function cpuBaseline({ person, manager }) {
+  await manager.addVm("own-cpu");
+  await manager.patch("/vms/own-cpu", { hardware: { cpuModel: "host-model" } });
+  await person.open("/clusters/default");
+  await person.tab("clusterCpu.tab");
+  await person.button("clusterCpu.raise").click();
+  await person.tick("clusterCpu.allVms", person.dialog());
+  await person.submit("ClusterCpu POST /clusters/{cluster}/actions/raise-cpu");
+  assert.equal((await manager.get("/vms/own-cpu")).hardware.cpuModel, "auto");
+}
+
 export async function switches({ person, manager }) {
   const put = "NetworksPage PUT /clusters/{cluster}/switches/{switch}";
   const applied = () =>

@@ -172,8 +172,9 @@ export async function settingsAndDevices({ person, manager }) {
   await manager.until("/vms/box", (vm) => vm.memoryBytes === 128 << 20);
   await disks(person, manager);
   await person.choose(person.field("hardware.bootDisks", page), "disk1");
+  await person.tick("hardware.nested");
   await person.press(patch, person.button("vmCard.save", section(person, "vmHardware.boot")));
-  await manager.until("/vms/box", (vm) => vm.hardware.bootDisks.join() === "disk1");
+  await manager.until("/vms/box", (vm) => vm.hardware.bootDisks.join() === "disk1" && vm.nestedVirtualization);
 
   const change = "Drives POST /vms/{vm}/actions/disc";
   await person.press(change, () => person.choose(person.field("hardware.cdrom", page), "tools.iso"));

@@ -1,6 +1,7 @@
 package io.holdfast.manager;
 
 import io.holdfast.core.health.PowerState;
+import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.DiskFinding;
 import io.holdfast.protocol.agent.Usage;
 import io.holdfast.protocol.agent.UsageSample;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 
 /** For {@link EveryCommandTest}: clusters, hosts, rules, and what failures leave to be seen. */
 final class ClusterTrials {
@@ -15,6 +17,7 @@ final class ClusterTrials {
 
     static void add(Trials trials) {
         rules(trials);
+        cpus(trials);
         drills(trials);
         services(trials);
         hosts(trials);
@@ -41,6 +44,29 @@ final class ClusterTrials {
         trials.type("forecast");
         trials.type("balance");
         trials.type("check", "host1").exits(6);
+    }
+
+    private static void cpus(Trials trials) {
+        trials.type("cluster cpu", "host1");
+        trials.then(typist -> tellCpu(typist, "avx2", "xsaves"));
+        trials.type("cluster raise-cpu --all-vms", "EPYC", "7.2.22").untilTaken();
+        trials.then(typist -> tellCpu(typist, "avx2"));
+        trials.await("/clusters/default/cpu", "/hosts/2/lacks/0", "xsaves");
+        trials.type("cluster cpu", "AMD", "xsaves");
+        trials.type("cluster raise-cpu --allow-lower", "EPYC");
+    }
+
+    private static void tellCpu(Typist typist, String... features) {
+        CpuAbilities.Builder cpu = CpuAbilities.newBuilder()
+                .setVendor("AMD")
+                .addModels("EPYC")
+                .addAllFeatures(List.of(features))
+                .setQemuVersion(7_002_022)
+                .setLibvirtVersion(9_000_000);
+        for (String name : List.of("host1", "host2", "host3")) {
+            TwinHost host = typist.cluster.host(name);
+            host.hardware = host.hardware.toBuilder().setCpu(cpu).build();
+        }
     }
 
     private static void drills(Trials trials) {

@@ -82,6 +82,8 @@ final class VmTrials {
         trials.type("vm set web --boot-disk disk1,disk0 --machine-version auto", "web");
         trials.type("vm show web", "disk1,disk0,cdrom", "scsi-0:0:0:1", "pci-0000:01:00.0");
         trials.type("vm set web --boot-disk disk0", "web");
+        trials.type("vm set web --nested-virtualization true", "web");
+        trials.await("/vms/web", "/nestedVirtualization", "true");
         trials.type("vm unplug web disk1", "disk1").untilTaken();
         trials.then(typist ->
                 typist.values.put("other", typist.cluster.hostOf("web").equals("host1") ? "host2" : "host1"));

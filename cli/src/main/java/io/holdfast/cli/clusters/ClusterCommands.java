@@ -30,7 +30,8 @@ public final class ClusterCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with clusters: list, show, add, set, shutdown, start, release-brake or adopt");
+        throw root.wrong(
+                "say what to do with clusters: list, show, add, set, cpu, raise-cpu, shutdown, start, release-brake or adopt");
     }
 
     @Command(name = "list", description = "All clusters")
@@ -85,6 +86,30 @@ public final class ClusterCommands implements Runnable {
         Session session = root.session();
         return session.done(
                 session.api().patch(ApiClient.path("clusters", name), body.json()), "cluster.changed", name);
+    }
+
+    @Command(
+            name = "cpu",
+            description = "The CPU baseline, the hosts' CPUs, and the guests that must restart to change their host",
+            footer = {"", "See: holdfast help cpu-compatibility"})
+    int cpu(
+            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
+                    String name) {
+        return new ClusterCpu(root.session(), name).show();
+    }
+
+    @Command(
+            name = "raise-cpu",
+            description = "Sets the CPU baseline to all that the hosts share; running guests keep their CPU",
+            footer = {"", "See: holdfast help cpu-compatibility"})
+    int raiseCpu(
+            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
+                    String name,
+            @Option(names = "--allow-lower", description = "Also when the baseline loses features by that")
+                    boolean allowLower,
+            @Option(names = "--all-vms", description = "Every VM gets the CPU model auto at its next start")
+                    boolean allVms) {
+        return new ClusterCpu(root.session(), name).raise(allowLower, allVms);
     }
 
     @Command(

@@ -65,7 +65,10 @@ final class HostUpgrade {
     boolean canBeEmptiedLive() {
         Api.ListVmsAnswer vms =
                 session.api().read(ApiClient.query("/vms", Map.of("host", name)), Api.ListVmsAnswer::new);
-        return !look().maintenance() && vms.items().stream().allMatch(vm -> vm.liveMigration());
+        Api.Host host = look();
+        return !host.maintenance()
+                && vms.items().stream().allMatch(vm -> vm.liveMigration())
+                && !new Restarts(session).anyOn(host);
     }
 
     /** @param drain its virtual machines leave first, and it gets the reboot that Debian asks for */

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -137,6 +138,8 @@ public final class UpgradeCommand implements Callable<Integer> {
         Terminal terminal = session.forPeople();
         ObjectNode result = Json.object().put("version", packages.version());
         try (Progress progress = new Progress(terminal)) {
+            Set<String> said = new HashSet<>();
+            nameRestarts(session, progress, said);
             if (managerToo) {
                 if (!isWell(session, progress)) {
                     return ExitCode.NOT_WELL;
@@ -160,11 +163,17 @@ public final class UpgradeCommand implements Callable<Integer> {
                 announce("upgrade.task.host", host.name());
                 step(progress, host.name(), step -> upgrade.run(drain, step));
             }
+            // Agents of an older version did not tell their guests' CPUs.
+            nameRestarts(session, progress, said);
             if (!reboots(session, packages, progress, result.putArray("rebootLeftOut"))) {
                 return ExitCode.NOT_WELL;
             }
         }
         return session.done(result.toString(), "upgrade.done", packages.version());
+    }
+
+    private static void nameRestarts(Session session, Progress progress, Set<String> said) {
+        new Restarts(session).lines().stream().filter(said::add).forEach(progress::line);
     }
 
     /**
@@ -253,6 +262,7 @@ public final class UpgradeCommand implements Callable<Integer> {
                 session.terminal().line("  " + words.of(key, host.name()));
             }
         }
+        new Restarts(session).lines().forEach(line -> session.terminal().line("  " + line));
         List<String> problems = problems(session);
         problems.addAll(refusals);
         problems.forEach(problem -> session.terminal().line(words.of("ha.refused", problem)));

@@ -111,6 +111,7 @@ final class VmDetails {
                 .add("firmwareVolume", place(vm.firmwareVolume()))
                 .add("bootOrder", order(vm.hardware()))
                 .add("cpuModel", vm.hardware().cpuModel())
+                .add("nestedVirtualization", flag(session, vm.hasNestedVirtualization(), vm.nestedVirtualization()))
                 .add("disc", vm.hardware().disc().volume())
                 .add("drivers", vm.hardware().drivers().volume())
                 .add("guestDevices", devices(vm.hardware()))

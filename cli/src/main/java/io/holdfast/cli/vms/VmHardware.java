@@ -38,7 +38,7 @@ public final class VmHardware extends VmTuning {
     @Option(
             names = "--cpu-model",
             paramLabel = "MODEL",
-            description = "auto (the newest that every host has; default), host-model, or a model of libvirt")
+            description = "auto (the cluster's CPU baseline; default), host-model, or a model of libvirt")
     @Nullable
     String cpuModel;
 

@@ -85,6 +85,14 @@ final class VmSettings {
     @Nullable
     Boolean mayPowerOff;
 
+    @Option(
+            names = "--nested-virtualization",
+            paramLabel = "true|false",
+            arity = "1",
+            description = "Its guest can be a hypervisor, from its next start on (default false)")
+    @Nullable
+    Boolean nestedVirtualization;
+
     Api.VmChange given() {
         return new Api.VmChange()
                 .priority(priority)
@@ -98,6 +106,7 @@ final class VmSettings {
                 .hungAfterMillis(hungAfterMillis)
                 .hungAction(hungAction)
                 .shutdownGraceMillis(shutdownGraceMillis)
-                .mayPowerOff(mayPowerOff);
+                .mayPowerOff(mayPowerOff)
+                .nestedVirtualization(nestedVirtualization);
     }
 }

@@ -86,7 +86,7 @@ class UpgradeCommandTest {
         boolean done = Files.exists(folder.resolve("203.0.113." + number));
         boolean booted = Files.notExists(folder.resolve("203.0.113." + number + ".reboot"));
         return "{\"name\":\"host" + number + "\",\"address\":\"203.0.113." + number
-                + "\",\"state\":\"ok\",\"maintenance\":false,\"vmCount\":0,\"work\":null,\"agent\":{\"version\":\""
+                + "\",\"cluster\":{\"id\":\"c1\"},\"state\":\"ok\",\"maintenance\":false,\"vmCount\":0,\"work\":null,\"agent\":{\"version\":\""
                 + (done ? "2.0" : "1.0") + "\",\"bootId\":\"" + booted + "\"}}";
     }
 
@@ -182,6 +182,24 @@ class UpgradeCommandTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_WELL);
         assertThat(run.out()).contains("host1: 1.0 becomes 2.0", "host2: The agent does not report.");
         assertThat(typed).doesNotExist();
+    }
+
+    @Test
+    void aGuestThatMustRestartIsNamedBeforehandAndItsHostGetsNoReboot() throws IOException {
+        Files.createFile(folder.resolve("203.0.113.1.reboot"));
+        Files.createFile(folder.resolve("203.0.113.2.reboot"));
+        server.text("GET /vms", 200, "{\"items\":[]}").text("GET /clusters/c1/cpu", 200, """
+                {"restarts": [{"vm": {"name": "db"}, "host": {"name": "host1"}, "tied": true,
+                               "reason": {"text": {"en": "another vendor"}}}],
+                 "restartsForQemu10": [{"name": "desk"}]}""");
+        String named = "db can leave host1 only by a restart: another vendor";
+        assertThat(upgrade("--preview").out()).contains(named, "Debian 13: desk", "host1 needs a reboot but gets none");
+
+        Run run = upgrade();
+
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        assertThat(run.out()).containsOnlyOnce(named);
+        assertThat(Files.readAllLines(typed)).contains("reboot 203.0.113.2").doesNotContain("reboot 203.0.113.1");
     }
 
     @Test

@@ -83,6 +83,9 @@ final class VmSchema {
                     text("cpu_model", "auto, host-model, or a model of libvirt.")
                             .kept()
                             .at("/hardware/cpuModel"),
+                    flag("nested_virtualization", "Its guest can be a hypervisor, from its next start on.")
+                            .kept()
+                            .at("/nestedVirtualization"),
                     text("disk_bus", "Of all disks.")
                             .oneOf("virtio-scsi", "virtio-blk", "sata")
                             .kept()
