@@ -58,11 +58,13 @@ import io.holdfast.agent.usage.UsageSampler;
 import io.holdfast.agent.vm.Adoption;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.GuestHeartbeats;
+import io.holdfast.agent.vm.HaltedGuests;
 import io.holdfast.agent.vm.HungLibvirtd;
 import io.holdfast.agent.vm.Hypervisor.Domain;
 import io.holdfast.agent.vm.Hypervisor.GuestState;
 import io.holdfast.agent.vm.Inventory;
 import io.holdfast.agent.vm.IoErrors;
+import io.holdfast.agent.vm.LateKvm;
 import io.holdfast.agent.vm.LocalRuns;
 import io.holdfast.agent.vm.RunEnds;
 import io.holdfast.agent.vm.RunFirmware;
@@ -99,6 +101,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,7 +132,6 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final ExecutorService probeWorkers = Workers.bounded("probe", 16);
     private final ExecutorService guestWorkers = Workers.bounded("guest-probe", 32);
     private final ExecutorService migrationWorkers = Workers.bounded("migration", 4);
-    private final ExecutorService linkWorkers = Workers.bounded("link-in", 2);
     private final Leases leases;
     private final RunEnds ends;
     private final Adoption adoption;
@@ -137,6 +139,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final IoErrors ioErrors;
     private final ThinDisks thinDisks;
     private final Inventory inventory;
+    private final HaltedGuests halted;
     private final GuestHeartbeats heartbeats;
     private final Machine machine = Machine.read();
     private final Links networkLinks = new Links();
@@ -213,7 +216,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         leases = new Leases(configuration.hostId(), machine.mark(), areas, keeper, this);
         StorageWaits waits = new StorageWaits(leases);
         hypervisor = new LibVirtConnection(configuration.libvirtUri(), this);
-        libvirtd = new HungLibvirtd(localRuns, waits::excused, hypervisor::connected);
+        libvirtd = new HungLibvirtd(localRuns, waits::excused, hypervisor::connected, welcomes::startTimeoutMillis);
         ioErrors = new IoErrors(
                 localRuns,
                 hypervisor,
@@ -242,6 +245,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::environment,
                 this::changed);
         vms = new VmCommands(parts);
+        halted = new HaltedGuests(parts, waits::excused, Workers.bounded("halted", 4));
         waking = new Waking(parts, welcomes::last);
         status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking, ends);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
@@ -276,8 +280,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 migrations,
                 welcomes::networksByBridge,
                 migrationWorkers,
-                new MigrationSource.OldQemu(
-                        kvm || configuration.migrationLiveEmulated(), configuration.migrationStreamsAlways()),
+                new MigrationSource.OldQemu(configuration.migrationLiveEmulated(), configuration.migrationStreamsAlways()),
                 backups::giveWayToMove);
         measurements = new Measurements(
                 parts,
@@ -341,13 +344,16 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         probe = new PeerProbe(configuration.probeAddress(), configuration.hostId(), boot.bootId());
         daemon("probe", probe);
         ChannelCredentials own = credentials != null ? credentials : certificate.ofClient();
-        channels = new ManagerChannels(own, linkWorkers);
+        channels = new ManagerChannels(own, Workers.bounded("link-in", 2));
         links.open();
         daemon("links", links);
         daemon("reporter", reporter);
         daemon("libvirt", hypervisor);
         daemon("inventory", inventory);
         daemon("libvirtd-watch", libvirtd);
+        if (!kvm) {
+            daemon("late-kvm", new LateKvm(localRuns));
+        }
         daemon("heartbeats", heartbeats);
         daemon("guest-facts", guests);
         String libvirt = configuration.libvirtUri();
@@ -370,7 +376,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
 
     private ManagerLink link(String manager) {
         ManagerChannels open = Objects.requireNonNull(channels, "not started yet");
-        return new ManagerLink(manager, open.to(manager), this::hello, this, certificate);
+        Supplier<AgentMessage> hello = () -> Greeting.of(configuration, boot, machine, kvm, epochs.heard());
+        return new ManagerLink(manager, open.to(manager), hello, this, certificate);
     }
 
     private static Thread daemon(String name, Runnable work) {
@@ -396,10 +403,6 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private AgentMessage hello() {
-        return Greeting.of(configuration, boot, machine, kvm, epochs.heard());
     }
 
     @Override
@@ -536,8 +539,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     @Override
     public void inventory(List<Domain> domains) {
         libvirtd.answered();
-        inventory.read(domains);
-        domains.forEach(domain -> target.guest(domain.uuid(), domain.state()));
+        domains.forEach(domain -> guest(domain.uuid(), domain.state(), ""));
         source.settleAll();
     }
 
@@ -545,6 +547,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     public void guest(String uuid, GuestState state, String detail) {
         inventory.guest(uuid, state, detail);
         target.guest(uuid, state);
+        halted.guest(uuid, state);
     }
 
     @Override

@@ -13,6 +13,7 @@ final class DomainStates {
     private static final int STATE_RUNNING = 1;
     private static final int STATE_PAUSED = 3;
     private static final int STATE_SHUT_OFF = 5;
+    private static final int STATE_ASLEEP = 7;
     private static final int PAUSED_USER = 1;
     private static final int PAUSED_MIGRATION = 2;
     private static final int PAUSED_IO_ERROR = 5;
@@ -49,6 +50,7 @@ final class DomainStates {
                         reason.get(ValueLayout.JAVA_INT, 0) == PAUSED_IO_ERROR
                                 ? GuestState.IO_ERROR
                                 : GuestState.PAUSED;
+                    case STATE_ASLEEP -> GuestState.PAUSED;
                     case STATE_SHUT_OFF -> GuestState.SHUT_OFF;
                     default -> GuestState.OTHER;
                 };

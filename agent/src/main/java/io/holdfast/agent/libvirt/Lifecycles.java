@@ -16,6 +16,9 @@ final class Lifecycles {
     private static final int RESUMED = 4;
     private static final int STOPPED = 5;
     private static final int SHUTDOWN = 6;
+    private static final int ASLEEP = 7;
+    private static final int STARTED_BY_WAKING = 4;
+    private static final int ASLEEP_IN_MEMORY = 0;
     private static final int SUSPENDED_IO_ERROR = 2;
     private static final int STOPPED_SHUTDOWN = 0;
     private static final int STOPPED_DESTROYED = 1;
@@ -40,6 +43,14 @@ final class Lifecycles {
             case STARTED -> {
                 signalled.remove(event.uuid());
                 shutDown.remove(event.uuid());
+                if (event.detail() == STARTED_BY_WAKING) {
+                    listener.guest(event.uuid(), GuestState.RUNNING, "");
+                }
+            }
+            case ASLEEP -> {
+                if (event.detail() == ASLEEP_IN_MEMORY) {
+                    listener.guest(event.uuid(), GuestState.PAUSED, "the guest has put itself to sleep");
+                }
             }
             case SUSPENDED ->
                 listener.guest(

@@ -47,6 +47,11 @@ public final class WelcomeMemory {
         return millis > 0 ? millis : DEFAULT_REPORT_MILLIS;
     }
 
+    /** How long the cluster waits for the answer to a start; 0: the manager has not told it. */
+    public int startTimeoutMillis() {
+        return last.getStartTimeoutMillis();
+    }
+
     /** The name of the network that each bridge of this host carries. */
     public Map<String, String> networksByBridge() {
         return last.getNetworksList().stream()

@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsoleLogs {
     static final long LARGEST_BYTES = 8 << 20;
+    static final Path DIRECTORY = Path.of("/var/log/libvirt/qemu");
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleLogs.class);
     private static final String ENDING = "-console.log";
-    private static final Path DIRECTORY = Path.of("/var/log/libvirt/qemu");
 
     /** QEMU's own, where its profile of AppArmor allows it. */
     private static final Path SOCKETS = Path.of("/var/lib/libvirt/qemu");

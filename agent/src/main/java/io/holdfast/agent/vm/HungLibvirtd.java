@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +22,7 @@ public final class HungLibvirtd implements Runnable {
     private static final Path PID_FILE = Path.of("/run/libvirtd.pid");
     private static final Duration PERIOD = Duration.ofSeconds(2);
 
-    /** 30 s. A working daemon lists its domains every 10 s, also in the middle of a slow start. */
+    /** 30 s, unless the cluster gives a start more time: on a slow host, a daemon lists no domains during a start. */
     static final int SILENT_LOOKS = 15;
 
     /** Five minutes: the next daemon may need long to find its guests again. */
@@ -32,24 +32,31 @@ public final class HungLibvirtd implements Runnable {
     static final int LOOKS_TO_NOTICE = 5;
 
     private final BooleanSupplier startWaits;
+    private final IntSupplier startTimeoutMillis;
     private final Runnable kill;
     private final Runnable restartAgent;
-    private volatile boolean connected;
+    private boolean connected;
     /** Looks are counted, not time: an agent that stood still itself must not blame the daemon. */
-    private final AtomicInteger silentLooks = new AtomicInteger();
+    private int silentLooks;
+    /** The silent look that killed the daemon; 0: none has. */
+    private int killedAt;
 
     /**
      * @param excused the run waits for its storage, and so may the daemon: a new one would hang as well
      * @param answers the daemon's keepalive does. Without it, a guest that is leaving waits as a start does
+     * @param startTimeoutMillis the cluster's; 0: an older manager does not tell it
      */
-    public HungLibvirtd(LocalRuns runs, Predicate<LocalRun> excused, BooleanSupplier answers) {
+    public HungLibvirtd(
+            LocalRuns runs, Predicate<LocalRun> excused, BooleanSupplier answers, IntSupplier startTimeoutMillis) {
         this(
                 () -> runs.all().stream().anyMatch(run -> waits(run, answers) && !excused.test(run)),
+                startTimeoutMillis,
                 HungLibvirtd::killDaemon,
                 HungLibvirtd::endAgent);
     }
 
-    HungLibvirtd(BooleanSupplier startWaits, Runnable kill, Runnable restartAgent) {
+    HungLibvirtd(BooleanSupplier startWaits, IntSupplier startTimeoutMillis, Runnable kill, Runnable restartAgent) {
+        this.startTimeoutMillis = startTimeoutMillis;
         this.startWaits = startWaits;
         this.kill = kill;
         this.restartAgent = restartAgent;
@@ -60,13 +67,14 @@ public final class HungLibvirtd implements Runnable {
     }
 
     /** The daemon has listed its domains. */
-    public void answered() {
-        silentLooks.set(0);
+    public synchronized void answered() {
+        silentLooks = 0;
+        killedAt = 0;
         connected = true;
     }
 
     /** The client has given its connection up, and dials again. */
-    public void disconnected() {
+    public synchronized void disconnected() {
         connected = false;
     }
 
@@ -82,14 +90,16 @@ public final class HungLibvirtd implements Runnable {
         }
     }
 
-    void look() {
+    synchronized void look() {
         if (!startWaits.getAsBoolean()) {
             return;
         }
-        int looks = silentLooks.incrementAndGet() % LOOKS_BETWEEN_KILLS;
-        if (looks == SILENT_LOOKS) {
+        silentLooks++;
+        long allowed = Math.ceilDiv(startTimeoutMillis.getAsInt(), PERIOD.toMillis());
+        if (silentLooks - killedAt >= Math.max(allowed, killedAt == 0 ? SILENT_LOOKS : LOOKS_BETWEEN_KILLS)) {
+            killedAt = silentLooks;
             kill.run();
-        } else if (looks == SILENT_LOOKS + LOOKS_TO_NOTICE && connected) {
+        } else if (killedAt != 0 && silentLooks == killedAt + LOOKS_TO_NOTICE && connected) {
             restartAgent.run();
         }
     }

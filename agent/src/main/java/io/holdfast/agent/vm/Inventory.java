@@ -122,11 +122,6 @@ public final class Inventory implements Runnable {
         return localRun.vmId() + "/" + localRun.run();
     }
 
-    /** Libvirt's list of domains. */
-    public void read(List<Domain> domains) {
-        domains.forEach(domain -> guest(domain.uuid(), domain.state(), ""));
-    }
-
     /** Libvirt's word on one guest. */
     public void guest(String uuid, GuestState state, String detail) {
         localRuns.findByUuid(uuid).ifPresent(found -> {

@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 /** When the agent kills libvirtd. The lab's TrustTest stops a real one. */
 class HungLibvirtdTest {
     private boolean startWaits = true;
+    private int startTimeoutMillis;
     private int kills;
-    private final HungLibvirtd watch = new HungLibvirtd(() -> startWaits, () -> kills++, () -> {});
+    private final HungLibvirtd watch = new HungLibvirtd(() -> startWaits, () -> startTimeoutMillis, () -> kills++, () -> {});
 
     private void look(int times) {
         for (int look = 0; look < times; look++) {
@@ -36,6 +37,26 @@ class HungLibvirtdTest {
     }
 
     @Test
+    void daemonHasAsLongAsTheClusterGivesAStart() {
+        startTimeoutMillis = 600_000;
+        look(299);
+        assertThat(kills).isZero();
+        look(1);
+        assertThat(kills).isEqualTo(1);
+        look(299);
+        assertThat(kills).as("so has its successor").isEqualTo(1);
+    }
+
+    @Test
+    void shortenedTimeOutCountsAtOnce() {
+        startTimeoutMillis = 600_000;
+        look(100);
+        startTimeoutMillis = 10_000;
+        look(1);
+        assertThat(kills).isEqualTo(1);
+    }
+
+    @Test
     void daemonForWhichNoStartWaitsLives() {
         startWaits = false;
         look(10 * HungLibvirtd.SILENT_LOOKS);
@@ -45,7 +66,7 @@ class HungLibvirtdTest {
     @Test
     void theAgentRestartsOnlyWhenItsClientNeverNoticesTheKill() {
         AtomicInteger restarts = new AtomicInteger();
-        HungLibvirtd hung = new HungLibvirtd(() -> true, () -> {}, restarts::incrementAndGet);
+        HungLibvirtd hung = new HungLibvirtd(() -> true, () -> 0, () -> {}, restarts::incrementAndGet);
         int looks = HungLibvirtd.SILENT_LOOKS + HungLibvirtd.LOOKS_TO_NOTICE;
 
         hung.answered();

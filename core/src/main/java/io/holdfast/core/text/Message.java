@@ -119,6 +119,10 @@ public enum Message implements Wording {
             "{0} was parked on host {1}. It is woken in {2} ms, when its writes in flight have landed.",
             "{0} 已在主机 {1} 上被冻结。待其在途写入落盘，将于 {2} 毫秒后唤醒。"),
     VM_NOT_RESTARTED(WARNING, "{0} is not restarted: {1}", "{0} 不会重启：{1}"),
+    VM_HALTED(
+            ERROR,
+            "The guest of {0} on host {1} could not run any further, and its process was ended: {2}",
+            "{0} 的客户机在主机 {1} 上无法继续运行，其进程已被终止：{2}"),
     VM_CRASHED(ERROR, "The process of {0} on host {1} died.", "{0} 在主机 {1} 上的进程异常退出。"),
     VM_SELF_FENCED(ERROR, "{0} was stopped by its host {1}, which had lost its lease.", "主机 {1} 失去租约，已自行停止 {0}。"),
     VM_GUEST_SHUTDOWN("{0} was shut down from inside the guest; it stays down.", "{0} 已从客户机内部关机，不会自动启动。"),

@@ -130,6 +130,7 @@ public final class AgentConfigurations {
                 state.datastores().values())
                 .toBuilder();
         welcome.setWitnesses(circle.witnesses()).setRemembersVms(true);
+        welcome.setStartTimeoutMillis(state.cluster().settings().startTimeoutMillis());
         DatastoreSecrets.open(welcome, box);
         if (state.leading()) {
             welcome.setMailboxKey(mailboxKey).setSlotKey(slotKeys.of(state, id));

@@ -3,6 +3,7 @@ package io.holdfast.agent.vm.live;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.vm.DiskSlot;
 import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.agent.vm.HaltedGuests;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LiveLayout;
 import io.holdfast.agent.vm.LocalRun;
@@ -174,7 +175,7 @@ public final class Devices {
         return steady(reset.getVmId(), reset.getRun())
                 .map(run -> {
                     try {
-                        parts.hypervisor().reset(run.uuid());
+                        HaltedGuests.reset(parts.hypervisor(), run);
                         return Results.done(command.getOperationId());
                     } catch (Hypervisor.Failure e) {
                         return Results.failed(command.getOperationId(), String.valueOf(e.getMessage()));

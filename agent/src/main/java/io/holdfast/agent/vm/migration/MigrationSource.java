@@ -46,12 +46,13 @@ public final class MigrationSource {
     private static final long GONE_MILLIS = 5000;
     private static final long KILLED_MILLIS = 15_000;
     private static final String VERSION = "{\"execute\":\"query-version\"}";
+    private static final Pattern KVM_DOMAIN = Pattern.compile("<domain\\b[^>]*\\stype=['\"]kvm['\"]");
     private static final Pattern MAJOR = Pattern.compile("\"major\"\\s*:\\s*(\\d{1,4})");
 
     /**
      * What a QEMU before 9 is trusted with, too.
      *
-     * @param live the guest runs while its memory is copied
+     * @param live an emulated guest runs while its memory is copied
      * @param streams several of them. Such a QEMU may hang when the agent dies meanwhile
      */
     public record OldQemu(boolean live, boolean streams) {}
@@ -214,7 +215,7 @@ public final class MigrationSource {
                     tunnel.destination(),
                     networks.get(),
                     parts.environment().get().datastores().values());
-            boolean running = old.live() || nineOrLater(localRun);
+            boolean running = old.live() || underKvm(definition) || nineOrLater(localRun);
             if (mine.cancelled) {
                 throw new IOException("it was cancelled");
             }
@@ -286,6 +287,11 @@ public final class MigrationSource {
                     migrate.getVmId(),
                     migrate.getTargetRun());
         }
+    }
+
+    /** The run is asked, not the host: KVM may have come after its start. */
+    static boolean underKvm(String definition) {
+        return KVM_DOMAIN.matcher(definition).find();
     }
 
     /** The process is asked, not the installed program: it may be older. */

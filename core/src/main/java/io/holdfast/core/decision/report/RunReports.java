@@ -42,6 +42,9 @@ public final class RunReports {
      */
     private static final long MISSING_NANOS = 5_000_000_000L;
 
+    /** So begins the detail of a run that its agent has ended because KVM gave the guest up. The reason follows. */
+    private static final String HALTED = "halted: ";
+
     private RunReports() {}
 
     public static void reported(StepDraft turn, HostId host, Report report) {
@@ -180,6 +183,10 @@ public final class RunReports {
         VmId vm = placement.vm();
         HostId host = placement.host();
         Recovery recovery = turn.recoveries.get(vm);
+        if (cause == EndCause.CRASHED && detail.startsWith(HALTED)) {
+            String reason = detail.substring(HALTED.length());
+            turn.tell(Message.VM_HALTED, About.of(host, vm), turn.name(vm), turn.name(host), reason);
+        }
         boolean failedStart = cause == EndCause.START_FAILED || cause == EndCause.CRASHED;
         boolean migrating = Objects.requireNonNull(turn.placements().get(vm)).migrating();
         if (failedStart && !migrating && recovery != null && recovery.stage() == Stage.STARTING) {
