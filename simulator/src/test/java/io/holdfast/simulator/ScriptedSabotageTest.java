@@ -192,6 +192,30 @@ class ScriptedSabotageTest {
                         "LongMoveTest.moveThatStandsStillIsGivenUpAndTheGuestRunsOn",
                         cut("LiveMigrations", "stalled", false)),
                 broken(
+                        "a live move shelters a guest without storage",
+                        "MoveWithoutStorageTest.vmWhoseSourceAloneLosesItsStorageRestartsAsSoonAsAnyOther",
+                        cut("ForcedRelocation.wanted", "endsItsMove", false)),
+                broken(
+                        "the room that a live move holds counts as taken",
+                        "MoveWithoutStorageTest.vmWhoseSourceAloneLosesItsStorageRestartsAsSoonAsAnyOther",
+                        cut("StorageLoss.leave", "hasRoomAtTarget", false)),
+                broken(
+                        "a hand-over before the kill is thrown away",
+                        "MoveWithoutStorageTest.handOverThatComesBeforeTheKillKeepsTheGuest",
+                        cut("LiveMigrations.settled", "mayHaveArrived", false)),
+                broken(
+                        "the target is ended before its source",
+                        "MoveWithoutStorageTest.handOverThatComesBeforeTheKillKeepsTheGuest",
+                        cut("Shutdowns.reported", "spares", false)),
+                broken(
+                        "a live move goes on to a host without storage",
+                        "MoveWithoutStorageTest.moveToATargetThatAloneLosesItsStorageIsCancelledAndTheGuestRunsOn",
+                        cut("StorageLoss.leave", "callOff", null)),
+                broken(
+                        "a cancel is waited for without end",
+                        "MoveWithoutStorageTest.moveThatNoCancelEndsIsGivenUpWithoutItsSourceWhoseGuestIsKept",
+                        cut("LiveMigrations.migratingTick", "abort", null)),
+                broken(
                         "maintenance cuts the power without leave",
                         "ShutdownTest.maintenanceCutsThePowerOnlyOnceThatIsAllowed",
                         cut("Shutdowns", "mayPowerOff", true),

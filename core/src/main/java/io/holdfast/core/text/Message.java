@@ -113,6 +113,7 @@ public enum Message implements Wording {
     VM_START_FAILED(WARNING, "Starting {0} on host {1} failed: {2}", "在主机 {1} 上启动 {0} 失败：{2}"),
     VM_STOP_WAITS("{0} is stopped when HA resumes; HA is paused (freeze).", "高可用已暂停（freeze），{0} 将在恢复后停止。"),
     VM_WAITS(WARNING, "{0} is down and waits: {1}", "{0} 未运行，正在等待：{1}"),
+    VM_ARRIVED("{0} runs on: its live move was complete in time.", "{0} 继续运行：其热迁移已及时完成。"),
     VM_KEPT("{0} runs on: its host came back before it was replaced.", "{0} 继续运行：其主机在重新放置之前已恢复。"),
     VM_WOKEN("{0} was parked on host {1}, and is woken.", "{0} 曾在主机 {1} 上被冻结，现已唤醒。"),
     VM_WAKE_WAITS(
@@ -209,6 +210,7 @@ public enum Message implements Wording {
             "主机 {0} 即将关闭。其上 {2} 台虚拟机的处理方式：{1}。主机上没有虚拟机后即可关机。"),
     MOVE_PARKED("its host has parked it", "其主机已将其冻结"),
     MOVE_NO_PROGRESS("the copy of its memory made no progress for ten minutes", "内存复制已十分钟没有进展"),
+    MOVE_TARGET_NO_STORAGE("the target has lost its storage", "目标主机已失去存储"),
     MOVE_NO_ANSWER("the agent did not answer in time", "代理未及时应答"),
     MOVE_NOT_RUNNING("it does not run, or its host does not report it as running", "虚拟机未运行，或其主机没有上报它正在运行"),
     MOVE_BUSY("it is being started, stopped, recovered or moved already", "虚拟机正在启动、停止、恢复或迁移"),

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A live migration as the hypervisors of the two hosts carry it out, whatever becomes of the agents meanwhile: dial,
  * copy the memory while the guest runs, pause it, hand over the last of it. When the connection breaks in that last
  * phase the source lets its guest go on by itself, and the target may hold a complete memory that is older than the
- * disks from then on.
+ * disks from then on. Before the hand-over the source flushes its disks and the target opens them, so both hang while
+ * their storage is away.
  */
 final class Migration {
     private static final long MILLI = 1_000_000;
@@ -43,6 +44,10 @@ final class Migration {
     private final long patience;
     private long toCopy;
     private long silent;
+    /** The source waits for a flush, and its monitor with it. */
+    private boolean flushing;
+
+    private boolean cancelled;
     private Phase phase = Phase.DIALLING;
     private @Nullable SimProcess to;
 
@@ -79,7 +84,9 @@ final class Migration {
 
     /** Given up by the source's agent. */
     void cancel() {
-        if (phase == Phase.DIALLING || phase == Phase.COPYING) {
+        if (flushing) {
+            cancelled = true;
+        } else if (phase == Phase.DIALLING || phase == Phase.COPYING) {
             fail("cancelled");
         }
     }
@@ -133,7 +140,12 @@ final class Migration {
     }
 
     private void copy() {
-        if (path() && !targetLives()) {
+        flushing &= waitsForDisks(source);
+        if (flushing) {
+            next(STEP, this::copy);
+        } else if (cancelled) {
+            fail("cancelled");
+        } else if (path() && !targetLives()) {
             fail("the target's process has ended");
         } else if (!path()) {
             silent += STEP;
@@ -145,7 +157,8 @@ final class Migration {
         } else {
             silent = 0;
             toCopy -= STEP;
-            if (toCopy > 0) {
+            flushing = toCopy <= 0 && waitsForDisks(source);
+            if (toCopy > 0 || flushing || waitsForDisks(target)) {
                 next(STEP, this::copy);
             } else {
                 phase = Phase.HANDING_OVER;
@@ -153,6 +166,12 @@ final class Migration {
                 next(world.dice().between(30 * MILLI, 400 * MILLI), this::handOver);
             }
         }
+    }
+
+    /** One guest in four is idle, and gets by without its disks. No die is cast, so that seeds keep their histories. */
+    private boolean waitsForDisks(SimHost host) {
+        boolean idle = Math.floorMod(from.vm.id().value().hashCode() + targetRun, 4) == 0;
+        return !idle && from.writable.stream().anyMatch(id -> world.storage(id).hangs(host.index));
     }
 
     private void handOver() {

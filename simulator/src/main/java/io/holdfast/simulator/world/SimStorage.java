@@ -144,6 +144,11 @@ public final class SimStorage {
         return cuts[host] == 0 && silent[host] == 0 && !refused[host];
     }
 
+    /** A request of this host gets no answer. */
+    boolean hangs(int host) {
+        return cuts[host] > 0 || silent[host] > 0;
+    }
+
     /** The storage refuses this host. */
     public boolean refuses(int host) {
         return refused[host];

@@ -24,7 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,6 +47,11 @@ public final class MigrationSource {
     private static final long POLL_MILLIS = 100;
     private static final long GONE_MILLIS = 5000;
     private static final long KILLED_MILLIS = 15_000;
+    /** Libvirt has so long to break a migration off in order. Then its way to the target is closed. */
+    private static final long ABORT_MILLIS = 5000;
+    /** A migration that outlives its cancel for so long has a QEMU that does not answer. */
+    private static final long HUNG_NANOS = 30_000_000_000L;
+
     private static final String VERSION = "{\"execute\":\"query-version\"}";
     private static final Pattern KVM_DOMAIN = Pattern.compile("<domain\\b[^>]*\\stype=['\"]kvm['\"]");
     private static final Pattern MAJOR = Pattern.compile("\"major\"\\s*:\\s*(\\d{1,4})");
@@ -58,12 +65,30 @@ public final class MigrationSource {
     public record OldQemu(boolean live, boolean streams) {}
 
     private static final class Ongoing {
+        final CountDownLatch over = new CountDownLatch(1);
         volatile boolean cancelled;
+        volatile long cancelledNanos;
         /** Why the management network had to stand in; empty: it had not. */
         volatile String fellBack = "";
 
         volatile @Nullable CopyWatch watch;
         volatile PeerTunnels.@Nullable Tunnel tunnel;
+
+        /** False: it was cancelled before. */
+        synchronized boolean cancel() {
+            if (cancelled) {
+                return false;
+            }
+            cancelledNanos = System.nanoTime();
+            cancelled = true;
+            return true;
+        }
+
+        void closeWay() {
+            if (tunnel instanceof PeerTunnels.Tunnel open) {
+                open.close();
+            }
+        }
     }
 
     private final VmCommands.Parts parts;
@@ -124,18 +149,23 @@ public final class MigrationSource {
             Thread.currentThread().interrupt();
             return Results.failed(id, "the agent is being stopped");
         } finally {
+            mine.over.countDown();
             ongoing.remove(localRun.vmId(), mine);
             notOutgoing(localRun);
             parts.changed().run();
         }
     }
 
-    /** Adds to the report's VMs how far their memory has been copied. Never waits. */
+    /** Adds to the report's VMs how far their memory has been copied, or that their QEMU hangs. Never waits. */
     public void addProgress(Report.Builder report) {
         for (int index = 0; index < report.getVmsCount(); index++) {
             Ongoing its = ongoing.get(report.getVms(index).getVmId());
-            CopyWatch watch = its == null ? null : its.watch;
-            if (watch != null && report.getVms(index).getState() == VmState.VM_MIGRATING) {
+            if (its == null || report.getVms(index).getState() != VmState.VM_MIGRATING) {
+                continue;
+            }
+            if (its.cancelled && System.nanoTime() - its.cancelledNanos > HUNG_NANOS) {
+                report.getVmsBuilder(index).setState(VmState.VM_PAUSED).setDetail("its QEMU hangs in a live move");
+            } else if (its.watch instanceof CopyWatch watch) {
                 watch.seen().ifPresent(report.getVmsBuilder(index)::setMemoryCopy);
             }
         }
@@ -344,11 +374,23 @@ public final class MigrationSource {
         Optional<LocalRun> localRun = parts.localRuns()
                 .find(cancel.getVmId())
                 .filter(r -> r.run() == cancel.getRun() && r.transfer() == Transfer.OUTGOING);
-        if (its != null && localRun.isPresent()) {
-            its.cancelled = true;
-            breakOff(localRun.get(), its);
+        if (its != null && localRun.isPresent() && its.cancel()) {
+            // The monitor of a QEMU without its disks hangs, and the caller's workers also kill runs.
+            Thread.ofPlatform().daemon().name("migration-abort").start(() -> breakOff(localRun.get(), its));
+            Thread.ofPlatform().daemon().name("migration-cut").start(() -> cutUnlessOver(its));
         }
         return Results.done(command.getOperationId());
+    }
+
+    /** Libvirt may wait for a target that hangs. To lose it is as harmless as a break of the network. */
+    private static void cutUnlessOver(Ongoing its) {
+        try {
+            if (!its.over.await(ABORT_MILLIS, TimeUnit.MILLISECONDS)) {
+                its.closeWay();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void breakOff(LocalRun localRun, Ongoing its) {
@@ -360,10 +402,7 @@ public final class MigrationSource {
         } catch (Hypervisor.Failure e) {
             LOG.warn("the migration of VM {} can't be aborted, its way is closed: {}", localRun.vmId(), e.getMessage());
         }
-        PeerTunnels.Tunnel tunnel = its.tunnel;
-        if (tunnel != null) {
-            tunnel.close();
-        }
+        its.closeWay();
     }
 
     /**

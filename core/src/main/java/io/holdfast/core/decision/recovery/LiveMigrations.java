@@ -54,6 +54,8 @@ public final class LiveMigrations {
     private static final long PREPARE_LIMIT_NANOS = 30_000_000_000L;
     private static final long RESUME_AGAIN_NANOS = 2_000_000_000L;
     private static final long CANCEL_AGAIN_NANOS = 10_000_000_000L;
+    /** A source that has not given a stalled move up after so long hangs. The move is then ended at its target. */
+    private static final long CANCEL_LIMIT_NANOS = 120_000_000_000L;
 
     private LiveMigrations() {}
 
@@ -244,9 +246,7 @@ public final class LiveMigrations {
                 if (fromSource && done && event.nothingRunning()) {
                     handedOver(turn, placement.sourceOnly());
                 } else if (fromSource && !done) {
-                    LeaderMemory.Sent sent = turn.movesSent.get(move.vm());
-                    boolean stalled = sent != null && stalled(turn, move, sent.headway());
-                    abort(turn, move.failed(stalled ? Message.MOVE_NO_PROGRESS.asArgument() : event.message()));
+                    abort(turn, move.failed(whyFailed(turn, move, placement, event.message())));
                 }
             }
             case RESUMING -> {
@@ -263,6 +263,15 @@ public final class LiveMigrations {
             }
             case WAITING, ABORTING -> {}
         }
+    }
+
+    private static String whyFailed(StepDraft turn, Move move, Placement placement, String said) {
+        if (turn.movesSent.get(move.vm()) instanceof LeaderMemory.Sent sent && stalled(turn, move, sent.headway())) {
+            return Message.MOVE_NO_PROGRESS.asArgument();
+        }
+        return StorageLoss.holdsUp(turn, move.vm(), placement.host())
+                ? Message.MOVE_TARGET_NO_STORAGE.asArgument()
+                : said;
     }
 
     /** The source's agent has reaped its process after it handed the guest over. */
@@ -300,6 +309,20 @@ public final class LiveMigrations {
         turn.stop(placement.targetOnly(), true, 0);
     }
 
+    /**
+     * The target is of no use any more. It is not killed, for it may have the guest already: the source's answer
+     * decides. May be called with each report.
+     */
+    static void callOff(StepDraft turn, Placement placement) {
+        if (turn.moves().get(placement.vm()) instanceof Move move
+                && move.stage() == Move.Stage.MIGRATING
+                && turn.movesSent.get(move.vm()) instanceof LeaderMemory.Sent sent
+                && turn.nanos() - sent.lastNanos() > RESUME_AGAIN_NANOS) {
+            cancel(turn, placement);
+            send(turn, move.vm());
+        }
+    }
+
     static void cancel(StepDraft turn, Placement placement) {
         Placement.Source source = placement.source();
         if (source != null) {
@@ -333,6 +356,12 @@ public final class LiveMigrations {
             backAtSource(turn, move, Objects.requireNonNull(turn.placements().get(id)));
             return;
         }
+        Placement placement = Objects.requireNonNull(turn.placements().get(id));
+        if (cause == EndCause.MIGRATED
+                && ForcedRelocation.mayHaveArrived(turn, id, ended.host())
+                && !turn.stops.containsKey(RunKey.of(placement))) {
+            ForcedRelocation.arrived(turn, id);
+        }
         Recovery recovery = turn.recoveries.get(id);
         if (recovery != null) {
             FailoverStory.outcome(turn, recovery.failover(), id, outcome -> outcome.alsoProven(proofs));
@@ -342,7 +371,6 @@ public final class LiveMigrations {
                 && vm != null
                 && vm.requested() != RequestedState.STOPPED
                 && vm.requested() != RequestedState.DISABLED;
-        Placement placement = Objects.requireNonNull(turn.placements().get(id));
         boolean askedLater = Shutdowns.awaitsMove(turn, id) && (recovery == null || recovery.failover() == null);
         if ((kept || askedLater)
                 && cause == EndCause.MIGRATED
@@ -475,7 +503,13 @@ public final class LiveMigrations {
     private static void migratingTick(StepDraft turn, Move move, Placement placement, LeaderMemory.Sent sent) {
         long since = turn.nanos() - sent.lastNanos();
         if (stalled(turn, move, sent.headway())) {
-            if (since > CANCEL_AGAIN_NANOS) {
+            VmState source = state(turn, placement.sourceOnly());
+            if (turn.nanos() - sent.headway().lastNanos() > patienceNanos(turn, move, sent.headway()) + CANCEL_LIMIT_NANOS
+                    && turn.health(placement.servingHost()).reporting()
+                    && source != VmState.ENDED
+                    && source != VmState.UNKNOWN) {
+                abort(turn, move.failed(Message.MOVE_NO_PROGRESS.asArgument()));
+            } else if (since > CANCEL_AGAIN_NANOS) {
                 turn.movesSent = turn.movesSent.plus(move.vm(), sent.again(turn.nanos()));
                 cancel(turn, placement);
             }
@@ -485,9 +519,13 @@ public final class LiveMigrations {
     }
 
     private static boolean stalled(StepDraft turn, Move move, Headway headway) {
+        return turn.nanos() - headway.lastNanos() > patienceNanos(turn, move, headway);
+    }
+
+    private static long patienceNanos(StepDraft turn, Move move, Headway headway) {
         Vm vm = turn.vms().get(move.vm());
         long untoldSeconds = vm != null && !headway.told() ? vm.memoryBytes() / UNTOLD_BYTES_PER_SECOND : 0;
-        return turn.nanos() - headway.lastNanos() > Math.max(NO_PROGRESS_NANOS, untoldSeconds * 1_000_000_000L);
+        return Math.max(NO_PROGRESS_NANOS, untoldSeconds * 1_000_000_000L);
     }
 
     /** The source of a live move tells how far it has copied. */

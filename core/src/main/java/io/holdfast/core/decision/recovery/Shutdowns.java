@@ -109,7 +109,7 @@ public final class Shutdowns {
     public static void reported(StepDraft turn, Placement run, VmStatus status) {
         Vm vm = turn.vms().get(run.vm());
         LeaderMemory.Stop stop = turn.stops.get(RunKey.of(run));
-        if (stop == null && awaitsMove(turn, run.vm())) {
+        if (stop == null && (awaitsMove(turn, run.vm()) || ForcedRelocation.spares(turn, run))) {
             return;
         }
         Shutdown order = of(turn, run);

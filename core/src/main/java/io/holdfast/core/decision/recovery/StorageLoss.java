@@ -11,12 +11,15 @@ import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * no carrier or no path, and most others renew undisturbed    restart elsewhere after 3 s
  * silent, and no host has come back for storageWait           restart elsewhere after storageWait
  * </pre>
+ *
+ * <p>The same holds for a guest that is leaving by a live move. A move to such a host is cancelled.
  */
 public final class StorageLoss {
     private static final long MILLI = 1_000_000L;
@@ -181,19 +186,38 @@ public final class StorageLoss {
 
     private static void leave(StepDraft turn, HostId host, DatastoreId datastore, Message seen) {
         List<Vm> candidates = new ArrayList<>();
+        List<Vm> taken = new ArrayList<>();
         for (VmId id : turn.liveOn(host)) {
             Vm vm = turn.vms().get(id);
-            if (vm != null
-                    && vm.writableDatastores().contains(datastore)
-                    && ForcedRelocation.wanted(turn, vm, turn.liveHere(id, host))) {
-                candidates.add(vm);
+            Placement whole = Objects.requireNonNull(turn.placements().get(id));
+            if (vm == null || !vm.writableDatastores().contains(datastore)) {
+                continue;
+            }
+            if (!whole.servingHost().equals(host)) {
+                LiveMigrations.callOff(turn, whole);
+            } else if (ForcedRelocation.wanted(turn, vm, turn.liveHere(id, host))) {
+                (hasRoomAtTarget(turn, vm, whole) ? taken : candidates).add(vm);
             }
         }
-        List<Vm> taken = candidates.isEmpty() ? List.of() : RestartPlanning.takenElsewhere(turn, candidates, host);
+        if (!candidates.isEmpty()) {
+            taken.addAll(RestartPlanning.takenElsewhere(turn, candidates, host));
+        }
         if (!taken.isEmpty()) {
             turn.tell(Message.HOST_VERDICT_STORAGE_LOST, About.of(host), turn.name(host), turn.name(datastore));
         }
         taken.forEach(vm -> ForcedRelocation.begin(turn, turn.liveHere(vm.id(), host), seen, turn.name(datastore)));
+    }
+
+    /** The room that a live move holds is this VM's own, though no plan sees it as free. */
+    private static boolean hasRoomAtTarget(StepDraft turn, Vm vm, Placement whole) {
+        HostHealth health = turn.health(whole.host());
+        return whole.migrating()
+                && turn.hosts().get(whole.host()) instanceof Host target
+                && HostCapacity.whyNotEligible(turn, target) == null
+                && vm.nics().stream().noneMatch(nic -> health.networksDown().containsKey(nic.network()))
+                && vm.writableDatastores().stream()
+                        .allMatch(id ->
+                                health.lease(id) instanceof LeaseStatus its && fresh(turn, its) && !its.noCarrier());
     }
 
     /** The guest can't reach a datastore of its disks, or that is full: whatever it seems to lack comes from there. */
