@@ -1,5 +1,7 @@
 package io.holdfast.agent;
 
+import static io.holdfast.agent.Workers.daemon;
+
 import io.grpc.ChannelCredentials;
 import io.holdfast.agent.arbiter.ArbiterKeeper;
 import io.holdfast.agent.backup.BackupJobs;
@@ -57,6 +59,7 @@ import io.holdfast.agent.usage.UsageMeter;
 import io.holdfast.agent.usage.UsageSampler;
 import io.holdfast.agent.vm.Adoption;
 import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.agent.vm.GuestClocks;
 import io.holdfast.agent.vm.GuestHeartbeats;
 import io.holdfast.agent.vm.HaltedGuests;
 import io.holdfast.agent.vm.HungLibvirtd;
@@ -150,7 +153,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final BackupJobs backups;
     private final Devices devices;
     private final LiveTuning tuning;
-
+    private final GuestClocks clocks;
     private final GuestFactsWatch guests;
     private final GuestProbes probes;
     private final UsageMeter liveUsage;
@@ -256,6 +259,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 snapshots.busyOr(waits::excused),
                 Workers.bounded("guest", 4),
                 this::changed);
+        clocks = new GuestClocks(parts, heartbeats, Workers.bounded("clock", 4));
         backups = new BackupJobs(
                 parts,
                 snapshots,
@@ -355,6 +359,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             daemon("late-kvm", new LateKvm(localRuns));
         }
         daemon("heartbeats", heartbeats);
+        daemon("guest-clocks", clocks);
         daemon("guest-facts", guests);
         String libvirt = configuration.libvirtUri();
         daemon("usage", new UsageSampler(localRuns, libvirt, welcomes, links.all(), space::waited, guests::all));
@@ -378,10 +383,6 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         ManagerChannels open = Objects.requireNonNull(channels, "not started yet");
         Supplier<AgentMessage> hello = () -> Greeting.of(configuration, boot, machine, kvm, epochs.heard());
         return new ManagerLink(manager, open.to(manager), hello, this, certificate);
-    }
-
-    private static Thread daemon(String name, Runnable work) {
-        return Thread.ofPlatform().daemon().name(name).start(work);
     }
 
     /**

@@ -25,4 +25,9 @@ final class Workers {
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
+
+    /** Starts work that has a thread of its own. */
+    static void daemon(String name, Runnable work) {
+        Thread.ofPlatform().daemon().name(name).start(work);
+    }
 }
