@@ -6,6 +6,7 @@ import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.StartVm;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -33,7 +34,7 @@ final class FirmwareStart {
             FirmwareContent saved =
                     FirmwareVolume.of(volume.get(), datastores).read().content();
             ByteString variables = saved.variables().isEmpty()
-                    ? ByteString.copyFrom(Files.readAllBytes(template(start)))
+                    ? ByteString.copyFrom(firstVariables(start.getHardware()))
                     : saved.variables();
             // Zeros are never saved: they stand only until QEMU writes what the source has sent.
             FirmwareContent first = new FirmwareContent(
@@ -50,7 +51,8 @@ final class FirmwareStart {
         if (start.getHardware().getUefi() && !Files.exists(FirmwareXml.variables(start, datastores))) {
             Path variables = FirmwareXml.variables(start, datastores);
             Path whole = variables.resolveSibling(variables.getFileName() + ".new");
-            Files.copy(template(start), whole, StandardCopyOption.REPLACE_EXISTING);
+            Files.deleteIfExists(whole);
+            Files.write(whole, firstVariables(start.getHardware()));
             try (FileChannel written = FileChannel.open(whole, StandardOpenOption.WRITE)) {
                 written.force(true);
             }
@@ -69,11 +71,13 @@ final class FirmwareStart {
         }
     }
 
-    private static Path template(StartVm start) {
-        Path template = FirmwareXml.template(start.getHardware());
+    /** The variables of a VM that has never run. */
+    static byte[] firstVariables(Hardware hardware) throws IOException {
+        Path template = FirmwareXml.template(hardware);
         if (!Files.exists(template)) {
             throw new IllegalArgumentException("this host has no UEFI for its VMs; install Debian's package ovmf");
         }
-        return template;
+        byte[] variables = Files.readAllBytes(template);
+        return FirmwareXml.secure(hardware) ? SecureBootKeys.enrolled(variables) : variables;
     }
 }
