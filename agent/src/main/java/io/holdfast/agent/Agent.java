@@ -284,7 +284,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 migrations,
                 welcomes::networksByBridge,
                 migrationWorkers,
-                new MigrationSource.OldQemu(configuration.migrationLiveEmulated(), configuration.migrationStreamsAlways()),
+                new MigrationSource.OldQemu(
+                        configuration.migrationLiveEmulated(), configuration.migrationStreamsAlways()),
                 backups::giveWayToMove);
         measurements = new Measurements(
                 parts,

@@ -3,6 +3,7 @@ package io.holdfast.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -48,6 +49,7 @@ class MoveWithoutStorageTest {
     private void hungMove(RestartPriority priority) {
         move(priority, 86_400_000);
         source.pausedForHandOver.add(VM);
+        source.copy = new MemoryCopy(1 << 30, 1 << 20);
     }
 
     private static void unplug(FakeHost host) {
@@ -76,6 +78,7 @@ class MoveWithoutStorageTest {
         unplug(source);
         world.until(10_000, () -> !world.sent(Command.StopVm.class).isEmpty());
         world.run(2000);
+        source.stuck = false;
         target.complete.add(VM);
         source.end(VM, EndCause.MIGRATED);
         world.run(5000);

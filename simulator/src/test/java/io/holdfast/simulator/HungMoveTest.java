@@ -32,7 +32,8 @@ class HungMoveTest {
             if (command instanceof Command.MigrateVm move && move.run() == 1) {
                 begun++;
                 Vm vm = Objects.requireNonNull(world.database.stored().vms().get(move.vm()));
-                boolean restarts = vm.priority() != RestartPriority.NEVER && vm.ha().maxRelocations() > 0;
+                boolean restarts =
+                        vm.priority() != RestartPriority.NEVER && vm.ha().maxRelocations() > 0;
                 if (restarts && world.totalNanos() > untilNanos && world.totalNanos() < 180 * SECOND) {
                     throw violated(move.vm() + " is still being moved from " + move.host());
                 }

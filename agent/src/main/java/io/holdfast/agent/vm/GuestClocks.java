@@ -90,10 +90,11 @@ public final class GuestClocks implements Runnable {
     }
 
     void round(long nanos) {
-        byVm.entrySet().removeIf(entry -> localRuns
-                .find(entry.getKey())
-                .filter(run -> run.run() == entry.getValue().run())
-                .isEmpty());
+        byVm.entrySet()
+                .removeIf(entry -> localRuns
+                        .find(entry.getKey())
+                        .filter(run -> run.run() == entry.getValue().run())
+                        .isEmpty());
         for (LocalRun run : localRuns.all()) {
             Standstill seen = byVm.get(run.vmId());
             if (run.phase() == Phase.PAUSED || run.transfer() != Transfer.NONE || waits.test(run)) {

@@ -11,7 +11,8 @@ class HungLibvirtdTest {
     private boolean startWaits = true;
     private int startTimeoutMillis;
     private int kills;
-    private final HungLibvirtd watch = new HungLibvirtd(() -> startWaits, () -> startTimeoutMillis, () -> kills++, () -> {});
+    private final HungLibvirtd watch =
+            new HungLibvirtd(() -> startWaits, () -> startTimeoutMillis, () -> kills++, () -> {});
 
     private void look(int times) {
         for (int look = 0; look < times; look++) {

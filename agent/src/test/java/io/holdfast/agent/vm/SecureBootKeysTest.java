@@ -88,10 +88,13 @@ class SecureBootKeysTest {
         assertThat(refused).isBetween(1, 199);
     }
 
-    /** The firmware without Secure Boot has a shell, which prints the variables as the firmware has read them. */
+    /** The firmware has a shell, which prints the variables as the firmware has read them. */
     @Test
     void realOvmfReadsTheOldCertificatesAndTheNewOnes() throws Exception {
-        Path variables = Files.write(folder.resolve("variables.fd"), FirmwareStart.firstVariables(SECURE));
+        // Secure Boot refuses that shell. It is off without a platform key, so that variable gets another name.
+        String image = new String(FirmwareStart.firstVariables(SECURE), StandardCharsets.ISO_8859_1)
+                .replace("P\0K\0\0\0", "Q\0K\0\0\0");
+        Path variables = Files.writeString(folder.resolve("variables.fd"), image, StandardCharsets.ISO_8859_1);
         Path disk = Files.createDirectory(folder.resolve("disk"));
         Files.writeString(disk.resolve("startup.nsh"), "dmpstore KEK\r\necho AND\r\ndmpstore db -all\r\nreset -s\r\n");
         Path serial = folder.resolve("serial");

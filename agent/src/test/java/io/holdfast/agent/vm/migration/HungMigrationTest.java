@@ -60,7 +60,8 @@ class HungMigrationTest {
                         CancelMigration.newBuilder().setVmId("vm").setRun(1).setTargetRun(2))
                 .build();
         CompletableFuture<CommandResult> answer = CompletableFuture.supplyAsync(
-                () -> source.migrate(migrate), task -> Thread.ofPlatform().daemon().start(task));
+                () -> source.migrate(migrate),
+                task -> Thread.ofPlatform().daemon().start(task));
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
 
         for (int again = 0; again < 20; again++) {
@@ -106,8 +107,7 @@ class HungMigrationTest {
             case "pause" -> Hypervisor.Pause.NOT;
             default -> null;
         });
-        DomainXml.Environment environment = DomainXml.Environment.of(
-                "host", false, "", Welcome.getDefaultInstance());
+        DomainXml.Environment environment = DomainXml.Environment.of("host", false, "", Welcome.getDefaultInstance());
         return new VmCommands.Parts(
                 "host",
                 "boot",

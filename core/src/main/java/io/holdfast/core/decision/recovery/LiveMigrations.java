@@ -504,7 +504,8 @@ public final class LiveMigrations {
         long since = turn.nanos() - sent.lastNanos();
         if (stalled(turn, move, sent.headway())) {
             VmState source = state(turn, placement.sourceOnly());
-            if (turn.nanos() - sent.headway().lastNanos() > patienceNanos(turn, move, sent.headway()) + CANCEL_LIMIT_NANOS
+            if (turn.nanos() - sent.headway().lastNanos()
+                            > patienceNanos(turn, move, sent.headway()) + CANCEL_LIMIT_NANOS
                     && turn.health(placement.servingHost()).reporting()
                     && source != VmState.ENDED
                     && source != VmState.UNKNOWN) {
