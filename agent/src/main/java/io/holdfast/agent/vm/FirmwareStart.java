@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.QemuUser;
+import io.holdfast.agent.uefi.SecureBootKeys;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.Hardware;

@@ -17,6 +17,7 @@ class LifecyclesTest implements LibVirtConnection.Listener {
     private static final Lifecycle DIED = new Lifecycle("u", 5, 5);
 
     private final List<EndCause> told = new ArrayList<>();
+    private final List<GuestState> states = new ArrayList<>();
 
     private List<EndCause> after(Lifecycle... events) {
         told.clear();
@@ -36,6 +37,12 @@ class LifecyclesTest implements LibVirtConnection.Listener {
         assertThat(after(GUEST_OFF, STOPPED, DIED)).endsWith(EndCause.END_CAUSE_CRASHED);
     }
 
+    @Test
+    void aGuestThatSleepsCountsAsPausedUntilItIsWoken() {
+        assertThat(after(new Lifecycle("u", 7, 0), new Lifecycle("u", 2, 4))).isEmpty();
+        assertThat(states).containsExactly(GuestState.PAUSED, GuestState.RUNNING);
+    }
+
     @Override
     public void stopped(String uuid, EndCause cause, String detail) {
         told.add(cause);
@@ -45,7 +52,9 @@ class LifecyclesTest implements LibVirtConnection.Listener {
     public void inventory(List<Domain> domains) {}
 
     @Override
-    public void guest(String uuid, GuestState state, String detail) {}
+    public void guest(String uuid, GuestState state, String detail) {
+        states.add(state);
+    }
 
     @Override
     public void connectionChanged() {}

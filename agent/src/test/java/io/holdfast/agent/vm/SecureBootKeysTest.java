@@ -3,6 +3,7 @@ package io.holdfast.agent.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.agent.uefi.SecureBootKeys;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Machine;
 import java.io.IOException;

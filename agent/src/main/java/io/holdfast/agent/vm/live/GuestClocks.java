@@ -1,7 +1,14 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.vm.live;
 
+import io.holdfast.agent.vm.GuestHeartbeats;
+import io.holdfast.agent.vm.Hypervisor;
+import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
+import io.holdfast.agent.vm.LocalRuns;
+import io.holdfast.agent.vm.OneAtATime;
+import io.holdfast.agent.vm.StorageWaits;
+import io.holdfast.agent.vm.VmCommands;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

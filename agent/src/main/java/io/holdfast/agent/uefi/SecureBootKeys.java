@@ -1,4 +1,4 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.uefi;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +20,7 @@ import java.util.UUID;
  * Microsoft's Secure Boot certificates of 2023, which Debian's OVMF lacks. Each is added only beside the one of 2011
  * that it replaces, so a VM that does not trust Microsoft stays as it is.
  */
-final class SecureBootKeys {
+public final class SecureBootKeys {
     private static final UefiVariables.Name KEK = UefiVariables.name("8be4df61-93ca-11d2-aa0d-00e098032b8c", "KEK");
     private static final UefiVariables.Name DB = UefiVariables.name("d719b2cb-3d3a-4596-a3bc-dad00e67656f", "db");
     private static final UUID X509 = UUID.fromString("a5c059a1-94e4-4aa7-87b5-ab155c2bf072");
@@ -50,12 +50,12 @@ final class SecureBootKeys {
     private SecureBootKeys() {}
 
     /** This image of the variables trusts a certificate of 2011, and not its successor. */
-    static boolean outdated(byte[] image) throws IOException {
+    public static boolean outdated(byte[] image) throws IOException {
         return !missing(new UefiVariables(image)).isEmpty();
     }
 
     /** The image with the missing certificates; the same bytes when none is missing. */
-    static byte[] enrolled(byte[] image) throws IOException {
+    public static byte[] enrolled(byte[] image) throws IOException {
         UefiVariables variables = new UefiVariables(image);
         List<Successor> missing = missing(variables);
         for (Successor successor : missing) {

@@ -1,4 +1,4 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.uefi;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,8 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent;
 
 import io.holdfast.agent.system.HostFacts;
+import io.holdfast.agent.vm.LocalRun;
+import io.holdfast.agent.vm.LocalRuns;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -10,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Looks for KVM again on a host that emulates. When it has come, the agent ends, and systemd starts a new one that
  * tells the managers. Guests go on, and stay emulated until their next start.
  */
-public final class LateKvm implements Runnable {
+final class LateKvm implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LateKvm.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
@@ -18,7 +20,7 @@ public final class LateKvm implements Runnable {
     private final BooleanSupplier usable;
     private final Runnable restartAgent;
 
-    public LateKvm(LocalRuns localRuns) {
+    LateKvm(LocalRuns localRuns) {
         this(localRuns, HostFacts::kvmUsable, () -> Runtime.getRuntime().exit(0));
     }
 

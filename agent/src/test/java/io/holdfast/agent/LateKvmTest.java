@@ -1,9 +1,11 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
+import io.holdfast.agent.vm.LocalRuns;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

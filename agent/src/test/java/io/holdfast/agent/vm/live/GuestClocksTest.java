@@ -1,9 +1,12 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.vm.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.agent.vm.Hypervisor;
+import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
+import io.holdfast.agent.vm.LocalRuns;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.Set;
