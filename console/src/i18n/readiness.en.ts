@@ -22,6 +22,7 @@ export const readinessEn = {
       arbiter: "Arbiter",
       backup: "Backup",
       "vm-backup": "VM backups",
+      "secure-boot": "Secure Boot",
       "recovery-plan": "Recovery plans",
       cpu: "CPU model",
       disk: "Disk",

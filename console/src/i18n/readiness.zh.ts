@@ -22,6 +22,7 @@ export const readinessZh = {
       arbiter: "仲裁服务",
       backup: "备份",
       "vm-backup": "虚拟机备份",
+      "secure-boot": "安全启动",
       "recovery-plan": "恢复计划",
       cpu: "CPU 型号",
       disk: "磁盘",

@@ -104,6 +104,8 @@ export const vmEn = {
   hardware: {
     tpm: "TPM 2.0",
     tpmHint: "Windows 11 demands one. It needs UEFI.",
+    secureBoot2023: "Add Microsoft's Secure Boot keys of 2023",
+    secureBoot2023Hint: "At the next start. Suspend BitLocker first, or it asks for its recovery key.",
     newTpm: "Give the copy a new TPM",
     newTpmHint: "Then an encrypted disk asks for its recovery key. Otherwise both machines have the same keys.",
     keepTpm: "Copy the template's TPM",
@@ -233,6 +235,8 @@ export const vmZh: typeof vmEn = {
   hardware: {
     tpm: "TPM 2.0",
     tpmHint: "Windows 11 必需，需使用 UEFI。",
+    secureBoot2023: "添加微软 2023 年的安全启动密钥",
+    secureBoot2023Hint: "下次启动时生效。请先暂停 BitLocker，否则需要输入恢复密钥。",
     newTpm: "为副本创建新的 TPM",
     newTpmHint: "这样加密磁盘会要求输入恢复密钥；否则两台虚拟机拥有相同的密钥。",
     keepTpm: "复制模板的 TPM",

@@ -59,6 +59,15 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
       <Form.Item name={["hardware", "tpm"]} valuePropName="checked" extra={words.t("hardware.tpmHint")}>
         <Checkbox disabled={hardware.firmware === "bios"}>{words.t("hardware.tpm")}</Checkbox>
       </Form.Item>
+      {hardware.firmware === "secure-boot" ? (
+        <Form.Item
+          name={["hardware", "secureBoot2023"]}
+          valuePropName="checked"
+          extra={words.t("hardware.secureBoot2023Hint")}
+        >
+          <Checkbox>{words.t("hardware.secureBoot2023")}</Checkbox>
+        </Form.Item>
+      ) : null}
       <Form.Item name="nestedVirtualization" valuePropName="checked" extra={words.t("hardware.nestedHint")}>
         <Checkbox>{words.t("hardware.nested")}</Checkbox>
       </Form.Item>

@@ -3684,6 +3684,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
         tuning: {$ref: '#/components/schemas/Tuning'}
         discFirst: {type: boolean, description: It boots from the disc even when its first disk can be booted from}
         disc:
@@ -3714,6 +3715,7 @@ components:
     DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata], description: 'Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
     NicModel: {type: string, enum: [virtio, e1000e], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
     Windows: {type: boolean, description: 'The VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
+    SecureBoot2023: {type: boolean, description: "From the next start on, Microsoft's certificates of 2023 are added to Secure Boot keys that lack them. BitLocker then asks for its recovery key, unless it was suspended. A new VM has them anyway. An answer has the field only when it is true"}
     Tpm: {type: boolean, description: 'It has a TPM 2.0, whose state is saved in its firmware volume. Needs q35 and UEFI'}
     BootOrder: {type: array, minItems: 1, items: {type: string, enum: [disk, cdrom, network]}, description: 'Devices that the firmware tries. Default: `disk`, `cdrom`'}
     BootDisks: {type: array, items: {type: string}, description: 'Ids of the disks that `disk` of the boot order stands for. None that the VM has: its first disk'}
@@ -3933,6 +3935,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
         tuning: {$ref: '#/components/schemas/Tuning'}
     NewHardware:
       type: object
@@ -3948,6 +3951,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
         tuning: {$ref: '#/components/schemas/Tuning'}
         discFirst: {type: boolean, default: false, description: 'Short for the boot order `cdrom`, `disk`'}
         disc: {$ref: '#/components/schemas/NewDisc'}
@@ -5673,7 +5677,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:

@@ -166,6 +166,7 @@ final class AgentRouter implements AgentListener {
             arbiters.seen(id, report.getArbiter());
         }
         hosts.clock(id, report.getWallMillis());
+        hosts.oldSecureBoot(id, report.getOldSecureBootVmsList());
         hosts.switches().reported(id, report);
         hosts.unsavedTpms(id, report.getUnsavedTpmsMap());
         hosts.disk(id, new DiskSpace(report.getDiskFreeBytes(), report.getDiskTotalBytes(), report.getDiskReadOnly()));

@@ -17,9 +17,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gives a run its UEFI variables and its TPM. Only for a run that owns its disks, and has no process yet. */
 final class FirmwareStart {
+    private static final Logger LOG = LoggerFactory.getLogger(FirmwareStart.class);
+
     private FirmwareStart() {}
 
     /**
@@ -36,7 +40,7 @@ final class FirmwareStart {
                     FirmwareVolume.of(volume.get(), datastores).read().content();
             ByteString variables = saved.variables().isEmpty()
                     ? ByteString.copyFrom(firstVariables(start.getHardware()))
-                    : saved.variables();
+                    : incoming ? saved.variables() : withKeysAsked(start, saved.variables());
             // Zeros are never saved: they stand only until QEMU writes what the source has sent.
             FirmwareContent first = new FirmwareContent(
                     incoming ? ByteString.copyFrom(new byte[variables.size()]) : variables,
@@ -69,6 +73,19 @@ final class FirmwareStart {
             new FirmwareWorkingCopy(
                             start.getVmId(), start.getRun(), store.folder().toString())
                     .create(new FirmwareContent(ByteString.EMPTY, tpm), hypervisor);
+        }
+    }
+
+    /** New keys change what the TPM measures, so only a person's wish adds them. They keep no VM from starting. */
+    static ByteString withKeysAsked(StartVm start, ByteString variables) {
+        if (!start.getHardware().getDevices().getSecureBoot2023()) {
+            return variables;
+        }
+        try {
+            return ByteString.copyFrom(SecureBootKeys.enrolled(variables.toByteArray()));
+        } catch (IOException e) {
+            LOG.error("VM {} starts without the Secure Boot keys of 2023: {}", start.getVmName(), e.getMessage());
+            return variables;
         }
     }
 

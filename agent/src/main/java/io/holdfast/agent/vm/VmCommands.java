@@ -73,6 +73,7 @@ public final class VmCommands {
     private final FirmwareSaver firmware;
     private final CpuModels cpus;
     private final GuestViews views;
+    private final SecureBootWatch secureBoot;
     private volatile boolean closed;
 
     public VmCommands(Parts parts) {
@@ -83,6 +84,10 @@ public final class VmCommands {
         cpus = new CpuModels(parts);
         views = new GuestViews(parts, cpus);
         firmware = new FirmwareSaver(parts);
+        secureBoot = new SecureBootWatch(
+                parts.localRuns(),
+                parts.hypervisor(),
+                look -> Thread.ofPlatform().daemon().name("secure-boot").start(look));
         parts.ends().beforeReport(firmware::finish);
     }
 
@@ -100,6 +105,7 @@ public final class VmCommands {
     /** Adds to the report's VMs what their guests see. Never waits. */
     public void addGuestViews(Report.Builder report) {
         views.addTo(report);
+        report.addAllOldSecureBootVms(secureBoot.outdated(System.nanoTime()));
         parts.hugePages().settleSoon(() -> parts.localRuns().all().stream().anyMatch(LocalRun::awaited));
     }
 

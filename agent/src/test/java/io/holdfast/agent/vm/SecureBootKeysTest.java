@@ -3,11 +3,14 @@ package io.holdfast.agent.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.agent.uefi.SecureBootKeys;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Machine;
+import io.holdfast.protocol.agent.StartVm;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +18,10 @@ import java.security.MessageDigest;
 import java.security.cert.CertificateFactory;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -65,6 +70,39 @@ class SecureBootKeysTest {
         for (byte[] image : new byte[][] {own, empty, FirmwareStart.firstVariables(SECURE)}) {
             assertThat(SecureBootKeys.outdated(image)).isFalse();
             assertThat(SecureBootKeys.enrolled(image)).isSameAs(image);
+        }
+    }
+
+    @Test
+    void vmThatHasRunGetsThemOnlyWhenAskedAndStartsWhateverItsVariablesAre() throws IOException {
+        ByteString old = ByteString.copyFrom(debians());
+        StartVm.Builder start = StartVm.newBuilder().setHardware(SECURE);
+        assertThat(FirmwareStart.withKeysAsked(start.build(), old)).isSameAs(old);
+
+        start.getHardwareBuilder().getDevicesBuilder().setSecureBoot2023(true);
+        assertThat(FirmwareStart.withKeysAsked(start.build(), old).toByteArray())
+                .isEqualTo(FirmwareStart.firstVariables(SECURE));
+        ByteString damaged = old.substring(0, 500);
+        assertThat(FirmwareStart.withKeysAsked(start.build(), damaged)).isSameAs(damaged);
+    }
+
+    @Test
+    void runIsNamedWhileItsVariablesLackThem() throws IOException {
+        Path file = Files.write(folder.resolve("variables.fd"), debians());
+        for (String nvram : List.of("<nvram>%s</nvram>", "<nvram type='file'> <source file='%s'/> </nvram>")) {
+            String xml = "<domain><os><loader secure='yes'/>" + nvram.replace("%s", file.toString()) + "</os></domain>";
+            Hypervisor libvirt = (Hypervisor) Proxy.newProxyInstance(
+                    Hypervisor.class.getClassLoader(),
+                    new Class<?>[] {Hypervisor.class},
+                    (_, method, _) -> method.getName().equals("liveXml") ? xml : true);
+            LocalRuns runs = new LocalRuns();
+            runs.add(LocalRun.starting("vm", 1, "web", Set.of()).in(LocalRun.Phase.RUNNING));
+            SecureBootWatch watch = new SecureBootWatch(runs, libvirt, Runnable::run);
+
+            Files.write(file, debians());
+            assertThat(watch.outdated(0)).containsExactly("vm");
+            Files.write(file, FirmwareStart.firstVariables(SECURE));
+            assertThat(watch.outdated(TimeUnit.MINUTES.toNanos(11))).isEmpty();
         }
     }
 

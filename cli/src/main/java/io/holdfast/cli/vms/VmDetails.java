@@ -215,7 +215,8 @@ final class VmDetails {
     private static String devices(Api.Hardware hardware) {
         return !hardware.hasDiskBus()
                 ? ""
-                : hardware.diskBus() + ", " + hardware.nicModel() + (hardware.windows() ? ", Windows" : "");
+                : hardware.diskBus() + ", " + hardware.nicModel() + (hardware.windows() ? ", Windows" : "")
+                        + (hardware.secureBoot2023() ? ", Secure Boot 2023" : "");
     }
 
     private static String order(Api.Hardware hardware) {

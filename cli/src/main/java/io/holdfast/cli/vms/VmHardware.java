@@ -60,11 +60,19 @@ public final class VmHardware extends VmTuning {
     @Nullable
     Boolean windows;
 
+    @Option(
+            names = "--secure-boot-2023",
+            negatable = true,
+            description = "Add Microsoft's keys of 2023 at the next start. Suspend BitLocker first")
+    @Nullable
+    Boolean secureBoot2023;
+
     public Api.HardwareChange given() {
         return new Api.HardwareChange()
                 .diskBus(diskBus)
                 .nicModel(nicModel)
                 .windows(windows)
+                .secureBoot2023(secureBoot2023)
                 .tuning(Given.object(tuning()))
                 .tpm(tpm)
                 .bootOrder(bootOrder)

@@ -7,8 +7,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param windows the VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive
  * @param drivers the disc in the second drive; null: none
+ * @param secureBoot2023 each start adds Microsoft's certificates of 2023 to Secure Boot keys that lack them
  */
-public record GuestDevices(DiskBus diskBus, NicModel nicModel, boolean windows, Hardware.@Nullable Disc drivers) {
+public record GuestDevices(
+        DiskBus diskBus, NicModel nicModel, boolean windows, Hardware.@Nullable Disc drivers, boolean secureBoot2023) {
+    /** Devices whose Secure Boot keys are left as they are. */
+    public GuestDevices(DiskBus diskBus, NicModel nicModel, boolean windows, Hardware.@Nullable Disc drivers) {
+        this(diskBus, nicModel, windows, drivers, false);
+    }
+
     /** What every VM had before this could be chosen. */
     public static final GuestDevices CLASSIC = new GuestDevices(DiskBus.VIRTIO_BLK, NicModel.VIRTIO, false, null);
 
@@ -36,6 +43,6 @@ public record GuestDevices(DiskBus diskBus, NicModel nicModel, boolean windows, 
 
     /** The same devices with another disc, or none, in the second drive. */
     public GuestDevices with(Hardware.@Nullable Disc other) {
-        return new GuestDevices(diskBus, nicModel, windows, other);
+        return new GuestDevices(diskBus, nicModel, windows, other, secureBoot2023);
     }
 }

@@ -12,6 +12,7 @@ public enum Topic {
     VM_BACKUP,
     RECOVERY_PLAN,
     CPU,
+    SECURE_BOOT,
     // Of the manager or of a host
     DISK,
     CERTIFICATE,

@@ -180,6 +180,9 @@ public enum Refusal implements Text {
             "主机 {0} 切换故障路径最长需要 {1} 毫秒，而虚拟机只能承受 {2} 毫秒。请改用更长的租约配置（例如 array），或缩短主机的超时设置。未做任何更改。"),
     REJECT_VOLUME_RESERVED("{0} is a file of Holdfast itself. Use another volume.", "{0} 是 Holdfast 自身的文件。请使用其他卷。"),
     REJECT_SECURE_BOOT("Secure Boot needs a machine of today. Choose q35.", "安全启动需要较新的机器类型。请选择 q35。"),
+    REJECT_SECURE_BOOT_2023(
+            "The keys of 2023 need Secure Boot and a firmware volume. A virtual machine of an older version gets that volume when you take a snapshot while it is off.",
+            "登记 2023 年密钥需要安全启动和固件卷。旧版本创建的虚拟机可在关机状态下创建一次快照以获得固件卷。"),
     REJECT_SCHEDULE(
             "A schedule needs a day, a time zone such as Europe/Paris, and one time or two different ones such as 07:30.",
             "定时开关机需要指定星期、时区（如 Asia/Shanghai）和时间（如 07:30），且开机与关机时间不能相同。"),

@@ -265,6 +265,7 @@ public final class AgentCommands {
                         hardware.devices().diskBus().name()))
                 .setIntelNic(hardware.devices().nicModel() == NicModel.E1000E)
                 .setWindows(hardware.devices().windows())
+                .setSecureBoot2023(hardware.devices().secureBoot2023())
                 .build();
     }
 

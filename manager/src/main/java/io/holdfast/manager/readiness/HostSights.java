@@ -1,11 +1,15 @@
 package io.holdfast.manager.readiness;
 
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.manager.network.SwitchSights;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What agents show of their hosts that decides nothing: clocks, disks, and how long their certificates are valid. */
@@ -14,6 +18,7 @@ public final class HostSights {
     private final Map<HostId, DiskSpace> disks = new ConcurrentHashMap<>();
     private final Map<HostId, Long> certificateEnds = new ConcurrentHashMap<>();
     private final Map<HostId, Map<String, String>> unsavedTpms = new ConcurrentHashMap<>();
+    private final Map<HostId, Set<VmId>> oldSecureBoot = new ConcurrentHashMap<>();
     private final SwitchSights switches = new SwitchSights();
     private final LongSupplier wallMillis;
 
@@ -53,6 +58,15 @@ public final class HostSights {
 
     Map<String, String> unsavedTpms(HostId host) {
         return unsavedTpms.getOrDefault(host, Map.of());
+    }
+
+    /** @param vms ids of those that lack the Secure Boot certificates of 2023 */
+    public void oldSecureBoot(HostId host, Collection<String> vms) {
+        oldSecureBoot.put(host, vms.stream().map(VmId::new).collect(Collectors.toSet()));
+    }
+
+    Set<VmId> oldSecureBoot(HostId host) {
+        return oldSecureBoot.getOrDefault(host, Set.of());
     }
 
     /** How far the host's clock is ahead of this one; the way of a report makes it seem a little behind. */

@@ -7,6 +7,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.readiness.CpuModelCheck;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
+import io.holdfast.core.decision.readiness.SecureBootCheck;
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.ClusterId;
@@ -173,6 +174,7 @@ public final class ReadinessDesk {
         int ofCluster =
                 (int) checks.stream().takeWhile(check -> check.host() == null).count();
         checks.addAll(ofCluster, CpuModelCheck.of(state));
+        SecureBootCheck.of(state, parts.hosts()::oldSecureBoot).ifPresent(line -> checks.add(ofCluster, line));
         checks.addAll(ofCluster, backups.apply(state));
         checks.addAll(
                 ofCluster, recoveryTimes.of(state).stream().map(Outlook::line).toList());

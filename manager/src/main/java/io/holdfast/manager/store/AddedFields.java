@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore.Location;
+import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -60,6 +61,7 @@ final class AddedFields {
                     "{\"atMillis\":0,\"machine\":\"\",\"watchdogAskedMillis\":0,\"watchdogResetMillis\":0,"
                             + "\"bmcAnswerMillis\":0,\"powerOffMillis\":0,\"leaseWrites\":[],\"preemptMillis\":0,"
                             + "\"moveBytesPerSecond\":0}"),
+            Field.of(GuestDevices.class, "secureBoot2023", "false"),
             Field.of(Bmc.class, "certificate", "\"\""),
             Field.of(Bmc.class, "timeoutMillis", "20000"),
             Field.of(Bmc.class, "outlets", "[]"),

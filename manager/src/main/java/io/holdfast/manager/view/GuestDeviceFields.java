@@ -17,7 +17,8 @@ public final class GuestDeviceFields {
                         ? fields.constant("nicModel", GuestDevices.NicModel.values())
                         : present.nicModel(),
                 fields.flag("windows", present.windows()),
-                present.drivers());
+                present.drivers(),
+                fields.flag("secureBoot2023", present.secureBoot2023()));
     }
 
     /** Writes the fields that {@link #apply} reads. */
@@ -25,6 +26,7 @@ public final class GuestDeviceFields {
         new Api.Hardware(hardware)
                 .diskBus(Texts.code(devices.diskBus()))
                 .nicModel(Texts.code(devices.nicModel()))
-                .windows(devices.windows());
+                .windows(devices.windows())
+                .secureBoot2023(devices.secureBoot2023() ? true : null);
     }
 }

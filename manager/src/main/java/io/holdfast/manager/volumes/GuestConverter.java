@@ -104,7 +104,8 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
                     made.getVirtioDisks() ? GuestDevices.DiskBus.VIRTIO_BLK : GuestDevices.DiskBus.SATA,
                     made.getVirtioCards() ? GuestDevices.NicModel.VIRTIO : GuestDevices.NicModel.E1000E,
                     before.windows(),
-                    before.drivers());
+                    before.drivers(),
+                    before.secureBoot2023());
             return vm.withDisks(disks).withHardware(vm.hardware().withDevices(after));
         } catch (HostSessions.Refusal refused) {
             throw ProblemException.refused(

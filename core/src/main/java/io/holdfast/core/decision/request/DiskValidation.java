@@ -56,6 +56,11 @@ final class DiskValidation {
                 && vm.hardware().machine() != Hardware.Machine.Q35) {
             return reject(Rejected.Code.INVALID, "hardware.machine", Refusal.REJECT_SECURE_BOOT);
         }
+        if (vm.hardware().devices().secureBoot2023()
+                && (vm.hardware().firmware() != Hardware.Firmware.SECURE_BOOT
+                        || vm.disks().stream().noneMatch(Disk::firmware))) {
+            return reject(Rejected.Code.INVALID, "hardware.secureBoot2023", Refusal.REJECT_SECURE_BOOT_2023);
+        }
         if (vm.hardware().tpm()
                 && (!vm.hardware().firmware().uefi() || vm.hardware().machine() != Hardware.Machine.Q35)) {
             return reject(Rejected.Code.INVALID, "hardware.tpm", Refusal.REJECT_TPM);
