@@ -71,7 +71,8 @@ final class DebianServer {
                         .resolve(desk.isEmpty() ? "server-init.sh" : "server-vm.sh")
                         .toString(),
                 String.valueOf(number),
-                layers);
+                layers,
+                Accelerator.here().word());
         for (Network network : Network.values()) {
             fabric.plug(booted.pid(), port(), network, FIRST_ADDRESS + number);
         }

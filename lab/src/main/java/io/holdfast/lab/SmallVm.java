@@ -32,11 +32,17 @@ final class SmallVm implements AutoCloseable {
 
     /** The same with another kernel. */
     SmallVm(Programs programs, Path guest, List<String> arguments) {
-        this(programs.home().resolve(".tools/lab/guest-source/small-vm.sh"), guest, arguments);
+        this(programs, guest, Accelerator.here(), arguments);
     }
 
-    private SmallVm(Path script, Path guest, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of("bash", script.toString(), guest.toString()));
+    /** The same with an accelerator of the caller's choice. */
+    SmallVm(Programs programs, Path guest, Accelerator accelerator, List<String> arguments) {
+        this(programs.home().resolve(".tools/lab/guest-source/small-vm.sh"), guest, accelerator, arguments);
+    }
+
+    private SmallVm(Path script, Path guest, Accelerator accelerator, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "env", "SMALL_VM_ACCELERATOR=" + accelerator.word(), "bash", script.toString(), guest.toString()));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -59,7 +65,7 @@ final class SmallVm implements AutoCloseable {
         List<String> all = new ArrayList<>(arguments);
         all.addFirst(String.valueOf(core));
         Path script = programs.home().resolve(".tools/lab/guest-source/user-mode-vm.sh");
-        return new SmallVm(script, programs.home().resolve(USER_MODE), all);
+        return new SmallVm(script, programs.home().resolve(USER_MODE), Accelerator.TCG, all);
     }
 
     /** Runs a script in the VM, and gives what it has printed. @throws LabException when it fails */

@@ -1,9 +1,10 @@
 #!/bin/bash
-# server-init.sh N LAYERS: first process of a server with a Debian of its own: what LAYERS (overlay's lowerdir) hold, and what it has written
+# server-init.sh N LAYERS ACCELERATOR: first process of a server with a Debian of its own: what LAYERS (overlay's lowerdir) hold, and what it has written
 # before; then Debian's systemd. Its networks are set up as its administrator would have done before Holdfast comes.
+# It takes the arguments of server-vm.sh, and has no use for the last.
 set -e
 n=$1 layers=$2 here=/run/lab/disks/server$1
-[ "${3:-}" = inside ] || exec bash /run/lab/bin/own-cgroup.sh "$here/groups" bash "$0" "$@" inside
+[ "${4:-}" = inside ] || exec bash /run/lab/bin/own-cgroup.sh "$here/groups" bash "$0" "$@" inside
 mkdir -p "$here"/{root,work,system}
 mount -t overlay overlay -o "lowerdir=$layers,upperdir=$here/root,workdir=$here/work" "$here/system"
 cd "$here/system"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# server-vm.sh N LAYERS: boots the disk that server-init.sh has left as a virtual machine, with the kernel that is
-# installed there. So it has a device mapper, iSCSI, udev and AppArmor, and is many times slower.
+# server-vm.sh N LAYERS kvm|tcg: boots the disk that server-init.sh has left as a virtual machine, with the kernel that is
+# installed there. So it has a device mapper, iSCSI, udev and AppArmor, and is many times slower when emulated.
 set -e
 n=$1 layers=$2 here=/run/lab/disks/server$1
 mount --make-rprivate /
@@ -55,6 +55,6 @@ X
   cards+=(-netdev "tap,id=$cable,ifname=tap$cable,script=no,downscript=no")
   cards+=(-device "virtio-net-pci,netdev=$cable,mac=$address,romfile=")
 done
-exec qemu-system-x86_64 -machine q35 -accel tcg -cpu max -m 2G -nodefaults -display none -serial stdio "${cards[@]}" \
+exec qemu-system-x86_64 -machine q35 -accel "$3" -cpu max -m 2G -nodefaults -display none -serial stdio "${cards[@]}" \
   -device virtio-rng-pci -drive "file=$here/disk,format=raw,if=virtio" -kernel "$here/kernel" -initrd "$here/initrd" \
   -append 'root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 cryptomgr.notests no_timer_check mitigations=off' </dev/null
