@@ -74,6 +74,7 @@ lab_packages() {
     import) echo vsphere ;;
     guest-fence) echo peers ;;
     planes) echo planes ;;
+    kvm) echo kvm ;;
     storage) printf 'storage\nceph\n' ;;
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;
   esac

@@ -81,6 +81,7 @@ final class PlanesBench implements Callable<Integer> {
                 DailyTasks.class,
                 FirmwareStory.Run.class,
                 HealingStory.class,
+                KvmStory.class,
                 NodesStory.class,
                 QualifyStory.class
             })

@@ -8,12 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A host with a kernel of its own, for a SAN or NFS: a small VM with multipathd, libvirt, the agent and the lease
+ * A host with a kernel of its own, for a SAN, NFS or KVM: a small VM with multipathd, libvirt, the agent and the lease
  * keeper.
  */
 final class SanHost implements AutoCloseable {
     /** Where the keeper looks for a store of descriptors. There is none unless a script has made it. */
     static final String NOTIFY_SOCKET = "/run/notify";
+
+    /** In place of a kind of storage: the host has {@code /dev/kvm}, and its QEMUs speak iSCSI themselves. */
+    static final String KVM = "kvm";
 
     private static final String MEBIBYTES = "1280";
     private static final int FIRST_ADDRESS = 10;
@@ -81,7 +84,10 @@ final class SanHost implements AutoCloseable {
         enrolment = files;
     }
 
-    /** From the next boot on: another kernel, drives as for {@link SmallVm}, and a script before keeper and agent. */
+    /**
+     * From the next boot on: another kernel, drives and options as for {@link SmallVm}, and a script before keeper and
+     * agent.
+     */
     void equip(Path otherKernel, List<String> moreDrives, String script) {
         kernel = Optional.of(otherKernel);
         drives = moreDrives;
@@ -103,20 +109,19 @@ final class SanHost implements AutoCloseable {
             arguments.add(network.port(port()) + "," + network.mac(FIRST_ADDRESS + number));
         }
         arguments.addAll(drives);
+        Accelerator accelerator = storage.equals(KVM) ? Accelerator.forKvmHosts(Path.of("/")) : Accelerator.here();
         vm = Optional.of(
                 userMode
                         ? SmallVm.inUserMode(lab.programs(), number, arguments)
-                        : kernel.map(other -> new SmallVm(lab.programs(), other, arguments))
+                        : kernel.map(other -> new SmallVm(lab.programs(), other, accelerator, arguments))
                                 .orElseGet(() -> new SmallVm(lab.programs(), arguments)));
         return true;
     }
 
     /** After {@link #powerOn}: logs in to the storage, and starts libvirt, keeper and agent. */
     void start() {
-        Path script = lab.programs().home().resolve(".tools/lab/guest-source/san-host.sh");
         run("modprobe softdog soft_noboot=" + (resets ? 0 : 1));
-        Path packages = storage.equals("nfs") ? NfsServer.packages(lab.programs()) : packages(lab.programs());
-        run("bash " + script + " " + number + " " + packages + " " + storage);
+        startSystem("");
         enrolment.forEach(
                 (name, content) -> run("printf %s " + Programs.quoted(List.of(content)) + " >/etc/holdfast/" + name));
         run(beforeAgent);
@@ -129,6 +134,17 @@ final class SanHost implements AutoCloseable {
         for (List<String> program : List.of(keeper, agent)) {
             run("cd /etc/holdfast; setsid " + Programs.quoted(program) + " >>/run/agent.log 2>&1 &");
         }
+    }
+
+    /** In place of {@link #start}. Libvirt then listens, for live migrations by {@code virsh}. */
+    void startWithoutAgent() {
+        startSystem(" listen");
+    }
+
+    private void startSystem(String more) {
+        Path script = lab.programs().home().resolve(".tools/lab/guest-source/san-host.sh");
+        Path packages = storage.equals("nfs") ? NfsServer.packages(lab.programs()) : packages(lab.programs());
+        run("bash " + script + " " + number + " " + packages + " " + storage + more);
     }
 
     synchronized String run(String script) {

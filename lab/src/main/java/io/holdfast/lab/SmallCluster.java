@@ -12,17 +12,27 @@ import java.util.function.BooleanSupplier;
 final class SmallCluster implements AutoCloseable {
     static final String VM = "counter";
     private static final long LIMIT_MILLIS = 180_000;
+    /** Emulated, keeper and agent need a minute of processor time to start. */
+    private static final long CONNECT_LIMIT_MILLIS = 360_000;
 
-    private final Lab lab = new Lab(new LabOptions(2, 1, false, LabOptions.DEFAULT_PROFILE));
-    private final Cluster cluster = new Cluster(lab);
-    private final ManagerClient api = lab.client();
+    private final Lab lab;
+    private final Cluster cluster;
+    private final ManagerClient api;
     private final List<SanHost> hosts;
 
     /**
-     * @param storage how a host reaches its storage: {@code iscsi} or {@code nfs}
+     * @param storage how a host reaches its storage: {@code iscsi}, {@code nfs} or {@link SanHost#KVM}
      * @param resets false: the hosts' watchdogs are armed, but broken
      */
     SmallCluster(String storage, boolean resets) {
+        this(storage, resets, 1);
+    }
+
+    /** @param luns how many single LUNs for guests the storage server has */
+    SmallCluster(String storage, boolean resets, int luns) {
+        lab = new Lab(new LabOptions(2, luns, false, LabOptions.DEFAULT_PROFILE));
+        cluster = new Cluster(lab);
+        api = lab.client();
         lab.buildWithoutHosts();
         hosts = List.of(new SanHost(1, lab, storage, resets), new SanHost(2, lab, storage, resets));
     }
@@ -56,10 +66,12 @@ final class SmallCluster implements AutoCloseable {
                 .filter(SanHost::powerOn)
                 .<Runnable>map(host -> host::start)
                 .toList());
-        until(
+        Waiting.until(
                 () -> api.items("/hosts").stream()
                         .allMatch(host -> host.at("/agent/state").asText().equals("connected")),
-                "the agents do not connect");
+                500,
+                CONNECT_LIMIT_MILLIS,
+                () -> "the agents do not connect; alarms: " + api.get("/alarms"));
     }
 
     /** Makes the VM, with this file as its first disk, and an empty second one. */
