@@ -50,20 +50,30 @@ final class InstalledUpgrade {
             throw new LabException(
                     "--from " + commit + ": this checkout has no such commit with Debian packages", unknown);
         }
-        Path built = programs.home().resolve(".tools/lab/releases").resolve(id);
-        if (!Files.exists(built.resolve("target/packages/holdfast.gpg"))) {
+        Path built = cache().resolve("releases").resolve(id);
+        if (!Files.exists(built)) {
             script("""
-                    rm -rf "$2" && mkdir -p "$2/.tools"
-                    git -C "$0" archive "$1" | tar -x -C "$2"
-                    cp -a "$0"/.tools/apache-maven-* "$2/.tools/" || true
-                    "$2/holdfast" package
+                    work=$0/.tools/lab/release
+                    rm -rf "$work" "$2.new" && mkdir -p "$work/.tools" "$2.new"
+                    git -C "$0" archive "$1" | tar -x -C "$work"
+                    cp -a "$0"/.tools/apache-maven-* "$work/.tools/" || true
+                    "$work/holdfast" package
+                    mv "$work/docs" "$work/target/packages" "$2.new/"
+                    mv "$2.new" "$2" && rm -rf "$work"
                     """, home, id, built.toString());
         }
         script("""
                 rm -rf "$0" && mkdir -p "$0/packages/next"
-                cp -r "$1/docs" "$1/target/packages" "$0/"
+                cp -r "$1/docs" "$1/packages" "$0/"
                 cp "$2"/*.deb "$0/packages/next/"
                 """, programs.home().resolve(FOLDER).toString(), built.toString(), next.toString());
+    }
+
+    /** Outside the checkout: a commit never changes, and CI has a new checkout each time. */
+    private static Path cache() {
+        String named = System.getenv("XDG_CACHE_HOME");
+        return (named == null || named.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(named))
+                .resolve("holdfast");
     }
 
     private static void script(String text, String first, String second, String third) {
