@@ -9,6 +9,7 @@ WAITING_MODULES='manager cli provider supervisor'
 
 # build_stage MODULE...: the programs are built while Debian's packages are installed.
 build_stage() {
+  say "Building, with the linters of Java. From a fresh clone that takes a few minutes. Log: $TEST_LOGS/build.log"
   begin_row build stage build "$QUICK_STAGE_LIMIT" one_check build_with_tests "$@"
   require_packages manager console test python
 }

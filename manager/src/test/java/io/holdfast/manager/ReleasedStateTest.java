@@ -47,7 +47,7 @@ class ReleasedStateTest {
     private static final Pattern NOT_STORED = Pattern.compile("""
             /hosts.*\\.(state|stateSince|since|libvirtConnected|planes|power|watchdog\\.path|cpuLoadCores|memoryUsedBytes)
             |/datastores.*\\.(state|space|lastWriteMillis)
-            |/vms.*\\.(state|since|protection)
+            |/vms.*\\.(state|since|protection|system|use)
             |.*\\.text
             |/clusters.*\\.renewMillis""", Pattern.COMMENTS);
 
