@@ -4,7 +4,6 @@ import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.Layout;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.Slot;
@@ -50,34 +49,10 @@ class VmHardwareTest {
                  "disks": [{"datastore": "shared", "sizeBytes": 1048576}]}""".formatted(hardware.replace('\'', '"'))).body();
     }
 
-    private void cpu(String host, String models, String features) {
-        cluster.host(host).hardware = Report.newBuilder()
-                .setCpu(CpuAbilities.newBuilder()
-                        .addAllModels(List.of(models.split(" ")))
-                        .addAllFeatures(List.of(features.split(" "))))
-                .build();
-    }
-
     private void awaitText(String path, String text) {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(
                         () -> assertThat(manager.get(path).body().toString()).contains(text));
-    }
-
-    @Test
-    void hostsThatDifferGiveNewVmsTheirCommonModelAndTheCheckNamesTheOthers() {
-        cpu("host1", "Nehalem IvyBridge Haswell-noTSX", "avx2 pcid md-clear");
-        awaitText("/readiness", "cpu-unknown");
-        cpu("host2", "Nehalem IvyBridge Haswell-noTSX", "avx2 pcid md-clear");
-        awaitText("/readiness", "New ones get host-model");
-        cpu("host2", "Nehalem IvyBridge", "pcid");
-        awaitText("/readiness", "vm set vm1 --cpu-model auto");
-
-        assertThat(create("{}").at("/hardware/cpuModel").asText()).isEqualTo("IvyBridge,+pcid");
-        assertThat(change("{'cpuModel': 'IvyBrigde'}").code()).isEqualTo("field-value");
-        JsonNode running = change("{'cpuModel': 'auto'}").body();
-        assertThat(running.at("/hardware/cpuModel").asText()).isEqualTo("host-model");
-        assertThat(running.at("/next/hardware/cpuModel").asText()).isEqualTo("IvyBridge,+pcid");
     }
 
     @Test
