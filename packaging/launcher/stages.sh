@@ -128,9 +128,9 @@ print_summary() {
   # They come this late because a CI may keep only the end of the output.
   while read -r name _; do stage_passed "$name" || print_failures "$name"; done <"$RESULTS"
   print_slowest 5
-  printf '\n%-22s %-10s %s\n' STAGE TIME RESULT
+  printf '\n%-26s %-10s %s\n' STAGE TIME RESULT
   while read -r name passed failed skipped seconds stall; do
-    printf '%-22s %-10s %s\n' "$name" "$(elapsed "$seconds")" "$(verdict "$passed" "$failed" "$skipped" "$stall")"
+    printf '%-26s %-10s %s\n' "$name" "$(elapsed "$seconds")" "$(verdict "$passed" "$failed" "$skipped" "$stall")"
     all_passed=$((all_passed + passed)) all_failed=$((all_failed + failed + skipped))
   done <"$RESULTS"
   printf 'Whole run: %s. Logs: %s\n' "$(elapsed "$(run_seconds)")" "${TEST_LOGS#"$PWD"/}"
