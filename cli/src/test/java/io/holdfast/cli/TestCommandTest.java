@@ -145,7 +145,9 @@ class TestCommandTest {
                         .lines())
                 .contains("core", "manager", "simulator", "always")
                 .doesNotContain("protocol", "agent", "console", "one");
-        assertThat(launcher("touched_modules protocol/src/test/ATest.java").said().lines())
+        assertThat(launcher("touched_modules protocol/src/test/ATest.java")
+                        .said()
+                        .lines())
                 .containsExactly("protocol", "cli");
     }
 
@@ -155,7 +157,9 @@ class TestCommandTest {
                         .said()
                         .lines())
                 .containsExactly(
-                        "Quick tests of: core", "Classes: core/RestartTest#x lab/VmBackupTest", "Stories: policy-table");
+                        "Quick tests of: core",
+                        "Classes: core/RestartTest#x lab/VmBackupTest",
+                        "Stories: policy-table");
 
         Result wrong = holdfast("polcy-table");
         assertThat(wrong.exitCode()).isEqualTo(2);

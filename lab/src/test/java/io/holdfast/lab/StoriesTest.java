@@ -60,9 +60,7 @@ final class StoriesTest {
         // Test classes type these, and check their reports besides.
         played.addAll(List.of("bench import", "bench service", "bench guest-fence", "run daily-tasks"));
 
-        assertThat(played)
-                .as("give each a story in .ci/stories.txt")
-                .containsAll(offered("", LabLauncher.commands()));
+        assertThat(played).as("give each a story in .ci/stories.txt").containsAll(offered("", LabLauncher.commands()));
         assertThat(offered("", LabLauncher.commands())).containsAll(NO_STORIES);
     }
 
@@ -92,7 +90,8 @@ final class StoriesTest {
     void everyGuardedPathExists() throws IOException {
         List<String> files = tracked().stream().map(Path::toString).toList();
 
-        assertThat(stories().stream().flatMap(story -> Arrays.stream(story.guards().split(","))))
+        assertThat(stories().stream()
+                        .flatMap(story -> Arrays.stream(story.guards().split(","))))
                 .isNotEmpty()
                 .allMatch(guard -> files.stream().anyMatch(file -> file.contains(guard)), "is a part of a path");
     }

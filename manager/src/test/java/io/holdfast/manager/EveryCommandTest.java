@@ -53,21 +53,31 @@ class EveryCommandTest {
             Map.entry("setup", new Story(DEBIAN_12, "docs/guides/installing.md", "install.sh setup --yes")),
             Map.entry("join", new Story(DEBIAN_12, "docs/guides/installing.md", "install.sh join 10.")),
             Map.entry("upgrade", new Story(DEBIAN_12, LAB + "Installation.java", "holdfast upgrade /")),
-            Map.entry("backup schedule", new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup schedule /")),
-            Map.entry("backup create", new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup create")),
-            Map.entry("backup restore", new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup restore /")),
+            Map.entry(
+                    "backup schedule",
+                    new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup schedule /")),
+            Map.entry(
+                    "backup create",
+                    new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup create")),
+            Map.entry(
+                    "backup restore",
+                    new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup restore /")),
             Map.entry("datastore create", new Story(CEPH, "docs/guides/ceph.md", "\nholdfast datastore create ceph")),
             Map.entry("datastore expand", new Story(CEPH, LAB + "InstalledCeph.java", "change(\"expand ")),
             Map.entry("datastore shrink", new Story(CEPH, LAB + "InstalledCeph.java", "change(\"shrink ")),
             Map.entry("ha enable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"enable\"")),
             Map.entry("ha disable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"disable\"")),
-            Map.entry("ha upgrade", new Story("InstalledPairTest", LAB_TESTS + "InstalledPairTest.java", "\"ha\", \"upgrade\"")),
+            Map.entry(
+                    "ha upgrade",
+                    new Story("InstalledPairTest", LAB_TESTS + "InstalledPairTest.java", "\"ha\", \"upgrade\"")),
             Map.entry("ha switch-over", new Story(DEBIAN_13, LAB + "Installation.java", "holdfast ha switch-over")),
             Map.entry("ha add-node", new Story(NODES, LAB + "NodesStory.java", "\"ha add-node ")),
             Map.entry("ha remove-node", new Story(NODES, LAB + "NodesStory.java", "\"ha remove-node ")),
             Map.entry("arbiter enable", new Story(NODES, LAB + "NodesStory.java", "\"arbiter enable ")),
             Map.entry("arbiter disable", new Story(NODES, LAB + "NodesStory.java", "\"arbiter disable")),
-            Map.entry("arbiter status", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"arbiter\", \"status\"")),
+            Map.entry(
+                    "arbiter status",
+                    new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"arbiter\", \"status\"")),
             Map.entry("spare add", new Story(NODES, LAB + "NodesStory.java", "\"spare add ")));
 
     @SuppressWarnings("NullAway.Init")
