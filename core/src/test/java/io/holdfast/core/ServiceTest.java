@@ -218,6 +218,20 @@ class ServiceTest {
     }
 
     @Test
+    void aGuestGetsItsWholeTimeWhenTheCauseOfItsFailureEnds() {
+        put(service("pay", Service.Needs.ALL, 0, 30_000, 2, 3, 4));
+        List.of(2, 3, 4).forEach(vm -> answers.put(World.vm(vm), Probe.Result.FAILS));
+        world.run(60_000);
+
+        List.of(3, 4).forEach(vm -> answers.remove(World.vm(vm)));
+        world.run(29_000);
+        assertThat(lines(Message.VM_RESET_BY_PROBE)).isEmpty();
+
+        world.run(3000);
+        assertThat(lines(Message.VM_RESET_BY_PROBE)).hasSize(1);
+    }
+
+    @Test
     void theRecoveryTimeIsPredictedFromAMeasuredStartAndARealLossAgrees() {
         put(service("pay", Service.Needs.ALL, 60_000, 0, 1));
         assertThat(outlook().line().finding()).isEqualTo(Finding.SERVICE_UNMEASURED);

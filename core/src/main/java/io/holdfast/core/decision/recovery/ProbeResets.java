@@ -21,19 +21,23 @@ final class ProbeResets {
     static void consider(StepDraft turn, Service service, Placement placement, ProbeSight before, ProbeSight sight) {
         Vm vm = turn.vms().get(placement.vm());
         // Only a guest that has answered shows that the probe is right, and that it has finished its boot.
-        if (vm == null || !sight.answered() || !overdue(service, sight) || excused(turn, service, vm, placement)) {
+        if (vm == null || !sight.answered() || service.resetAfterMillis() <= 0) {
             return;
         }
-        GuestHeartbeats.reset(turn, placement, vm, Message.VM_RESET_BY_PROBE, !overdue(service, before));
+        if (excused(turn, vm, placement)) {
+            // When that cause ends, the guest gets its whole time to answer again.
+            turn.probes = turn.probes.plus(ProbeSight.key(service.name(), vm.id()), sight.explained());
+        } else if (overdue(service, sight)
+                && !StorageLoss.heldUpWithin(turn, vm, placement.host(), service.resetAfterMillis())) {
+            GuestHeartbeats.reset(turn, placement, vm, Message.VM_RESET_BY_PROBE, !overdue(service, before));
+        }
     }
 
     private static boolean overdue(Service service, ProbeSight sight) {
-        return service.resetAfterMillis() > 0
-                && sight.fails()
-                && sight.heardNanos() - sight.failingNanos() >= 1_000_000L * service.resetAfterMillis();
+        return sight.fails() && sight.unexplainedNanos() >= 1_000_000L * service.resetAfterMillis();
     }
 
-    private static boolean excused(StepDraft turn, Service service, Vm vm, Placement placement) {
+    private static boolean excused(StepDraft turn, Vm vm, Placement placement) {
         HostHealth host = turn.health(placement.host());
         return vm.requested() != RequestedState.STARTED
                 || !GuestHeartbeats.mayReset(turn, placement)
@@ -41,7 +45,6 @@ final class ProbeResets {
                 || LiveMigrations.state(turn, placement) != VmState.RUNNING
                 || host.lacksNetwork(vm, turn.nanos(), 0)
                 || host.degradedFor(vm)
-                || StorageLoss.heldUpWithin(turn, vm, placement.host(), service.resetAfterMillis())
                 || DiskWork.freezes(turn, vm.id())
                 || dependencyFails(turn, vm.id())
                 || mostFail(turn);
