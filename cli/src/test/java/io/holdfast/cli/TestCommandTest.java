@@ -176,11 +176,11 @@ class TestCommandTest {
     }
 
     @Test
-    void eachRunOfCiHasThePolicyTableTheButtonsAndAnUpgrade() throws Exception {
+    void eachRunOfCiHasThePolicyTableTheButtonsAnUpgradeAndKvm() throws Exception {
         String plan = holdfast("--plan").said();
 
         assertThat(plan.substring(0, plan.indexOf("In rotation:")))
-                .contains("lab run policy-table\n", "ButtonsTest", "theLastReleaseIsUpgraded");
+                .contains("lab run policy-table\n", "ButtonsTest", "\nupgrade ", "lab run kvm");
     }
 
     private Result launcher(String script) throws Exception {
