@@ -4,8 +4,8 @@
 # Twice what the whole run may take on a slow machine.
 QUICK_STAGE_LIMIT=1500
 QUICK_CLASS_LIMIT=300
-# Their tests wait for threads, sockets and processes. So they run after all that only computes.
-WAITING_MODULES='manager cli provider supervisor'
+# Their tests mostly wait for processes, and hold no lease. So they can run beside those that compute.
+COMMAND_MODULES='cli provider supervisor'
 
 # build_stage MODULE...: the programs are built while Debian's packages are installed.
 build_stage() {
@@ -16,11 +16,11 @@ build_stage() {
 
 # quick_run MODULE...: "console" counts as one. Fails if nothing could run, because the build has failed.
 quick_run() {
-  local module computing=() waiting=()
+  local module computing=() commands=()
   for module in "$@"; do
-    case " $WAITING_MODULES " in
-      *" $module "*) waiting+=("$module") ;;
-      *) [ "$module" = console ] || computing+=("$module") ;;
+    case " $COMMAND_MODULES " in
+      *" $module "*) commands+=("$module") ;;
+      *) [[ $module =~ ^(console|manager)$ ]] || computing+=("$module") ;;
     esac
   done
   [[ " $* " != *' console '* ]] || begin_row console stage console "$QUICK_STAGE_LIMIT" console_tests
@@ -28,12 +28,11 @@ quick_run() {
   stage_passed build || { printf '\nNothing else is run before it builds.\n' && return 1; }
   [ $# -gt 0 ] || return 0
   begin_row linters linters
+  begin_row commands quick_stage commands -T1 "${commands[@]}"
   quick_stage core -T1 "${computing[@]}"
-  end_row linters
-  [ -z "${ASIDE[console]:-}" ] || end_row console
+  for module in "${!ASIDE[@]}"; do end_row "$module"; done
+  # Its managers have real threads and sockets, so they get the machine.
   [[ " $* " != *' manager '* ]] || { train manager && quick_stage manager -DforkCount=2 manager; }
-  # shellcheck disable=SC2046 # one word per module is meant
-  quick_stage commands -T2 $(printf '%s\n' "${waiting[@]}" | grep -vx manager)
 }
 
 # quick_stage NAME MAVEN_OPTION MODULE...
