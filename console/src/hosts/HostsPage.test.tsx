@@ -5,6 +5,9 @@ import { ClusterPage } from "../cluster/ClusterPage";
 import { show } from "../testing/render";
 import { apiHost, apiSnapshot, apiVm } from "../testing/samples";
 import { HostsPage } from "./HostsPage";
+// The page loads these lazily. That takes seconds here, which must not count against a test's limit.
+import "antd/es/pagination";
+import "../cluster/NextSteps";
 
 // The manager has 250 hosts, of which one is dead.
 beforeEach(() => {
