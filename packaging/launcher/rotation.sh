@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What CI runs after the quick run: the stories of each run, and then the rotation, from where it last stopped.
 
-# CI begins no story of the rotation that would end later, and ends whatever still runs at the second limit.
+# CI begins no story that would end later, and ends whatever still runs at the second limit.
 CI_PLANNED_SECONDS=$((70 * 60))
 # shellcheck disable=SC2034 # test.sh sets the limit
 CI_LAST_SECOND=$((84 * 60))
@@ -64,23 +64,33 @@ pace() {
   echo $((taken > listed && listed > 0 ? 100 * taken / listed : 100))
 }
 
-# The bookmark stays at a story that has failed, so nothing lands by waiting for another turn.
-run_rotation() {
-  local name next='' failed_first='' due
+# in_time NAME
+in_time() { [ $(($(run_seconds) + STORY_SECONDS[$1] * $(pace) / 100)) -le "$CI_PLANNED_SECONDS" ]; }
+
+# Sets CI_NOTE, for the summary. The bookmark stays at a story that has failed, so nothing lands by waiting for another
+# turn. A story that is too long for a whole turn is passed over and named, because it would stop the rotation for good.
+run_due_stories() {
+  local name next='' failed_first='' begun='' left_out='' due
+  for name in ${SECTION[each]}; do
+    if in_time "$name"; then run_story "$name"; else left_out+=" $name"; fi
+  done
   due=$(rotation)
   for name in $due; do
-    if [ $(($(run_seconds) + STORY_SECONDS[$name] * $(pace) / 100)) -gt "$CI_PLANNED_SECONDS" ]; then
+    if in_time "$name"; then
+      begun=1
+      run_story "$name"
+      stage_passed "$name" || failed_first=${failed_first:-$name}
+    elif [ -z "$begun" ]; then
+      left_out+=" $name"
+    else
       next=$name
       break
     fi
-    run_story "$name"
-    stage_passed "$name" || failed_first=${failed_first:-$name}
   done
   next=${failed_first:-${next:-${due%% *}}}
   mkdir -p "$(dirname "$BOOKMARK")" && echo "$next" >"$BOOKMARK"
-  ROTATION_NOTE="The rotation goes on with $next."
-  [ "$name" != "${due%% *}" ] || [ -s "$TEST_LOGS/$name.counts" ] ||
-    ROTATION_NOTE="WARNING: no time was left for the rotation. $ROTATION_NOTE"
+  # shellcheck disable=SC2034 # test.sh prints it
+  CI_NOTE="${left_out:+WARNING: no time was left for$left_out. Run these by name. }The rotation goes on with $next."
 }
 
 print_plan() {
@@ -99,5 +109,5 @@ print_plan() {
     [ "$index" -eq 0 ] || echo "Landing $((index + 1)): ${all[index]}"
   done
   echo "Only with --all: ${SECTION[all]% }"
-  echo "CI begins no story of the rotation that would end after minute $((CI_PLANNED_SECONDS / 60)). A fast machine gets further."
+  echo "CI begins no story that would end after minute $((CI_PLANNED_SECONDS / 60)). A fast machine gets further."
 }

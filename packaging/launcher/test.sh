@@ -150,7 +150,7 @@ run_tests() {
   require_maven
   if [ "$size" = ci ]; then
     run_real_parts
-    print_summary "$ROTATION_NOTE"
+    print_summary "$CI_NOTE"
     return
   fi
   begin_run
@@ -181,12 +181,10 @@ run_class() {
 
 # The minutes count from the beginning of the quick run, and the summary covers both.
 run_real_parts() {
-  local name
   if [ ! -s "$RESULTS" ] || ! stage_passed build || [ "$(run_seconds)" -gt "$CI_PLANNED_SECONDS" ] || [ "$(run_seconds)" -lt 0 ]; then
     fail "$EXIT_FAILED" "--ci goes on after a quick run, and none has just been built here." "Run .ci/run, which does both."
   fi
   LAST_SECOND=$CI_LAST_SECOND
   stage preparation "$QUICK_STAGE_LIMIT" shown_check prepare_stories
-  for name in ${SECTION[each]}; do run_story "$name"; done
-  run_rotation
+  run_due_stories
 }

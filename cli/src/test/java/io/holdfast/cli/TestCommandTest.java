@@ -35,7 +35,7 @@ class TestCommandTest {
               echo "$1 $((1 - bad)) $bad 0 $((STORY_SECONDS[$1] * ${SLOW:-100} / 100)) 0" >>"$RESULTS"
             }
             landings() { echo "${LANDINGS:-0}"; }
-            ci() { : >"$RESULTS"; run_story always; run_rotation; cut -d' ' -f1 "$RESULTS" | xargs; }
+            ci() { : >"$RESULTS"; run_due_stories; cut -d' ' -f1 "$RESULTS" | xargs; }
             """;
 
     @TempDir
@@ -58,6 +58,16 @@ class TestCommandTest {
     void aSlowMachineBeginsNoStoryThatWouldEndTooLate() throws Exception {
         assertThat(launcher(PLAYED + "SLOW=120; ci; ci").said().lines())
                 .containsExactly("always one", "always two three");
+    }
+
+    @Test
+    void aStoryThatIsTooLongForAWholeTurnIsNamedAndStopsNoOther() throws Exception {
+        Result result = launcher(PLAYED + "SLOW=120 LANDINGS=2; ci; echo $CI_NOTE");
+
+        assertThat(result.said().lines())
+                .containsExactly(
+                        "always one",
+                        "WARNING: no time was left for four. Run these by name. The rotation goes on with two.");
     }
 
     @Test
