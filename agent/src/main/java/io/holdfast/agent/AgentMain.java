@@ -16,12 +16,13 @@ public final class AgentMain {
     private static final int SETTING_WRONG = 2;
 
     /**
-     * A full collection (some 30 ms) soon after the start and each hour gives memory back, the C library's too: the
-     * serial collector by itself keeps the start's garbage resident for as long as the heap's limit allows.
+     * A full collection (some 30 ms) soon after the heap has grown, and each hour, gives memory back, the C library's
+     * too: the serial collector by itself keeps garbage resident for as long as the heap's limit allows.
      */
     private static final long SETTLED_MILLIS = 8_000;
 
     private static final long HOURLY_MILLIS = 3_600_000;
+    private static final long GROWTH_BYTES = 512 << 10;
 
     private AgentMain() {}
 
@@ -64,10 +65,21 @@ public final class AgentMain {
             System.err.println("holdfast-agent can't start: " + e.getMessage());
             System.exit(1);
         }
-        for (long pause = SETTLED_MILLIS; ; pause = HOURLY_MILLIS) {
-            Thread.sleep(pause);
-            System.gc();
-            LibC.trimMemory();
+        giveMemoryBack();
+    }
+
+    private static void giveMemoryBack() throws InterruptedException {
+        long trimmedBytes = 0;
+        long quietMillis = 0;
+        while (true) {
+            Thread.sleep(SETTLED_MILLIS);
+            quietMillis += SETTLED_MILLIS;
+            if (Runtime.getRuntime().totalMemory() > trimmedBytes + GROWTH_BYTES || quietMillis >= HOURLY_MILLIS) {
+                System.gc();
+                LibC.trimMemory();
+                trimmedBytes = Runtime.getRuntime().totalMemory();
+                quietMillis = 0;
+            }
         }
     }
 }
