@@ -7,6 +7,8 @@
 # The version is that of the build (version.sh) unless another one is given (tests of upgrades do).
 # Runtime and caches are made once for each build, in target/distribution; a minute of a processor.
 set -euo pipefail
+# These point the start scripts at another build. A cache that is trained with them fits no installation.
+unset HOLDFAST_{AGENT,CLI,MANAGER,SUPERVISOR}_{LIB,CACHE}
 home=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 archive=1
 [ "$1" != --no-archive ] || { archive='' && shift; }
@@ -86,7 +88,10 @@ cache agent holdfast-agent
 mv "$tree" "$tree.moved"
 moved=$("$tree.moved/bin/holdfast-manager" version 2>&1 && "$tree.moved/bin/holdfast" --version 2>&1) || moved="fails: $moved"
 mv "$tree.moved" "$tree"
-case $moved in fails:*) fail "the programs do not start where they are installed; $moved" ;; esac
+case $moved in
+  fails:*) fail "the programs do not start where they are installed; $moved" ;;
+  *'[error]'*) fail "a start-up cache does not fit; delete $kept, and try again. $moved" ;;
+esac
 # The same library of two modules is one file.
 declare -A seen
 for jar in "$tree"/lib/*/*.jar; do

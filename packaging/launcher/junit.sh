@@ -65,11 +65,13 @@ surefire_patterns() {
 
 # junit [MAVEN_OPTION...] SELECTOR...: a stage's function. Every test runs even when one fails, and the reports are the judge.
 junit() {
-  local options=() modules
+  local options=() modules caches=(with_caches)
   while [[ $1 = -* ]]; do options+=("$1") && shift; done
   modules=$(classes_of "$@" | cut -d/ -f1 | sort -u | paste -sd,)
+  # The lab chooses for each program itself, and its installed ones must find their own files.
+  [ "$modules" != lab ] || caches=()
   # A class gets less time than its stage, so that it can still show its threads.
-  with_caches maven surefire:test -pl "$modules" "-Dtest=$(surefire_patterns "$@")" "${options[@]}" \
+  "${caches[@]}" maven surefire:test -pl "$modules" "-Dtest=$(surefire_patterns "$@")" "${options[@]}" \
     -Dmaven.test.failure.ignore=true "-Dmaven.repo.local.tail=$TOOLS/modules" "-Dholdfast.stage=$STAGE" \
     "-Dholdfast.class.limit.seconds=${CLASS_LIMIT:-$((STAGE_LIMIT * 3 / 4))}" 2>&1 | tee "$STAGE_LOG" |
     { grep --line-buffered -aE '^\[(INFO|WARNING)\] Tests run:.* in |^\[ERROR\]|^Longest stall before' || true; } ||

@@ -53,6 +53,7 @@ final class InstalledUpgrade {
         Path built = cache().resolve("releases").resolve(id);
         if (!Files.exists(built)) {
             script("""
+                    unset HOLDFAST_{AGENT,CLI,MANAGER,SUPERVISOR}_{LIB,CACHE}
                     work=$0/.tools/lab/release
                     rm -rf "$work" "$2.new" && mkdir -p "$work/.tools" "$2.new"
                     git -C "$0" archive "$1" | tar -x -C "$work"

@@ -1,10 +1,13 @@
 package io.holdfast.lab;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** {@code ./holdfast lab}, for tests that begin outside of a lab. */
 final class LabCommand {
+    private static final int LAST_LINES = 8;
+
     private LabCommand() {}
 
     /** Prints what it says, and returns it. @throws LabException unless it ends with code 0 */
@@ -16,8 +19,15 @@ final class LabCommand {
                 "-cp",
                 System.getProperty("java.class.path"),
                 LabLauncher.class.getName());
-        String said = Shell.patiently(Stream.concat(launcher, arguments).toList());
-        System.out.println(said);
-        return said;
+        try {
+            String said = Shell.patiently(Stream.concat(launcher, arguments).toList());
+            System.out.println(said);
+            return said;
+        } catch (LabException failed) {
+            // A summary shows how a failure begins, and the lab gives its reason last.
+            List<String> lines = String.valueOf(failed.getMessage()).lines().toList();
+            throw new LabException(
+                    String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())), failed);
+        }
     }
 }
