@@ -3,10 +3,12 @@ package io.holdfast.lab;
 import io.holdfast.api.Api;
 import io.holdfast.cli.output.Progress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -204,6 +206,26 @@ public final class Cluster {
                 CONNECT_LIMIT_MILLIS,
                 () -> "not every host holds its lease: " + hostStates() + "; see "
                         + lab.paths().root().resolve("hosts") + "/*/agent.log");
+        // A host whose last renewal is older than another host's return looks like a port of a restarting switch, and
+        // gets the long wait. The first renewal that is reported may be that old.
+        awaitRenewals();
+        awaitRenewals();
+    }
+
+    private void awaitRenewals() {
+        Set<String> before = renewals();
+        Waiting.until(
+                () -> Collections.disjoint(before, renewals()),
+                LOOK_EVERY_MILLIS,
+                CONNECT_LIMIT_MILLIS,
+                () -> "not every lease is renewed: " + renewals());
+    }
+
+    private Set<String> renewals() {
+        return client.hosts().stream()
+                .flatMap(host -> host.planes().storage().datastores().stream()
+                        .map(store -> host.name() + " on " + store.datastore().name() + ": " + store.sequence()))
+                .collect(Collectors.toSet());
     }
 
     private static boolean holdsLeases(Api.Host host) {
