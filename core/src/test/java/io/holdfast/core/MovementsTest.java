@@ -338,6 +338,21 @@ class MovementsTest {
     }
 
     @Test
+    void aColdMoveWaitsUntilItsTargetHasShownTheLeasesToANewLeader() {
+        world.withVms(1);
+        int to = otherThan(hostOf(1));
+        assertThat(world.request(new Request.MoveVm(World.vm(1), World.host(to), false)))
+                .isNull();
+        world.at(to).readsHang = true;
+        world.at(to).seen.clear();
+        world.restartManager();
+        world.run(1500);
+        world.at(to).readsHang = false;
+        world.until(20_000, () -> quiet() && hostOf(1) != 0);
+        assertThat(hostOf(1)).isEqualTo(to);
+    }
+
+    @Test
     void moveAgainstAStrictRuleOrWithoutRoomIsRefused() {
         world.withVms(2);
         int host = hostOf(1);

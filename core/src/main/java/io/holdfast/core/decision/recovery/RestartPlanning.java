@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RestartPlanning {
     private static final long AGAIN_NANOS = 5_000_000_000L;
-    private static final long TARGET_PATIENCE_NANOS = 2_000_000_000L;
+    private static final long TARGET_PATIENCE_NANOS = 5_000_000_000L;
     private static final long AGAIN_AFTER_FAILURES_NANOS = 30_000_000_000L;
 
     private static final int LARGE_CLUSTER = 100;
@@ -128,8 +128,8 @@ public final class RestartPlanning {
                 Recoveries.wait(turn, recovery, new Waiting(Waiting.Reason.FROZEN, List.of(turn.name(work.host()))));
                 continue;
             }
-            if (awaitsTarget(turn, recovery)) {
-                turn.notBefore = turn.notBefore.plus(vm.id(), turn.nanos() + TARGET_PATIENCE_NANOS / 10);
+            if (awaitsTarget(turn, vm, recovery)) {
+                turn.notBefore = turn.notBefore.plus(vm.id(), turn.nanos() + TARGET_PATIENCE_NANOS / 25);
                 continue;
             }
             Recovery ready = retry(turn, recovery, longAgo);
@@ -259,13 +259,16 @@ public final class RestartPlanning {
         return recovery;
     }
 
-    /** Hosts report to a new leader one after the other, and the first is not to get a VM that was sent to another. */
-    private static boolean awaitsTarget(StepDraft turn, Recovery recovery) {
+    /**
+     * Hosts report to a new leader and show it their leases one after the other. The first is not to get a VM that was
+     * sent to another.
+     */
+    private static boolean awaitsTarget(StepDraft turn, Vm vm, Recovery recovery) {
         return recovery.leaving()
                 && recovery.failover() == null
                 && recovery.preferredHost() instanceof HostId to
                 && turn.hosts().containsKey(to)
-                && turn.health(to).report() == null
+                && (turn.health(to).report() == null || HostCapacity.stillReadsLeases(turn, to, vm))
                 && turn.nanos() - turn.leases.ledSinceNanos() < TARGET_PATIENCE_NANOS;
     }
 
