@@ -179,6 +179,9 @@ class CpuCompatibilityTest {
         hosts(ICE_LAKE, ICE_LAKE, ICE_LAKE);
         assertThat(startOn(1, auto(1))).doesNotContain("vmx");
         assertThat(startOn(1, auto(2).but().nestedVirtualization(true).build())).contains("+vmx,+vmx-ept");
+        CpuBaseline amd = new CpuBaseline("AMD", "EPYC", List.of("avx2", "npt", "svm", "vgif"));
+        assertThat(amd.asCpuModel(false)).isEqualTo("EPYC,+avx2");
+        assertThat(amd.asCpuModel(true)).isEqualTo("EPYC,+avx2,+npt,+svm,+vgif");
     }
 
     @Test

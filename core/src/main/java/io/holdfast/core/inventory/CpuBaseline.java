@@ -44,6 +44,25 @@ public record CpuBaseline(String vendor, String model, List<String> features) {
     /** The first follows from a guest's sockets. The second would tie it to its host's clock rate. */
     private static final Set<String> NEVER_SHARED = Set.of("ht", "invtsc");
 
+    /** AMD's virtualization and its parts, which only a hypervisor uses. Intel's all begin with vmx. */
+    private static final Set<String> SVM = Set.of(
+            "svm",
+            "npt",
+            "lbrv",
+            "svm-lock",
+            "nrip-save",
+            "tsc-scale",
+            "vmcb-clean",
+            "flushbyasid",
+            "decodeassists",
+            "pause-filter",
+            "pfthreshold",
+            "avic",
+            "v-vmsave-vmload",
+            "vgif",
+            "vnmi",
+            "svme-addr-chk");
+
     public CpuBaseline {
         features = List.copyOf(features);
     }
@@ -100,7 +119,7 @@ public record CpuBaseline(String vendor, String model, List<String> features) {
     /** As a {@link Hardware#cpuModel}, with the features of a hypervisor only for a guest that is to be one. */
     public String asCpuModel(boolean nested) {
         return features.stream()
-                .filter(feature -> nested || !(feature.equals("svm") || feature.startsWith("vmx")))
+                .filter(feature -> nested || !(SVM.contains(feature) || feature.startsWith("vmx")))
                 .map(feature -> ",+" + feature)
                 .collect(Collectors.joining("", model, ""));
     }
