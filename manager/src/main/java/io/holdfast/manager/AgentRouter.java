@@ -155,6 +155,7 @@ final class AgentRouter implements AgentListener {
     public void connected(String hostId, Hello hello) {
         HostId id = new HostId(hostId);
         LOG.info("Agent of {} connected: boot {}, start {}", hostId, hello.getBootId(), hello.getAgentStart());
+        calls.connected(hostId, hello.getBootId());
         clusters.of(id)
                 .ifPresent(loop -> loop.learn(now -> new Event.HostConnected(now, id, AgentReports.hello(hello, ""))));
     }

@@ -48,6 +48,24 @@ class LongWorkTest extends InventoryRig {
     }
 
     @Test
+    void aSnapshotIsNotAwaitedFromAHostThatHasBootedSince() {
+        done(root, "POST", "/vms", vm("'name': 'takes'"));
+        done(root, "POST", "/vms/takes/actions/start", "");
+        await().until(() -> cluster.vm("takes").path("state").asText().equals("running"));
+        agents.slow = Command::hasSnapshotRun;
+        inBackground("POST", "/vms/takes/snapshots", "{'name': 'new'}");
+
+        TwinHost host = cluster.host(cluster.vm("takes").at("/host/name").asText());
+        host.powerOff();
+        host.powerOn();
+
+        await().atMost(Duration.ofSeconds(10))
+                .until(() ->
+                        root.get("/tasks?kind=snapshot").body().path("active").asInt() == 0);
+        assertThat(each(root, "/tasks?kind=snapshot", "state")).containsExactly("failed");
+    }
+
+    @Test
     void volumeIsAwaitedUntilItsHostsConnectionBreaks() {
         agents.slow = Command::hasCreateVolume;
         inBackground("POST", "/volumes", VOLUME);

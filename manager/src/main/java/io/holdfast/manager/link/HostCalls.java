@@ -44,7 +44,10 @@ public final class HostCalls {
     private final AgentLink link;
     private final Duration timeLimit;
     private final ManagerClock clock;
-    private final Map<String, CompletableFuture<CommandResult>> pending = new ConcurrentHashMap<>();
+    private final Map<String, Asked> pending = new ConcurrentHashMap<>();
+    private final Map<String, String> bootIds = new ConcurrentHashMap<>();
+
+    private record Asked(String hostId, CompletableFuture<CommandResult> answer) {}
 
     /** @param timeLimit for one host's answer; iSCSI logins to a silent portal take seconds */
     public HostCalls(AgentLink link, Duration timeLimit, ManagerClock clock) {
@@ -248,7 +251,7 @@ public final class HostCalls {
     CompletableFuture<CommandResult> ask(State state, Host host, Command.Builder command) {
         String operation = PREFIX + UUID.randomUUID();
         CompletableFuture<CommandResult> answer = new CompletableFuture<>();
-        pending.put(operation, answer);
+        pending.put(operation, new Asked(host.id().value(), answer));
         answer.whenComplete((result, failure) -> pending.remove(operation));
         ManagerMessage message = ManagerMessage.newBuilder()
                 .setCommand(command.setOperationId(operation).setEpoch(state.epoch()))
@@ -297,10 +300,20 @@ public final class HostCalls {
         if (!result.getOperationId().startsWith(PREFIX)) {
             return false;
         }
-        CompletableFuture<CommandResult> answer = pending.get(result.getOperationId());
-        if (answer != null) {
-            answer.complete(result);
+        Asked asked = pending.get(result.getOperationId());
+        if (asked != null) {
+            asked.answer().complete(result);
         }
         return true;
+    }
+
+    /** A host that has booted answers nothing that it was asked before, so nobody waits out the limit. */
+    public void connected(String hostId, String bootId) {
+        String former = bootIds.put(hostId, bootId);
+        if (former != null && !former.equals(bootId)) {
+            pending.values().stream()
+                    .filter(asked -> asked.hostId().equals(hostId))
+                    .forEach(asked -> asked.answer().cancel(false));
+        }
     }
 }
