@@ -57,9 +57,11 @@ stage() (
   aside stalls meter_stalls >"$TEST_LOGS/$STAGE.stalls" 2>/dev/null
   aside limit sleep "$STAGE_LIMIT"
   aside work count_tests "$@"
-  wait -n -p first "${ASIDE[work]}" "${ASIDE[limit]}" || true
+  # A signal to the command does not reach the stage's process groups.
+  aside command tail --pid=$$ -f /dev/null
+  wait -n -p first "${ASIDE[work]}" "${ASIDE[limit]}" "${ASIDE[command]}" || true
   [ "${first:-}" != "${ASIDE[limit]}" ] || tell_of_hang "${ASIDE[work]}" | tee -a "$STAGE_LOG"
-  end_aside work limit stalls
+  end_aside work limit stalls command
   # A stage without counts has not come to its end.
   read -r passed failed skipped < <(cat "$TEST_LOGS/$STAGE.counts" 2>/dev/null || echo 0 1 0)
   stall=$(tail -n 1 "$TEST_LOGS/$STAGE.stalls")

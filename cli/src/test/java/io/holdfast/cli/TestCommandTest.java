@@ -109,6 +109,21 @@ class TestCommandTest {
     }
 
     @Test
+    void aStageEndsWithTheCommandThatBeganIt() throws Exception {
+        Result result = launcher("""
+                hang() { sleep 600 & echo $! >"$TOOLS/child"; kill $$; wait; }
+                stage stuck 600 hang
+                """);
+
+        assertThat(result.exitCode()).isEqualTo(143);
+        long child = Long.parseLong(Files.readString(folder.resolve("child")).strip());
+        assertThat(launcher("while [ -n \"$(ps -o stat= -p " + child
+                                + " | tr -d 'Z ')\" ]; do sleep 0.1; done; echo gone")
+                        .said())
+                .isEqualTo("gone");
+    }
+
+    @Test
     void noStageOutlastsTheRun() throws Exception {
         assertThat(launcher("LAST_SECOND=1; stage late 600 one_check sleep 600; print_summary")
                         .said())
