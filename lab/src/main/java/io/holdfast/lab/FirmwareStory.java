@@ -48,7 +48,7 @@ final class FirmwareStory {
             Site.Storage chosen = Site.Storage.valueOf(storage.toUpperCase(Locale.ROOT));
             if (!LabLauncher.inside()) {
                 if (chosen == Site.Storage.SAN) {
-                    SanWalkSite.fetchPackages();
+                    SanHost.fetchPackages(Programs.here());
                 }
                 return Instance.launch(keep, false);
             }

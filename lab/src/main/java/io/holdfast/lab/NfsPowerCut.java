@@ -20,6 +20,14 @@ final class NfsPowerCut implements SizesCase {
 
     private static final long LIMIT_MILLIS = 300_000;
 
+    /** Longer than a lease, a grant and the wait for storage. */
+    private static final int PAUSE_SECONDS = 60;
+
+    /** The trials of {@link PausedSmallCluster#storageAway}. */
+    private static final int SILENT_SWITCH = 1;
+
+    private static final int SERVER_RESTARTS = 2;
+
     @Override
     public String name() {
         return "nfs-power-cut";
@@ -52,9 +60,9 @@ final class NfsPowerCut implements SizesCase {
             List<String> faults = new ArrayList<>();
             check(faults, this::owner);
             check(faults, this::refusals);
-            for (int way : List.of(1, 2)) {
-                check(faults, () -> pause(way));
-            }
+            // The restart comes first, so that the server's grace period passes during the other checks.
+            check(faults, () -> pause(PauseCase.named("storage-10s-nfs"), SERVER_RESTARTS));
+            check(faults, () -> pause(PauseCase.named("storage-5min-nfs").atMost(PAUSE_SECONDS), SILENT_SWITCH));
             check(faults, this::killedQemuWaits);
             check(faults, () -> onVersion4(more));
             check(faults, this::unmounts);
@@ -67,7 +75,8 @@ final class NfsPowerCut implements SizesCase {
             more.put("faults", faults);
             return new Result(
                     cuts.stream().map(Failover::runsMillis).toList(),
-                    faults.isEmpty() && cuts.stream().allMatch(cut -> cut.starts == 1 && cut.commandedMillis <= limit),
+                    faults.isEmpty() && cuts.stream().allMatch(cut -> cut.starts == 1),
+                    cuts.stream().allMatch(cut -> cut.commandedMillis <= limit),
                     "the start is commanded after " + commanded + " ms (limit " + limit + "), and takes "
                             + cuts.stream().map(Failover::starts).toList() + " tries (limit 1); faults: " + faults,
                     more);
@@ -157,12 +166,12 @@ final class NfsPowerCut implements SizesCase {
             require(answer.contains(advice), location + ": " + answer);
         }
 
-        private String pause(int way) {
+        private String pause(PauseCase pause, int way) {
             cluster.mend();
-            PauseTrial.Result result = PauseCase.named("storage-10s-nfs").run(cluster, way);
-            require(result.harmless(), "storage-10s-nfs, " + result.how() + ": " + result.harm());
-            return "storage-10s-nfs, " + result.how() + ": nobody harmed; the guest wrote " + result.backMillis()
-                    + " ms after its end";
+            PauseTrial.Result result = pause.run(cluster, way);
+            String title = "a pause of " + pause.seconds() + " s, " + result.how() + ": ";
+            require(result.harmless(), title + result.harm());
+            return title + "nobody harmed; the guest wrote " + result.backMillis() + " ms after its end";
         }
 
         /** The safety argument rests on it, and no lock at the server helps here. */

@@ -36,6 +36,7 @@ final class NfsServer implements AutoCloseable {
     /** Downloads and unpacks the packages, once. The lab itself has no network for that. */
     static void fetchPackages(Programs programs) {
         SanHost.unpack(PACKAGES, packages(programs));
+        SmallVm.fetchUserMode(programs);
     }
 
     static Path packages(Programs programs) {

@@ -31,11 +31,7 @@ final class QualifyStory implements Callable<Integer> {
             modprobe -a virtio_blk ext4 lpc_ich iTCO_wdt
             mount /dev/vda /var/lib/holdfast
             echo watchdog.identity=iTCO_wdt >>/etc/holdfast/agent.properties
-            # In place of systemd: a descriptor stays open in a socket that nobody reads.
-            setsid perl -MSocket -e 'socket S, AF_UNIX, SOCK_DGRAM, 0; bind S, pack_sockaddr_un shift; sleep' \
-                %1$s >/dev/null 2>&1 &
-            until [ -S %1$s ]; do sleep 0.2; done
-            """.formatted(SanHost.NOTIFY_SOCKET);
+            """;
 
     @Option(names = "--bmc", description = "hosts in namespaces instead: with BMCs and guests, and a played watchdog")
     boolean bmc;

@@ -12,8 +12,14 @@ import java.util.Optional;
  * keeper.
  */
 final class SanHost implements AutoCloseable {
-    /** Where the keeper looks for a store of descriptors. There is none unless a script has made it. */
-    static final String NOTIFY_SOCKET = "/run/notify";
+    private static final String NOTIFY_SOCKET = "/run/notify";
+
+    /** In place of systemd: the watchdog's descriptor stays open in a socket that nobody reads. */
+    private static final String DESCRIPTOR_STORE = """
+            setsid perl -MSocket -e 'socket S, AF_UNIX, SOCK_DGRAM, 0; bind S, pack_sockaddr_un shift; sleep' \
+                %1$s >/dev/null 2>&1 &
+            until [ -S %1$s ]; do sleep 0.2; done
+            """.formatted(NOTIFY_SOCKET);
 
     /** In place of a kind of storage: the host has {@code /dev/kvm}, and its QEMUs speak iSCSI themselves. */
     static final String KVM = "kvm";
@@ -33,7 +39,6 @@ final class SanHost implements AutoCloseable {
     private Optional<Path> kernel = Optional.empty();
     private List<String> drives = List.of();
     private String beforeAgent = "true";
-    private boolean userMode;
 
     /** For the parameters, see {@link SmallCluster}. */
     SanHost(int number, Lab lab, String storage, boolean resets) {
@@ -49,6 +54,7 @@ final class SanHost implements AutoCloseable {
     /** Downloads and unpacks the packages, once. The lab itself has no network for that. */
     static void fetchPackages(Programs programs) {
         unpack(PACKAGES, packages(programs));
+        SmallVm.fetchUserMode(programs);
     }
 
     /** Makes a folder with the files of these Debian packages, unless it is there. */
@@ -94,11 +100,6 @@ final class SanHost implements AutoCloseable {
         beforeAgent = script;
     }
 
-    /** From the next boot on: see {@link SmallVm#inUserMode}. */
-    void useUserMode() {
-        userMode = true;
-    }
-
     /** Begins to boot. The VM ends with the calling thread. Does nothing when it has power. */
     boolean powerOn() {
         if (vm.isPresent()) {
@@ -110,6 +111,8 @@ final class SanHost implements AutoCloseable {
         }
         arguments.addAll(drives);
         Accelerator accelerator = storage.equals(KVM) ? Accelerator.forKvmHosts(Path.of("/")) : Accelerator.here();
+        // An emulated host needs a minute to start its agent, and half a minute for each guest.
+        boolean userMode = accelerator == Accelerator.TCG && kernel.isEmpty() && !storage.equals(KVM);
         vm = Optional.of(
                 userMode
                         ? SmallVm.inUserMode(lab.programs(), number, arguments)
@@ -128,7 +131,9 @@ final class SanHost implements AutoCloseable {
         List<String> agent = lab.programs().agent(Lab.AGENT_PROPERTIES);
         List<String> keeper = new ArrayList<>(agent);
         keeper.add(keeper.size() - 1, "--keeper");
-        if (beforeAgent.contains(NOTIFY_SOCKET)) {
+        // Without a store the watchdog's time counts twice. That is too long for a lock-out, because tgt forgets.
+        if (storage.equals("iscsi")) {
+            run(DESCRIPTOR_STORE);
             keeper.addAll(0, List.of("env", "NOTIFY_SOCKET=" + NOTIFY_SOCKET));
         }
         for (List<String> program : List.of(keeper, agent)) {

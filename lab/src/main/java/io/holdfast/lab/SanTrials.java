@@ -165,6 +165,10 @@ final class SanTrials implements AutoCloseable {
     String addDatastore(String name, int number) {
         post(name, SHARED, number);
         awaitPaths(name);
+        if (reserved) {
+            // The first host may reserve the LUN before the second has registered. Its writes are refused until then.
+            new SanLockOutTrials(this, api).awaitReady();
+        }
         return "both hosts hold their leases, over two paths each";
     }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Two {@link SanHost}s in User-Mode Linux as the site of a walk, with a thin and a thick SAN. */
+/** Two {@link SanHost}s as the site of a walk, with a thin and a thick SAN. */
 final class SanWalkSite extends WalkSite {
     private static final long PATIENCE_MILLIS = 240_000;
 
@@ -22,16 +22,9 @@ final class SanWalkSite extends WalkSite {
         this.small = small;
     }
 
-    /** The lab itself has no network for that. */
-    static void fetchPackages() {
-        SanHost.fetchPackages(Programs.here());
-        SmallVm.fetchUserMode(Programs.here());
-    }
-
     static SanWalkSite build(Progress progress) {
         SanTrials san = new SanTrials(Terminal.standard(), false);
         SanWalkSite site = new SanWalkSite(san.small());
-        site.small.hosts().forEach(SanHost::useUserMode);
         Cluster.step(progress, "manager", _ -> site.cluster.startManager());
         Cluster.step(progress, "hosts with multipath", _ -> san.addHosts());
         Cluster.step(progress, "datastores", _ -> {

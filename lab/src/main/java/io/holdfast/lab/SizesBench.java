@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./holdfast lab bench sizes}. Exit code 1: a case misses its limit. */
+/** {@code ./holdfast lab bench sizes}. Exit code 1: a case has a fault, or misses its limit. */
 @Command(
         name = "sizes",
         mixinStandardHelpOptions = true,
@@ -31,6 +31,9 @@ final class SizesBench implements Callable<Integer> {
 
     @Option(names = "--cases", split = ",", description = "which cases (default: ${DEFAULT-VALUE})")
     List<String> cases = names();
+
+    @Option(names = "--no-limits", description = "fail only for a fault, and not for a time above its limit")
+    boolean noLimits;
 
     @Option(names = "--keep", description = "keep the lab's folder (logs, disks) at the end")
     boolean keep;
@@ -77,7 +80,12 @@ final class SizesBench implements Callable<Integer> {
         Map<String, Object> figures = new LinkedHashMap<>();
         int worst = 0;
         for (SizesCase one : chosen) {
-            List<String> arguments = List.of("sizes", "--trials=" + trials, "--cases=" + one.name(), "--keep=" + keep);
+            List<String> arguments = List.of(
+                    "sizes",
+                    "--trials=" + trials,
+                    "--cases=" + one.name(),
+                    "--no-limits=" + noLimits,
+                    "--keep=" + keep);
             worst = Math.max(worst, FurtherLab.bench(arguments, figures));
             file().ifPresent(file -> MigrationBench.write(file, figures));
         }
@@ -92,8 +100,9 @@ final class SizesBench implements Callable<Integer> {
         figure.put("holds", result.holds());
         figure.putAll(result.more());
         file().ifPresent(file -> MigrationBench.write(file, Map.of(one.name(), figure)));
-        terminal.line(one.name() + (result.holds() ? " holds: " : " MISSES ITS LIMIT: ") + result.verdict());
-        return result.holds() ? 0 : 1;
+        String judged = !result.well() ? " HAS FAULTS: " : result.inTime() ? " holds: " : " MISSES ITS LIMIT: ";
+        terminal.line(one.name() + judged + result.verdict());
+        return result.well() && (noLimits || result.inTime()) ? 0 : 1;
     }
 
     private Optional<Path> file() {

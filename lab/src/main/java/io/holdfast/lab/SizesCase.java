@@ -8,11 +8,21 @@ import java.util.Map;
 /** One case of {@link SizesBench}. Each gets a lab of its own. */
 interface SizesCase {
     /**
-     * @param holds the case keeps its limit
+     * @param well nothing but time went wrong
+     * @param inTime the case keeps its limit
      * @param verdict the figure beside its limit, in a few words
      * @param more further fields of the case's JSON
      */
-    record Result(List<Long> millis, boolean holds, String verdict, Map<String, Object> more) {}
+    record Result(List<Long> millis, boolean well, boolean inTime, String verdict, Map<String, Object> more) {
+        /** Of a case that throws when anything else goes wrong. */
+        Result(List<Long> millis, boolean inTime, String verdict, Map<String, Object> more) {
+            this(millis, true, inTime, verdict, more);
+        }
+
+        boolean holds() {
+            return well && inTime;
+        }
+    }
 
     /** As in {@code --cases}. */
     String name();

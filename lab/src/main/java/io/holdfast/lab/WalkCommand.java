@@ -69,7 +69,7 @@ final class WalkCommand implements Callable<Integer> {
             return run(chosen, kinds, file);
         }
         if (chosen == Site.Storage.SAN) {
-            SanWalkSite.fetchPackages();
+            SanHost.fetchPackages(Programs.here());
         }
         return Instance.launch(keep, false);
     }

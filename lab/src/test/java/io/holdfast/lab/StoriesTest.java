@@ -59,6 +59,8 @@ final class StoriesTest {
         }
         // Test classes type these, and check their reports besides.
         played.addAll(List.of("bench import", "bench service", "bench guest-fence", "run daily-tasks"));
+        // The case nfs-power-cut plays these in its own lab.
+        played.addAll(List.of("bench pauses storage-10s-nfs", "bench pauses storage-5min-nfs"));
 
         assertThat(played).as("give each a story in .ci/stories.txt").containsAll(offered("", LabLauncher.commands()));
         assertThat(offered("", LabLauncher.commands())).containsAll(NO_STORIES);
