@@ -24,6 +24,7 @@ final class InstallationTest {
                     List.of(
                             "docs/guides/replace-server.md",
                             "docs/guides/management-pair.md",
+                            "docs/guides/switch-off.md",
                             "docs/guides/take-away.md"),
             "bookworm", List.of("docs/guides/restore-manager.md", "docs/guides/upgrade.md"));
 
@@ -50,10 +51,7 @@ final class InstallationTest {
         Programs programs = Programs.here();
         InstallationCommand.makePackages(programs);
 
-        install(
-                programs.home(),
-                "trixie",
-                Stream.of("--from", LAST_RELEASE, "--then", InstalledSwitchOff.PAGE.toString()));
+        install(programs.home(), "trixie", Stream.of("--from", LAST_RELEASE));
 
         JsonNode result = new ObjectMapper().readTree(Files.readString(folder.resolve("trixie.json")));
         assertThat(result.path("upgraded").asBoolean()).isTrue();
