@@ -106,6 +106,20 @@ class StorageLossTest {
     }
 
     @Test
+    void aCarrierThatGoesJustAsAnotherHostReturnsLooksLikeARestartingSwitch() {
+        FakeHost other = world.at(2);
+        other.storageCut = true;
+        world.run(5000);
+        other.storageCut = false;
+        world.until(
+                2000,
+                () -> world.state.health().get(other.id).lease(FakeHost.STORE).ageMillis() < 1000);
+        host.storageCut = true;
+        host.noCarrier = true;
+        assertThat(world.until(40_000, () -> host.running.isEmpty())).isBetween(29_000L, 31_000L);
+    }
+
+    @Test
     void onlyAsManyGuestsAreEndedAsOtherHostsCanStart() {
         World tight = World.withDefaults(2, 0);
         for (int number = 1; number <= 4; number++) {
