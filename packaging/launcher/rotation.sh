@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What CI runs after the quick run: the stories of each run, and then the rotation, from where it last stopped.
+# What CI runs after the quick run: the stories of each run, and then those that have waited longest.
 
 # CI begins no story that would end later, and ends whatever still runs at the second limit.
 CI_PLANNED_SECONDS=$((70 * 60))
@@ -7,8 +7,8 @@ CI_PLANNED_SECONDS=$((70 * 60))
 CI_LAST_SECOND=$((84 * 60))
 # The limit of the quick run, with which the plan counts.
 QUICK_SECONDS=$((12 * 60))
-# Names the story at which the next run of CI on this machine goes on.
-BOOKMARK=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/holdfast/next-story
+# The rotation on this machine: a story a line, and first the one that has waited longest.
+QUEUE=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/holdfast/rotation
 
 seconds_of() {
   local name sum=0
@@ -16,19 +16,23 @@ seconds_of() {
   echo "$sum"
 }
 
-# turns NAME...: these stories cut into what one run of CI has time for, a line each.
+# turns NAME...: these stories as the runs of CI take them, a line each. A run takes each story that still fits.
 turns() {
-  local name room used=0 turn=()
+  local name room used turn later
   # shellcheck disable=SC2086 # one word per story is meant
   room=$((CI_PLANNED_SECONDS - QUICK_SECONDS - $(seconds_of ${SECTION[each]})))
-  for name in "$@"; do
-    if [ "$used" -gt 0 ] && [ $((used + STORY_SECONDS[$name])) -gt "$room" ]; then
-      echo "${turn[*]}"
-      turn=() used=0
-    fi
-    turn+=("$name") used=$((used + STORY_SECONDS[$name]))
+  while [ $# -gt 0 ]; do
+    used=0 turn=() later=()
+    for name in "$@"; do
+      if [ "$used" -gt 0 ] && [ $((used + STORY_SECONDS[$name])) -gt "$room" ]; then
+        later+=("$name")
+      else
+        turn+=("$name") used=$((used + STORY_SECONDS[$name]))
+      fi
+    done
+    echo "${turn[*]}"
+    set -- "${later[@]}"
   done
-  echo "${turn[*]}"
 }
 
 # CI takes an hour. So a pause of an hour between two commits marks a landing.
@@ -37,22 +41,19 @@ landings() {
     awk 'NR > 1 && later - $1 >= 3600 { count++ } { later = $1 } END { print count + 0 }' || true
 }
 
-# A machine without a bookmark takes its turn from the history. So the rotation goes round on new machines too.
-first_story() {
-  local name all
-  name=$(cat "$BOOKMARK" 2>/dev/null) || true
-  case " ${SECTION[rotation]}" in *" ${name:-?} "*) echo "$name" && return ;; esac
-  # shellcheck disable=SC2086
-  mapfile -t all < <(turns ${SECTION[rotation]})
-  name=${all[$(landings) % ${#all[@]}]}
-  echo "${name%% *}"
-}
-
-# The whole rotation, beginning with the story that is due.
+# The whole rotation, beginning with the story that is due. A new story comes first. A machine without a queue takes its
+# turn from the history, so the rotation goes round on new machines too.
 rotation() {
-  local first ring=" ${SECTION[rotation]}"
-  first=$(first_story)
-  echo "$first ${ring#*" $first "}${ring%%" $first "*}"
+  local all first queued
+  if [ -s "$QUEUE" ]; then
+    queued=$(in_order "$(cat "$QUEUE")" "${SECTION[rotation]}")
+    { xargs -n 1 <<<"${SECTION[rotation]}" | grep -vxFf "$QUEUE" || true; echo "$queued"; } | xargs
+  else
+    # shellcheck disable=SC2086
+    mapfile -t all < <(turns ${SECTION[rotation]})
+    first=$(($(landings) % ${#all[@]}))
+    echo "${all[@]:first}" "${all[@]:0:first}"
+  fi
 }
 
 # How slow this machine has been so far, in per cent of the list's seconds; 100 at least.
@@ -67,30 +68,25 @@ pace() {
 # in_time NAME
 in_time() { [ $(($(run_seconds) + STORY_SECONDS[$1] * $(pace) / 100)) -le "$CI_PLANNED_SECONDS" ]; }
 
-# Sets CI_NOTE, for the summary. The bookmark stays at a story that has failed, so nothing lands by waiting for another
-# turn. A story that is too long for a whole turn is passed over and named, because it would stop the rotation for good.
+# Sets CI_NOTE, for the summary. A story that has failed comes first again, so nothing lands by waiting for another turn.
 run_due_stories() {
-  local name next='' failed_first='' begun='' left_out='' due
+  local name left_out='' red=() waiting=() green=()
   for name in ${SECTION[each]}; do
     if in_time "$name"; then run_story "$name"; else left_out+=" $name"; fi
   done
-  due=$(rotation)
-  for name in $due; do
+  for name in $(rotation); do
     if in_time "$name"; then
-      begun=1
       run_story "$name"
-      stage_passed "$name" || failed_first=${failed_first:-$name}
-    elif [ -z "$begun" ]; then
-      left_out+=" $name"
+      if stage_passed "$name"; then green+=("$name"); else red+=("$name"); fi
     else
-      next=$name
-      break
+      waiting+=("$name")
+      # It is too long for a whole turn of this machine.
+      [ $((${#red[@]} + ${#green[@]})) -gt 0 ] || left_out+=" $name"
     fi
   done
-  next=${failed_first:-${next:-${due%% *}}}
-  mkdir -p "$(dirname "$BOOKMARK")" && echo "$next" >"$BOOKMARK"
+  mkdir -p "$(dirname "$QUEUE")" && printf '%s\n' "${red[@]}" "${waiting[@]}" "${green[@]}" >"$QUEUE"
   # shellcheck disable=SC2034 # test.sh prints it
-  CI_NOTE="${left_out:+WARNING: no time was left for$left_out. Run these by name. }The rotation goes on with $next."
+  CI_NOTE="${left_out:+WARNING: no time was left for$left_out. Run these by name. }The rotation goes on with $(head -n 1 "$QUEUE")."
 }
 
 print_plan() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,9 +50,16 @@ class TestCommandTest {
     }
 
     @Test
-    void theRotationGoesOnWhereItStopped() throws Exception {
+    void aRunTakesTheStoriesThatHaveWaitedLongestAndStillFit() throws Exception {
         assertThat(launcher(PLAYED + "ci; ci; ci; ci").said().lines())
-                .containsExactly("always one two", "always three", "always four", "always one two");
+                .containsExactly("always one two", "always three one", "always four", "always two three");
+    }
+
+    @Test
+    void aNewStoryComesFirstAndARemovedOneIsForgotten() throws Exception {
+        assertThat(launcher(PLAYED + "mkdir -p \"${QUEUE%/*}\"; printf '%s\\n' gone four one two >\"$QUEUE\"; ci")
+                        .said())
+                .isEqualTo("always three one");
     }
 
     @Test
@@ -67,7 +75,7 @@ class TestCommandTest {
         assertThat(result.said().lines())
                 .containsExactly(
                         "always one",
-                        "WARNING: no time was left for four. Run these by name. The rotation goes on with two.");
+                        "WARNING: no time was left for four. Run these by name. The rotation goes on with four.");
     }
 
     @Test
@@ -78,10 +86,10 @@ class TestCommandTest {
 
     @Test
     void newMachinesTakeTurnsByTheLandingsInTheHistory() throws Exception {
-        assertThat(launcher(PLAYED + "for LANDINGS in 3 4 5; do ci; rm \"$BOOKMARK\"; done")
+        assertThat(launcher(PLAYED + "for LANDINGS in 3 4 5; do ci; rm \"$QUEUE\"; done")
                         .said()
                         .lines())
-                .containsExactly("always one two", "always three", "always four");
+                .containsExactly("always one two", "always three one", "always four");
         assertThat(launcher("""
                                 HOLDFAST_HOME=$TOOLS; git init -q "$TOOLS"
                                 for time in 08:00 08:30 10:00 10:59 13:00; do
@@ -206,6 +214,21 @@ class TestCommandTest {
 
         assertThat(plan.substring(0, plan.indexOf("In rotation:")))
                 .contains("lab run policy-table\n", "ButtonsTest", "\nupgrade ", "lab run kvm");
+    }
+
+    @Test
+    void everyStoryComesRoundWithinEightLandings() throws Exception {
+        Files.copy(ROOT.resolve(".ci/stories.txt"), folder.resolve("stories.txt"), StandardCopyOption.REPLACE_EXISTING);
+
+        Result result = launcher("""
+                set -- ${SECTION[rotation]}
+                for _ in "$@"; do turns "$@" | wc -l; set -- "${@:2}" "$1"; done
+                """);
+
+        assertThat(result.said().lines().map(Integer::valueOf))
+                .as("landings for the whole rotation, from each of its stories; make stories faster")
+                .isNotEmpty()
+                .allMatch(landings -> landings <= 8);
     }
 
     private Result launcher(String script) throws Exception {
