@@ -56,9 +56,9 @@ stage() (
   STAGE_LIMIT=$((left >= STAGE_LIMIT ? STAGE_LIMIT : left > 0 ? left : 0))
   aside stalls meter_stalls >"$TEST_LOGS/$STAGE.stalls" 2>/dev/null
   aside limit sleep "$STAGE_LIMIT"
-  aside work count_tests "$@"
   # A signal to the command does not reach the stage's process groups.
-  aside command tail --pid=$$ -f /dev/null
+  aside command tail --pid=$$ -f /dev/null >/dev/null
+  aside work count_tests "$@"
   wait -n -p first "${ASIDE[work]}" "${ASIDE[limit]}" "${ASIDE[command]}" || true
   [ "${first:-}" != "${ASIDE[limit]}" ] || tell_of_hang "${ASIDE[work]}" | tee -a "$STAGE_LOG"
   end_aside work limit stalls command
