@@ -122,12 +122,13 @@ final class DebianServer {
      */
     synchronized long powerCut() {
         long before = Clock.bootNanos();
-        watchdog.disarm();
         machine.filter(Machine::alive).ifPresent(running -> {
             fabric.pull(port(), Network.values());
             running.kill();
             fabric.remove(port(), Network.values());
         });
+        // Not before: a last food would arm it again.
+        watchdog.disarm();
         machine = Optional.empty();
         writePower(false);
         return before;
