@@ -217,6 +217,9 @@ public sealed interface Command {
     /** Switch the power off by force; answered by {@link Event.PowerOffDone}. */
     record PowerOff(OperationId operation, HostId host, Bmc bmc) implements ToBmc {}
 
+    /** Switch a fenced host on again; answered by {@link Event.PowerOnDone}. */
+    record PowerOn(OperationId operation, HostId host, Bmc bmc) implements ToBmc {}
+
     /**
      * Refuse the host from now on, end its sessions, and answer when nothing of it is being carried out any more;
      * answered by {@link Event.LockOutDone}.

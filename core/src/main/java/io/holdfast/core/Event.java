@@ -92,8 +92,22 @@ public sealed interface Event {
     /**
      * Answer to {@link Command.ReadPower}; or, under {@link OperationId#NOBODY}, what the shell's own regular reads
      * say: "off" only when two in a row said so of a host that reported all the while.
+     *
+     * @param sign the host's sign of life: a value in the BMC that changes only while the lease keeper works
      */
-    record PowerRead(Now now, HostId host, OperationId operation, PowerState power, String detail) implements Event {}
+    record PowerRead(Now now, HostId host, OperationId operation, PowerState power, String detail, int sign)
+            implements Event {
+        /** The BMC shows no sign of life, or was not asked for one. */
+        public static final int NO_SIGN = -1;
+
+        /** Without a sign of life. */
+        public PowerRead(Now now, HostId host, OperationId operation, PowerState power, String detail) {
+            this(now, host, operation, power, detail, NO_SIGN);
+        }
+    }
+
+    /** Answer to {@link Command.PowerOn}. */
+    record PowerOnDone(Now now, HostId host, OperationId operation, boolean accepted, String detail) implements Event {}
 
     /** Answer to {@link Command.PowerOff}; whether the power is off is read back afterwards in any case. */
     record PowerOffDone(Now now, HostId host, OperationId operation, boolean accepted, String detail)

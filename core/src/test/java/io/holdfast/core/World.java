@@ -487,6 +487,13 @@ final class World {
                     host.lockedOut &= !done;
                     feed(new Event.LetInDone(now(), host.id, let.datastore().id(), let.operation(), done, ""));
                 });
+            case Command.PowerOn on ->
+                after(300, () -> {
+                    if (!host.bmcDead) {
+                        behindBmc(host).powerOn(nanos);
+                    }
+                    feed(new Event.PowerOnDone(now(), host.id, on.operation(), !host.bmcDead, ""));
+                });
             case Command.PowerOff off ->
                 after(300, () -> {
                     if (!host.bmcDead) {

@@ -121,6 +121,7 @@ public final class Core {
             case Event.GuestProbed probed -> Services.probed(turn, probed);
             case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);
             case Event.PowerOffDone done -> SuspectProbing.powerOffDone(turn, done);
+            case Event.PowerOnDone ignored -> {}
             case Event.LockOutDone done -> {
                 if (StorageFencing.done(turn, done)) {
                     SuspectProbing.pursue(turn, done.host());

@@ -38,7 +38,8 @@ public record HostFacts(
         boolean granted,
         boolean graced,
         @Nullable HostCpu cpu,
-        boolean cpuOfThisBoot) {
+        boolean cpuOfThisBoot,
+        PowerFacts power) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
     }
@@ -75,7 +76,8 @@ public record HostFacts(
                 granted,
                 graced,
                 null,
-                false);
+                false,
+                PowerFacts.NONE);
     }
 
     /** With other lock-outs. */
@@ -96,7 +98,8 @@ public record HostFacts(
                 granted,
                 graced,
                 cpu,
-                cpuOfThisBoot);
+                cpuOfThisBoot,
+                power);
     }
 
     /** Of another machine. */
@@ -117,7 +120,8 @@ public record HostFacts(
                 granted,
                 graced,
                 cpu,
-                cpuOfThisBoot);
+                cpuOfThisBoot,
+                power);
     }
 
     /** With other lease times that may still be in force there; null: none. */
@@ -138,7 +142,8 @@ public record HostFacts(
                 granted,
                 graced,
                 cpu,
-                cpuOfThisBoot);
+                cpuOfThisBoot,
+                power);
     }
 
     /** With another key for its slots. */
@@ -159,7 +164,8 @@ public record HostFacts(
                 granted,
                 graced,
                 cpu,
-                cpuOfThisBoot);
+                cpuOfThisBoot,
+                power);
     }
 
     /** Of a host that gets grants, perhaps with a grace. */
@@ -180,7 +186,8 @@ public record HostFacts(
                 true,
                 graced || grace,
                 cpu,
-                cpuOfThisBoot);
+                cpuOfThisBoot,
+                power);
     }
 
     /** Of a host that has told this CPU in its present boot. */
@@ -201,7 +208,30 @@ public record HostFacts(
                 granted,
                 graced,
                 told,
-                true);
+                true,
+                power);
+    }
+
+    /** With other facts of its power. */
+    public HostFacts withPower(PowerFacts other) {
+        return new HostFacts(
+                host,
+                bootId,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                agentVersion,
+                watchdogArmed,
+                watchdogTimeoutMillis,
+                machine,
+                lockOuts,
+                formerLease,
+                slotKey,
+                granted,
+                graced,
+                cpu,
+                cpuOfThisBoot,
+                other);
     }
 
     /** It has no KVM. An emulated CPU is the same everywhere. */

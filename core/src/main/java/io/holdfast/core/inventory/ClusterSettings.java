@@ -39,6 +39,8 @@ import java.util.function.Consumer;
  * @param hostMemory what hosts keep for themselves
  * @param moves how guests move live
  * @param hardwareAction what happens to the VMs of a host whose hardware is failing
+ * @param patienceMillis how long a host may be cut off before HA ends its guests, where nothing tells why
+ * @param powerOnAfterFence a host that HA has switched off is switched on again
  */
 public record ClusterSettings(
         LeaseProfile lease,
@@ -61,9 +63,14 @@ public record ClusterSettings(
         int storageWaitMillis,
         HostMemory hostMemory,
         MoveSettings moves,
-        DegradedAction hardwareAction) {
+        DegradedAction hardwareAction,
+        int patienceMillis,
+        boolean powerOnAfterFence) {
     /** Each host that comes back begins {@link #storageWaitMillis} anew, but no more than so many waits are made. */
     public static final int MOST_STORAGE_WAITS = 10;
+
+    /** Outlasts LACP, rapid spanning tree and the reset of a network card. */
+    public static final int DEFAULT_PATIENCE_MILLIS = 15_000;
 
     /** Settings under which a degraded plane is an alarm only. */
     public ClusterSettings(
@@ -102,7 +109,9 @@ public record ClusterSettings(
                 30_000,
                 HostMemory.DEFAULT,
                 MoveSettings.DEFAULT,
-                DegradedAction.ALARM);
+                DegradedAction.ALARM,
+                DEFAULT_PATIENCE_MILLIS,
+                true);
     }
 
     /** What a new cluster gets. */
@@ -220,6 +229,21 @@ public record ClusterSettings(
         return with(copy -> copy.hardwareAction = other);
     }
 
+    /** These settings with another patience. */
+    public ClusterSettings withPatienceMillis(int other) {
+        return with(copy -> copy.patienceMillis = other);
+    }
+
+    /** These settings with or without switching fenced hosts on. */
+    public ClusterSettings withPowerOnAfterFence(boolean other) {
+        return with(copy -> copy.powerOnAfterFence = other);
+    }
+
+    /** The patience that counts for a VM, in milliseconds. */
+    public int patienceMillis(HaSettings vm) {
+        return vm.patienceMillis() == 0 ? patienceMillis : Math.min(patienceMillis, vm.patienceMillis());
+    }
+
     private ClusterSettings with(Consumer<Copy> change) {
         Copy copy = new Copy(this);
         change.accept(copy);
@@ -244,7 +268,9 @@ public record ClusterSettings(
                 copy.storageWaitMillis,
                 copy.hostMemory,
                 copy.moves,
-                copy.hardwareAction);
+                copy.hardwareAction,
+                copy.patienceMillis,
+                copy.powerOnAfterFence);
     }
 
     /** Settings that are being changed. */
@@ -270,6 +296,8 @@ public record ClusterSettings(
         HostMemory hostMemory;
         MoveSettings moves;
         DegradedAction hardwareAction;
+        int patienceMillis;
+        boolean powerOnAfterFence;
 
         Copy(ClusterSettings of) {
             lease = of.lease;
@@ -293,6 +321,8 @@ public record ClusterSettings(
             hostMemory = of.hostMemory;
             moves = of.moves;
             hardwareAction = of.hardwareAction;
+            patienceMillis = of.patienceMillis;
+            powerOnAfterFence = of.powerOnAfterFence;
         }
     }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param shutdownGraceMillis how long its guest may take to shut down, 1000..3600000
  * @param mayPowerOff for work on its host, Holdfast may shut it down when live moves fail, and may cut its power after
  *     the grace; else the work waits
+ * @param patienceMillis a shorter patience than the cluster's; 0: the cluster's
  */
 public record HaSettings(
         int maxRestarts,
@@ -35,7 +36,8 @@ public record HaSettings(
         int hungAfterMillis,
         HungAction hungAction,
         int shutdownGraceMillis,
-        boolean mayPowerOff) {
+        boolean mayPowerOff,
+        int patienceMillis) {
     /**
      * The usual protection: after a failed start one more try on the same host and one on another host, failback, the
      * cluster's policy, and an alarm for a guest that has hung for a minute.
@@ -63,7 +65,8 @@ public record HaSettings(
                 60_000,
                 HungAction.ALARM,
                 60_000,
-                false);
+                false,
+                0);
     }
 
     /** These settings for a VM that can, or cannot, be moved while it runs. */
@@ -80,7 +83,8 @@ public record HaSettings(
                 hungAfterMillis,
                 hungAction,
                 shutdownGraceMillis,
-                mayPowerOff);
+                mayPowerOff,
+                patienceMillis);
     }
 
     /** These settings with another condition for those after it. */
@@ -97,7 +101,8 @@ public record HaSettings(
                 hungAfterMillis,
                 hungAction,
                 shutdownGraceMillis,
-                mayPowerOff);
+                mayPowerOff,
+                patienceMillis);
     }
 
     /** These settings with something else done about a hung guest. */
@@ -114,7 +119,8 @@ public record HaSettings(
                 hungAfterMillis,
                 other,
                 shutdownGraceMillis,
-                mayPowerOff);
+                mayPowerOff,
+                patienceMillis);
     }
 
     /** These settings with another grace, and with or without the leave to cut its power. */
@@ -131,7 +137,26 @@ public record HaSettings(
                 hungAfterMillis,
                 hungAction,
                 graceMillis,
-                powerOff);
+                powerOff,
+                patienceMillis);
+    }
+
+    /** These settings with another patience; 0: the cluster's. */
+    public HaSettings withPatienceMillis(int other) {
+        return new HaSettings(
+                maxRestarts,
+                maxRelocations,
+                failback,
+                policy,
+                nextWhen,
+                delayMillis,
+                liveMigration,
+                heartbeatWaitMillis,
+                hungAfterMillis,
+                hungAction,
+                shutdownGraceMillis,
+                mayPowerOff,
+                other);
     }
 
     /** What happens when a guest hangs. */
@@ -156,7 +181,8 @@ public record HaSettings(
                 hungAfterMillis,
                 hungAction,
                 shutdownGraceMillis,
-                mayPowerOff);
+                mayPowerOff,
+                patienceMillis);
     }
 
     /** When a VM counts as ready for those after it. */

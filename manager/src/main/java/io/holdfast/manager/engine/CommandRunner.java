@@ -105,6 +105,14 @@ public final class CommandRunner {
                     loop.learn(now ->
                             new Event.PowerOffDone(now, off.host(), off.operation(), accepted, reading.detail()));
                 });
+            case Command.PowerOn on ->
+                start("power-on", () -> {
+                    LOG.info("Power-on of {} by its BMC", on.host());
+                    PowerReading reading = power.powerOn(access(on.bmc()));
+                    boolean accepted = reading.state() == PowerState.ON;
+                    loop.learn(
+                            now -> new Event.PowerOnDone(now, on.host(), on.operation(), accepted, reading.detail()));
+                });
         }
     }
 

@@ -13,6 +13,7 @@ import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore.Location;
 import io.holdfast.core.inventory.GuestDevices;
+import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -74,7 +75,15 @@ final class AddedFields {
             Field.of(Cluster.class, "cpuBaselines", "[]"),
             Field.of(HostFacts.class, "cpu", "null"),
             Field.of(HostFacts.class, "cpuOfThisBoot", "false"),
-            Field.of(Vm.class, "nestedVirtualization", "false"));
+            Field.of(Vm.class, "nestedVirtualization", "false"),
+            Field.of(ClusterSettings.class, "patienceMillis", "15000"),
+            Field.of(ClusterSettings.class, "powerOnAfterFence", "true"),
+            Field.of(HaSettings.class, "patienceMillis", "0"),
+            Field.of(
+                    HostFacts.class,
+                    "power",
+                    "{\"bmcFailed\":false,\"signShown\":false,\"fencedMillis\":0,\"fencedBeforeMillis\":0,"
+                            + "\"leftOff\":false}"));
 
     private AddedFields() {}
 

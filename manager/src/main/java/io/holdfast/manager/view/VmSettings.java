@@ -82,7 +82,8 @@ public final class VmSettings {
                         ? fields.constant("hungAction", HaSettings.HungAction.values())
                         : present.hungAction(),
                 fields.integer("shutdownGraceMillis", present.shutdownGraceMillis()),
-                fields.flag("mayPowerOff", present.mayPowerOff()));
+                fields.flag("mayPowerOff", present.mayPowerOff()),
+                present.patienceMillis());
     }
 
     /** Adds the words about it, its limits, and the fields of the schedule and of HA. */

@@ -257,6 +257,7 @@ final class OneSecond {
             }
             case Command.WriteMailbox write -> {}
             case Command.ToStorage none -> {}
+            case Command.PowerOn on -> {}
             case Command.PrepareIncoming prepare -> {}
             case Command.MigrateVm migrate -> {}
             case Command.ResumeVm resume -> {}

@@ -419,6 +419,7 @@ public final class SimManager extends Actor {
             }
             case Command.ReadPower read -> readPower(read);
             case Command.PowerOff off -> powerOff(off);
+            case Command.PowerOn ignored -> {}
             case Command.ToStorage order -> world.storageControl.order(this, order, controlReachable());
         }
     }

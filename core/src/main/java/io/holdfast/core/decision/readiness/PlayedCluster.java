@@ -205,6 +205,7 @@ final class PlayedCluster {
                 }
                 yield new Event.PowerOffDone(now, id, off.operation(), host != null, "");
             }
+            case Command.PowerOn ignored -> null;
             case Command.LockOut lock ->
                 new Event.LockOutDone(now, id, lock.datastore().id(), lock.operation(), true, "");
             case Command.LetIn let ->

@@ -28,6 +28,7 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.PowerFacts;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.Verdict;
@@ -129,7 +130,10 @@ public final class HostReports {
                 known != null && known.granted(),
                 known != null && known.graced(),
                 before == null || hello.accelerator().equalsIgnoreCase("tcg") ? null : before.cpu(),
-                known != null && known.cpuOfThisBoot()));
+                known != null && known.cpuOfThisBoot(),
+                before == null
+                        ? PowerFacts.NONE
+                        : known != null ? known.power() : before.power().booted()));
         if (before == null || !before.accelerator().equals(hello.accelerator())) {
             Emulation.review(turn);
         }

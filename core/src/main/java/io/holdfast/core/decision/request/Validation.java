@@ -87,6 +87,7 @@ public final class Validation {
                 range("startsPerHost", settings.startsPerHost(), 1, 1000),
                 range("startTimeoutMillis", settings.startTimeoutMillis(), 1000, 600_000),
                 range("storageWaitMillis", settings.storageWaitMillis(), 5000, 3_600_000),
+                range("patienceMillis", settings.patienceMillis(), 3000, 300_000),
                 range("reserve.hosts", settings.reserve().hosts(), 0, ReservePolicy.MOST_HOSTS),
                 range("brake.sharePercent", settings.brake().sharePercent(), 1, 100),
                 range("brake.minimumHosts", settings.brake().minimumHosts(), 2, Integer.MAX_VALUE),
@@ -278,6 +279,9 @@ public final class Validation {
                 range("ha.delayMillis", vm.ha().delayMillis(), 0, 3_600_000),
                 range("ha.heartbeatWaitMillis", vm.ha().heartbeatWaitMillis(), 0, 3_600_000),
                 range("ha.shutdownGraceMillis", vm.ha().shutdownGraceMillis(), 1000, Shutdown.LONGEST_GRACE_MILLIS),
+                vm.ha().patienceMillis() == 0
+                        ? null
+                        : range("ha.patienceMillis", vm.ha().patienceMillis(), 3000, 300_000),
                 range("ha.hungAfterMillis", vm.ha().hungAfterMillis(), 10_000, 3_600_000),
                 range(
                         "disks",
