@@ -7,21 +7,19 @@ import org.pcollections.TreePMap;
 
 /**
  * What one leader remembers of the hosts' leases; instants are monotonic nanoseconds. A new leader knows nothing of the
- * time before it, so its take-over counts as a grant to every host, and as a return to every datastore.
+ * time before it, so its take-over counts as a grant to every host.
  *
  * @param ledSinceNanos the take-over
  * @param granted the latest grant for each lease
- * @param returned when a host last began to renew on a datastore, after it had not
  * @param neverHeld leases, as host/datastore, that their host has not got in this boot, and since when that is seen
  */
 public record LeaseMemory(
         long ledSinceNanos,
         PSortedMap<HostId, PSortedMap<DatastoreId, Long>> granted,
-        PSortedMap<DatastoreId, Long> returned,
         PSortedMap<String, Long> neverHeld) {
     /** Of a leader that took over at this instant. */
     public static LeaseMemory since(long nanos) {
-        return new LeaseMemory(nanos, TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+        return new LeaseMemory(nanos, TreePMap.empty(), TreePMap.empty());
     }
 
     /** No grant for this lease is later. */
@@ -34,27 +32,16 @@ public record LeaseMemory(
         return of(host).values().stream().reduce(ledSinceNanos, Math::max);
     }
 
-    /** No host has come back to this datastore later. */
-    public long returnedNanos(DatastoreId datastore) {
-        return Math.max(ledSinceNanos, returned.getOrDefault(datastore, 0L));
-    }
-
     /** With one more grant. */
     public LeaseMemory withGrant(HostId host, DatastoreId datastore, long nanos) {
         // Never backwards: events are not taken in the order of their instants.
         long latest = Math.max(nanos, grantedNanos(host, datastore));
-        return new LeaseMemory(
-                ledSinceNanos, granted.plus(host, of(host).plus(datastore, latest)), returned, neverHeld);
-    }
-
-    /** With one more return. */
-    public LeaseMemory withReturn(DatastoreId datastore, long nanos) {
-        return new LeaseMemory(ledSinceNanos, granted, returned.plus(datastore, nanos), neverHeld);
+        return new LeaseMemory(ledSinceNanos, granted.plus(host, of(host).plus(datastore, latest)), neverHeld);
     }
 
     /** With other leases that were never held. */
     public LeaseMemory withNeverHeld(PSortedMap<String, Long> other) {
-        return new LeaseMemory(ledSinceNanos, granted, returned, other);
+        return new LeaseMemory(ledSinceNanos, granted, other);
     }
 
     private PSortedMap<DatastoreId, Long> of(HostId host) {

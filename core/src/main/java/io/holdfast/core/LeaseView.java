@@ -8,11 +8,16 @@ import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.core.settings.LeaseProfile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -167,6 +172,50 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
             }
         }
         return best;
+    }
+
+    /** On each datastore a slot was read at this instant or later. An older agent does not tell when it has read. */
+    public boolean readSince(StepDraft turn, long nanos) {
+        Set<DatastoreId> read = new TreeSet<>();
+        for (Seen seen : newest) {
+            boolean tells = turn.health(seen.observer).report() instanceof Report report && report.knowsGrants();
+            if ((tells ? seen.readNanos : seen.heardNanos) >= nanos) {
+                read.add(seen.observation.datastore());
+            }
+        }
+        return newest.stream().allMatch(seen -> read.contains(seen.observation.datastore()));
+    }
+
+    /** When the first of this VM's leases stopped that have stood still for F since; 0: none has. */
+    public long stoodStillNanos(Vm vm, LeaseProfile lease) {
+        return newest.stream()
+                .filter(seen -> seen.observation.unchangedMillis() >= lease.lossMillis()
+                        && vm.writableDatastores().contains(seen.observation.datastore()))
+                .mapToLong(Seen::changedNanos)
+                .min()
+                .orElse(0);
+    }
+
+    /** The leases were fresh in the host's last report, and have hardly been renewed since. */
+    public boolean endedWithReports(HostHealth health, LeaseProfile lease) {
+        return !newest.isEmpty()
+                && newest.stream()
+                        .map(Seen::observation)
+                        .allMatch(slot -> health.lease(slot.datastore()) instanceof LeaseStatus own
+                                && own.fresh(lease.pausedMillis())
+                                && own.generation() == slot.generation()
+                                && Math.abs(slot.sequence() - own.sequence()) * lease.renewMillis()
+                                        <= lease.pausedMillis());
+    }
+
+    /** Every slot of a later generation than this run's still lists it, as one that is parked would be. */
+    public boolean stillLists(Placement run) {
+        return newest.stream()
+                .map(Seen::observation)
+                .filter(slot -> run.generationOn(slot.datastore()) != 0
+                        && slot.generation() > run.generationOn(slot.datastore()))
+                .allMatch(slot -> slot.vms().stream()
+                        .anyMatch(listed -> listed.vm().equals(run.vm()) && listed.run() == run.run()));
     }
 
     /** Generation of the newest value on a datastore; 0: none is seen. */

@@ -135,6 +135,7 @@ class FailoverTest {
 
     @Test
     void hungHostIsPoweredOffByForceAndReadBack() {
+        world.bmcs.showSigns();
         victims = world.on(1);
         world.at(1).managementCut = true;
         world.at(1).storageCut = true;
@@ -183,7 +184,7 @@ class FailoverTest {
         world.run(10_000);
         assertThat(world.state.health().get(host(1)).suspicion().verdict()).isEqualTo(Verdict.AGENT_DOWN);
         assertThat(world.sent(Command.PowerOff.class)).isEmpty();
-        assertThat(world.database.failovers).isEmpty();
+        assertThat(world.database.proofs).isEmpty();
         assertThat(world.on(1)).isEqualTo(victims);
     }
 

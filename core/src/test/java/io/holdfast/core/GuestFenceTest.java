@@ -115,6 +115,8 @@ class GuestFenceTest {
     @Test
     void aLockOutRestartsTheVmButOnlyTheLeaseSilencesItsGuest() {
         world.storageLocksOut();
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(3000)));
         host.bmcDead = true;
         host.powerOff();
 

@@ -109,6 +109,8 @@ class LastLookTest {
     void forcedPowerOffThatHitsAnotherHostProvesNothingAndIsNotRepeated() {
         swapBmcs(1, 3);
         List<VmId> there = world.on(1);
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(5000)));
         world.at(1).managementCut = true;
         world.at(1).agent = false;
         world.until(10_000, () -> !world.at(3).power);
@@ -229,6 +231,7 @@ class LastLookTest {
         world.addSecondDatastore();
         loseSecondDatastore();
         world.run(10_000);
+        world.bmcs.showSigns();
         world.at(1).managementCut = true;
         world.at(1).agent = false;
         world.until(10_000, () -> !world.at(1).power);

@@ -21,7 +21,10 @@ class LockOutTest {
     private final HostId first = Objects.requireNonNull(world.runningOn(World.vm(1)));
     private final FakeHost host = Objects.requireNonNull(world.hosts.get(first));
 
+    /** The least patience: a lock-out then comes before the expiry. */
     private void storage(boolean driver, boolean expiryProves) {
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(3000)));
         world.request(new Request.ChangeDatastore(new Datastore(
                 FakeHost.STORE,
                 "store",
@@ -93,31 +96,6 @@ class LockOutTest {
     }
 
     @Test
-    void brakeHoldsTheLockOut() {
-        storage(true, true);
-        for (int number = 1; number <= 2; number++) {
-            world.at(number).bmcDead = true;
-            world.at(number).powerOff();
-        }
-        world.run(12_000);
-        assertThat(world.sent(Command.LockOut.class)).isEmpty();
-        world.request(new Request.ReleaseBrake());
-        world.run(1_000);
-        assertThat(world.sent(Command.LockOut.class)).isNotEmpty();
-    }
-
-    @Test
-    void mostHostsVanishingAtOnceLocksNobodyOut() {
-        storage(true, true);
-        for (int number = 1; number <= 3; number++) {
-            world.at(number).managementCut = true;
-            world.at(number).storageCut = true;
-        }
-        world.run(12_000);
-        assertThat(world.sent(Command.LockOut.class)).isEmpty();
-    }
-
-    @Test
     void hostThatComesBackIsLetInOnlyOnceNothingOfBeforeIsAlive() {
         storage(true, true);
         host.bmcDead = true;
@@ -184,20 +162,14 @@ class LockOutTest {
     }
 
     @Test
-    void onCephAHostThatFallsSilentAloneIsLockedOutWithinFiveSecondsButKeepsItsPower() {
+    void hostThatReturnsFromALockOutEndsItsOldRunAndIsLetIn() {
         cephWithLongLease();
         host.managementCut = true;
         host.storageCut = true;
-        assertThat(world.until(5_000, this::restarted)).isGreaterThan(2_500L);
+        assertThat(world.until(42_000, this::restarted))
+                .as("the long lease keeps its patience")
+                .isGreaterThan(39_000);
         assertThat(world.sent(Command.PowerOff.class)).isEmpty();
-    }
-
-    @Test
-    void hostThatReturnsFromAnEarlyLockOutEndsItsOldRunAndIsLetIn() {
-        cephWithLongLease();
-        host.managementCut = true;
-        host.storageCut = true;
-        world.until(5_000, this::restarted);
         host.managementCut = false;
         host.storageCut = false;
         world.until(5_000, () -> !host.runs(World.vm(1)));
@@ -205,11 +177,11 @@ class LockOutTest {
     }
 
     @Test
-    void vmsLeaveAHostThatLostItsCableToCephWithinSeconds() {
+    void vmsLeaveAHostThatLostItsCableToCephAfterThePatience() {
         cephWithLongLease();
         host.storageCut = true;
         host.noCarrier = true;
-        assertThat(world.until(4_500, this::restarted)).isGreaterThan(2_400L);
+        assertThat(world.until(16_500, this::restarted)).isGreaterThan(14_400L);
         assertThat(world.placement(1).host()).isNotEqualTo(first);
         assertThat(host.runs(World.vm(1))).isFalse();
     }
@@ -250,34 +222,14 @@ class LockOutTest {
     }
 
     @Test
-    void deadHostThatMadeCephPauseIsLockedOutBeforeItsLeaseIsLost() {
-        cephWithLongLease();
-        host.bmcDead = true;
-        host.powerOff();
-        poolPauses();
-        world.until(11_000, this::restarted);
-    }
-
-    @Test
-    void hostThatAnswersItsPeersIsLockedOutOnlyWhenItsLeaseIsLost() {
+    void hostThatAnswersItsPeersIsLockedOutOnlyAfterAMinute() {
         cephWithLongLease();
         host.managementCut = true;
         host.peersReach = true;
         host.storageCut = true;
-        world.run(38_000);
+        world.run(58_000);
         assertThat(world.sent(Command.LockOut.class)).isEmpty();
-        world.until(6_000, this::restarted);
+        world.until(4000, this::restarted);
         assertThat(world.sent(Command.PowerOff.class)).isEmpty();
-    }
-
-    @Test
-    void hostThatParksAndAnswersItsPeersIsLockedOutOnlyWhenItsLeaseHasExpired() {
-        cephWithLongLease();
-        world.withTwoLegs();
-        host.managementCut = true;
-        host.peersReach = true;
-        host.storageCut = true;
-        assertThat(world.until(60_000, () -> !world.sent(Command.LockOut.class).isEmpty()))
-                .isGreaterThan(LeaseProfile.ARRAY.expiryMillis() - 1000);
     }
 }

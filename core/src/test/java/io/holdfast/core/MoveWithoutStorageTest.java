@@ -66,7 +66,7 @@ class MoveWithoutStorageTest {
         hungMove(RestartPriority.HIGH);
         unplug(source);
         assertThat(world.until(60_000, () -> target.id.equals(world.runningOn(VM))))
-                .isLessThan(6000);
+                .isLessThan(16_000);
         assertThat(placement().only(3)).as("started afresh").isTrue();
         assertThat(world.state.moves()).isEmpty();
     }
@@ -76,7 +76,7 @@ class MoveWithoutStorageTest {
         hungMove(RestartPriority.HIGH);
         source.stuck = true;
         unplug(source);
-        world.until(10_000, () -> !world.sent(Command.StopVm.class).isEmpty());
+        world.until(16_000, () -> !world.sent(Command.StopVm.class).isEmpty());
         world.run(2000);
         source.stuck = false;
         target.complete.add(VM);

@@ -336,7 +336,12 @@ class OrderTest {
             many.at(number).managementCut = true;
             many.at(number).storageCut = true;
         }
-        many.until(80_000, () -> many.state.recoveries().isEmpty() && !many.database.failovers.isEmpty());
+        many.run(80_000);
+        assertThat(many.sent(Command.PowerOff.class))
+                .as("a second fence in this hour is more than a third")
+                .hasSize(1);
+        many.wallStepMillis += 3_600_000;
+        many.until(5000, () -> many.state.recoveries().isEmpty());
         assertThat(many.sent(Command.PowerOff.class)).hasSize(2);
     }
 

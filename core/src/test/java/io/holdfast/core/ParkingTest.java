@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.settings.HaMode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -144,18 +143,17 @@ class ParkingTest {
     }
 
     @Test
-    void aHostThatDiesUnderALaterGenerationStillExpires() {
+    void theGuestOfAHostThatDiesUnderALaterGenerationIsRestarted() {
         everythingAwayForAMinute();
         world.hosts.values().forEach(each -> networks(each, true));
         host.managementCut = true;
         world.request(
                 new Request.ChangeSettings(world.state.cluster().settings().withStorageWaitMillis(5000)));
         world.run(2000);
-        world.hosts.values().forEach(each -> each.uplinkDown = true);
         host.bmcDead = true;
         host.powerOff();
         world.until(20_000, () -> !world.database.proofs.isEmpty());
-        assertThat(world.database.proofs).allMatch(record -> record.proof() instanceof Proof.LeaseExpired);
+        world.until(1000, () -> world.runningOn(vm) != null);
     }
 
     /** The other hosts have just got the storage back. This one still lacks it, and now loses the manager too. */
@@ -238,6 +236,8 @@ class ParkingTest {
     void aParkedGuestIsNotWokenWhileItsHostIsBeingLockedOut() {
         world.storageLocksOut();
         world.lockOutMillis = 20_000;
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(3000)));
         host.bmcDead = true;
         networks(host, false);
         world.run(4000);

@@ -176,6 +176,8 @@ class ReadinessTest {
         int other = host % 3 + 1;
         world.wired.put(World.host(host), World.host(other));
         world.wired.put(World.host(other), World.host(host));
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(5000)));
         world.at(host).managementCut = true;
         world.at(host).agent = false;
         world.until(10_000, () -> !world.at(other).power);

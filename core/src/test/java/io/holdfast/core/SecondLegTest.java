@@ -45,23 +45,15 @@ class SecondLegTest {
 
     @Test
     void aStandstillThatWasSeenUnderGrantsIsNoSignOfDeath() {
+        host.watchdogArmed = false;
         host.storageCut = true;
         world.run(10_000);
         world.hosts.values().forEach(each -> each.readsHang = each != host);
         host.storageCut = false;
         world.run(1000);
         host.managementCut = true;
-        world.run(5000);
+        world.run(60_000);
         assertThat(world.sent(Command.PowerOff.class)).isEmpty();
-    }
-
-    @Test
-    void aHungHostIsSwitchedOffBeforeItsLeaseIsLost() {
-        host.agent = false;
-        host.managementCut = true;
-        assertThat(world.until(20_000, () -> !world.sent(Command.PowerOff.class).isEmpty()))
-                .isBetween(2000L, 2900L);
-        world.until(2000, this::runsElsewhere);
     }
 
     @Test
@@ -74,28 +66,6 @@ class SecondLegTest {
         host.storageCut = true;
         assertThat(world.until(60_000, () -> !world.sent(Command.PowerOff.class).isEmpty()))
                 .isGreaterThan(39_000);
-    }
-
-    @Test
-    void aDeadHostIsLockedOutBeforeItsLeaseIsLost() {
-        world.storageLocksOut();
-        host.bmcDead = true;
-        host.powerOff();
-        assertThat(world.until(20_000, this::runsElsewhere)).isBetween(2000L, 3100L);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 100, 200, 300, 400})
-    void twoSecondsWithoutAnyNetworkCostAHostNothing(int phase) {
-        world.run(phase);
-        host.managementCut = true;
-        host.storageCut = true;
-        world.run(2000);
-        host.managementCut = false;
-        host.storageCut = false;
-        world.run(20_000);
-        assertThat(world.sent(Command.PowerOff.class)).isEmpty();
-        assertThat(world.firstRunsGoOn()).isTrue();
     }
 
     @ParameterizedTest
@@ -113,44 +83,10 @@ class SecondLegTest {
         assertThat(world.firstRunsGoOn()).isTrue();
     }
 
-    /** Its F leaves room for a pause that is longer than the forgiven one. */
-    private static World withStandardLease() {
-        return new World(3).withTwoLegs().withVms(3);
-    }
-
-    @Test
-    void aHostIsNotHurriedWhileItsWitnessesCannotRenewEither() {
-        World standard = withStandardLease();
-        standard.hosts.values().forEach(each -> each.full = true);
-        standard.at(1).managementCut = true;
-        standard.run(4000);
-        assertThat(standard.sent(Command.PowerOff.class)).isEmpty();
-    }
-
-    @Test
-    void aHostIsNotHurriedWhoseLeaseOutlivedItsReports() {
-        World standard = withStandardLease();
-        standard.at(1).managementCut = true;
-        standard.run(10_000);
-        standard.at(1).storageCut = true;
-        standard.run(4900);
-        assertThat(standard.sent(Command.PowerOff.class)).isEmpty();
-    }
-
-    @Test
-    void aHostIsNotHurriedThatAPeerHasReachedInItsSilence() {
-        World standard = withStandardLease();
-        standard.at(1).managementCut = true;
-        standard.at(1).storageCut = true;
-        standard.at(1).peersReach = true;
-        standard.run(1800);
-        standard.at(1).peersReach = false;
-        standard.run(2400);
-        assertThat(standard.sent(Command.PowerOff.class)).isEmpty();
-    }
-
     @Test
     void aLeaseThatGrantsHaveCarriedExpiresOnlyLongAfterTheLastGrant() {
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(3000)));
         host.bmcDead = true;
         host.storageCut = true;
         world.run(20_000);
@@ -164,7 +100,9 @@ class SecondLegTest {
         host.storageCut = true;
         world.run(20_000);
         host.managementCut = true;
-        world.restartManager();
+        world.run(12_000);
+        world.feed(new Event.LostLeadership(world.now()));
+        world.feed(new Event.BecameLeader(world.now(), world.state.epoch() + 1));
         assertThat(world.until(20_000, this::runsElsewhere)).isGreaterThan(8000);
     }
 
@@ -245,6 +183,8 @@ class SecondLegTest {
     @Test
     void aCopyThatTakesTheSlotOfALockedOutHostProvesNoGuestSilent() {
         world.storageLocksOut();
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(3000)));
         host.bmcDead = true;
         host.storageCut = true;
         world.run(20_000);

@@ -72,24 +72,6 @@ class StorageLossTest {
     }
 
     @Test
-    void aThirdHostThatComesAndGoesHoldsGuestsUpForTenWaitsAlsoWhereTheLeaseHasNoAge() {
-        VmId vm = world.on(1).getFirst();
-        host.bmcDead = true;
-        host.storageCut = true;
-        host.managementCut = true;
-        world.run(4000);
-        host.managementCut = false;
-        host.neverRenewed = true;
-        for (int second = 0; second < 330; second += 21) {
-            assertThat(host.parked.contains(vm)).as("after %d s", second).isEqualTo(second < 300);
-            world.at(2).storageCut = true;
-            world.run(4000);
-            world.at(2).storageCut = false;
-            world.run(17_000);
-        }
-    }
-
-    @Test
     void oneLostCommandOnASanEndsNoGuest() {
         host.paths = List.of(new LunPath("fabric-a", "port-1", true), new LunPath("fabric-b", "port-2", true));
         host.storageCut = true;
@@ -99,10 +81,28 @@ class StorageLossTest {
     }
 
     @Test
-    void aHostWithoutCarrierLosesItsGuestsSoon() {
+    void aThirdHostThatComesAndGoesHoldsGuestsUpOnlyOnceAlsoWhereTheLeaseHasNoAge() {
+        VmId vm = world.on(1).getFirst();
+        host.bmcDead = true;
+        host.storageCut = true;
+        host.managementCut = true;
+        world.run(4000);
+        host.managementCut = false;
+        host.neverRenewed = true;
+        for (int second = 0; second < 84; second += 21) {
+            assertThat(host.parked.contains(vm)).as("after %d s", second).isEqualTo(second < 34);
+            world.at(2).storageCut = true;
+            world.run(4000);
+            world.at(2).storageCut = false;
+            world.run(17_000);
+        }
+    }
+
+    @Test
+    void aHostWithoutCarrierLosesItsGuestsAfterThePatience() {
         host.storageCut = true;
         host.noCarrier = true;
-        assertThat(world.until(40_000, () -> host.running.isEmpty())).isBetween(2500L, 4000L);
+        assertThat(world.until(40_000, () -> host.running.isEmpty())).isBetween(14_500L, 16_000L);
     }
 
     @Test

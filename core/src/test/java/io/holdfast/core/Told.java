@@ -25,6 +25,14 @@ final class Told {
     private Told() {}
 
     static Report hardware(Report of, HostHardware hardware) {
+        return with(of, of.serviceMemoryBytes(), hardware);
+    }
+
+    static Report withServices(Report of, long memoryBytes) {
+        return with(of, memoryBytes, of.hardware());
+    }
+
+    private static Report with(Report of, long serviceMemoryBytes, HostHardware hardware) {
         return new Report(
                 of.sequence(),
                 of.leases(),
@@ -41,7 +49,7 @@ final class Told {
                 of.highestCommit(),
                 of.leaseProfile(),
                 of.sentNanos(),
-                of.serviceMemoryBytes(),
+                serviceMemoryBytes,
                 hardware);
     }
 

@@ -6,7 +6,6 @@ import io.holdfast.core.decision.Core;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.PeerAnswer;
-import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.AdminState;
@@ -49,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class World {
     static final long MILLI = 1_000_000L;
-    private static final Datastore.Location ISCSI = new Datastore.Location.Iscsi("10.77.2.2:3260", "iqn.store", 0);
+    static final Datastore.Location ISCSI = new Datastore.Location.Iscsi("10.77.2.2:3260", "iqn.store", 0);
 
     private record Due(long nanos, long order, int incarnation, Runnable action) {}
 
@@ -85,6 +84,7 @@ final class World {
     /** Whose machine a host's BMC address leads to, where it is another's. */
     final TreeMap<HostId, HostId> wired = new TreeMap<>();
 
+    final FakeBmcs bmcs = new FakeBmcs(this);
     final List<Command> commands = new ArrayList<>();
     /** Stages that followed each other in committed recoveries. */
     final TreeSet<String> transitions = new TreeSet<>();
@@ -474,7 +474,7 @@ final class World {
                         }
                     }
                 });
-            case Command.ReadPower read -> readPower(host, read);
+            case Command.ToBmc toBmc -> bmcs.carryOut(host, toBmc);
             case Command.LockOut lock ->
                 after(lockOutMillis, () -> {
                     boolean done = !storageDead && host.obeys(lock.operation());
@@ -486,20 +486,6 @@ final class World {
                     boolean done = !storageDead && host.obeys(let.operation());
                     host.lockedOut &= !done;
                     feed(new Event.LetInDone(now(), host.id, let.datastore().id(), let.operation(), done, ""));
-                });
-            case Command.PowerOn on ->
-                after(300, () -> {
-                    if (!host.bmcDead) {
-                        behindBmc(host).powerOn(nanos);
-                    }
-                    feed(new Event.PowerOnDone(now(), host.id, on.operation(), !host.bmcDead, ""));
-                });
-            case Command.PowerOff off ->
-                after(300, () -> {
-                    if (!host.bmcDead) {
-                        behindBmc(host).powerOff();
-                    }
-                    feed(new Event.PowerOffDone(now(), host.id, off.operation(), !host.bmcDead, ""));
                 });
         }
     }
@@ -541,19 +527,6 @@ final class World {
                         silent ? PeerAnswer.SILENT : target.agent ? PeerAnswer.AGENT_ANSWERS : PeerAnswer.REFUSED;
                 feed(new Event.PeerProbed(now(), prober.id, target.id, probe.operation(), answer));
             }
-        });
-    }
-
-    private FakeHost behindBmc(FakeHost host) {
-        return Objects.requireNonNull(hosts.get(wired.getOrDefault(host.id, host.id)));
-    }
-
-    private void readPower(FakeHost host, Command.ReadPower read) {
-        after(host.bmcDead ? 1000 : bmcMillis, () -> {
-            PowerState power = host.bmcDead
-                    ? PowerState.UNREACHABLE
-                    : host.bmcLying ? host.bmcLies : behindBmc(host).power ? PowerState.ON : PowerState.OFF;
-            feed(new Event.PowerRead(now(), host.id, read.operation(), power, ""));
         });
     }
 

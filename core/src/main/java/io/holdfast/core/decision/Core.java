@@ -12,6 +12,7 @@ import io.holdfast.core.decision.detection.Lateness;
 import io.holdfast.core.decision.detection.SuspectProbing;
 import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.BmcIdentity;
+import io.holdfast.core.decision.isolation.FencedHosts;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.StorageFencing;
@@ -39,6 +40,7 @@ import io.holdfast.core.decision.request.Requests;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.leadership.OperationId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +123,7 @@ public final class Core {
             case Event.GuestProbed probed -> Services.probed(turn, probed);
             case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);
             case Event.PowerOffDone done -> SuspectProbing.powerOffDone(turn, done);
-            case Event.PowerOnDone ignored -> {}
+            case Event.PowerOnDone done -> FencedHosts.switchedOn(turn, done);
             case Event.LockOutDone done -> {
                 if (StorageFencing.done(turn, done)) {
                     SuspectProbing.pursue(turn, done.host());

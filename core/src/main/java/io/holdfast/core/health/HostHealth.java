@@ -6,6 +6,10 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.patience.BmcSign;
+import io.holdfast.core.patience.Comeback;
+import io.holdfast.core.settings.LeaseProfile;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -26,7 +30,8 @@ import org.pcollections.TreePVector;
  * @param networksDown networks whose uplinks are all down, and since when
  * @param holdUntilNanos the last choice for VMs until then, because it has flapped; 0: a choice like others
  * @param degraded parts of planes that are seen to work badly, by {@link Degradation#key}; not all of them count yet
- * @param steadySinceNanos since then it has been heard without a gap; 0: never heard
+ * @param comebacks the latest returns of its planes, the oldest first
+ * @param sign what its BMC has shown in this boot
  */
 public record HostHealth(
         HostId host,
@@ -40,9 +45,12 @@ public record HostHealth(
         PSortedMap<String, Long> networksDown,
         long holdUntilNanos,
         PSortedMap<String, Degradation> degraded,
-        long steadySinceNanos) {
+        PVector<Comeback> comebacks,
+        BmcSign sign) {
     /** Four reports. */
     private static final long GAP_NANOS = 2_000_000_000L;
+
+    private static final int COMEBACKS_KEPT = 8;
 
     /** A host that has not been heard of. */
     public static HostHealth unknown(HostId host, long graceUntilNanos) {
@@ -58,7 +66,8 @@ public record HostHealth(
                 TreePMap.empty(),
                 0,
                 TreePMap.empty(),
-                0);
+                TreePVector.empty(),
+                BmcSign.NONE);
     }
 
     /** It reports: connected, and not suspect. */
@@ -85,7 +94,8 @@ public record HostHealth(
                 networksDown,
                 holdUntilNanos,
                 degraded,
-                steadySince(nowNanos));
+                comebacksWith(null, nowNanos),
+                sameBoot ? sign : BmcSign.NONE);
     }
 
     /**
@@ -105,7 +115,8 @@ public record HostHealth(
                 networksDown,
                 holdUntilNanos,
                 degraded,
-                steadySinceNanos);
+                comebacks,
+                sign);
     }
 
     /** Without a connection. */
@@ -122,7 +133,8 @@ public record HostHealth(
                 networksDown,
                 holdUntilNanos,
                 degraded,
-                steadySinceNanos);
+                comebacks,
+                sign);
     }
 
     /** With a new report. The host has been heard of, so its grace period is over, and a failure counts at once. */
@@ -139,11 +151,76 @@ public record HostHealth(
                 networksDown,
                 holdUntilNanos,
                 degraded,
-                steadySince(nowNanos));
+                comebacksWith(other, nowNanos),
+                sign);
     }
 
-    private long steadySince(long nowNanos) {
-        return heardNanos == 0 || nowNanos - heardNanos > GAP_NANOS ? nowNanos : steadySinceNanos;
+    /** A silence within the grace was this manager's own. */
+    private PVector<Comeback> comebacksWith(@Nullable Report next, long nowNanos) {
+        boolean unheard = heardNanos == 0 || (nowNanos - heardNanos > GAP_NANOS && nowNanos > graceUntilNanos);
+        long left = Math.min(
+                unheard ? heardNanos : Long.MAX_VALUE, next == null ? Long.MAX_VALUE : mendedSince(next, nowNanos));
+        if (left == Long.MAX_VALUE) {
+            return comebacks;
+        }
+        return (comebacks.size() < COMEBACKS_KEPT ? comebacks : comebacks.minus(0))
+                .plus(new Comeback(left, nowNanos, unheard));
+    }
+
+    /** Since when those datastores and networks were away that work again in this report; none: the largest long. */
+    private long mendedSince(Report next, long nowNanos) {
+        long left = Long.MAX_VALUE;
+        for (LeaseStatus lease : next.leases()) {
+            if (lease(lease.datastore()) instanceof LeaseStatus was
+                    && lease.mends(was, pausedMillis(), nowNanos - heardNanos)) {
+                left = Math.min(left, was.renewedNanos(heardNanos));
+            }
+        }
+        for (UplinkStatus uplink : next.uplinks()) {
+            if (uplink.carrier() && uplink.adminUp() && networksDown.get(uplink.network()) instanceof Long since) {
+                left = Math.min(left, since);
+            }
+        }
+        return left;
+    }
+
+    private int pausedMillis() {
+        return (report != null && report.leaseProfile() instanceof LeaseProfile own ? own : LeaseProfile.FAST)
+                .pausedMillis();
+    }
+
+    /** When the silence of a suspect began. A Hello since then is no word of its runs. */
+    public long silentSinceNanos() {
+        return suspicion == null || (heardNanos != 0 && heardNanos < suspicion.sinceNanos())
+                ? heardNanos
+                : suspicion.sinceNanos();
+    }
+
+    /** When a suspect last had both its management network and all its datastores; 0: not known. */
+    public long wholeNanos() {
+        long whole = heardNanos == 0 ? 0 : silentSinceNanos();
+        for (LeaseStatus lease : report == null ? List.<LeaseStatus>of() : report.leases()) {
+            whole = lease.fresh(pausedMillis()) ? whole : Math.min(whole, lease.renewedNanos(heardNanos));
+        }
+        return whole;
+    }
+
+    /** After a read of its BMC. */
+    public HostHealth withSign(BmcSign other) {
+        return new HostHealth(
+                host,
+                connected,
+                hello,
+                report,
+                heardNanos,
+                graceUntilNanos,
+                suspicion,
+                returns,
+                networksDown,
+                holdUntilNanos,
+                degraded,
+                comebacks,
+                other);
     }
 
     /** Suspect, or no longer. */
@@ -160,7 +237,8 @@ public record HostHealth(
                 networksDown,
                 holdUntilNanos,
                 degraded,
-                steadySinceNanos);
+                comebacks,
+                sign);
     }
 
     /** With another end of its grace. */
@@ -177,7 +255,8 @@ public record HostHealth(
                 networksDown,
                 holdUntilNanos,
                 degraded,
-                steadySinceNanos);
+                comebacks,
+                sign);
     }
 
     /** With another history of returns and hold. */
@@ -194,7 +273,8 @@ public record HostHealth(
                 networksDown,
                 holdUntil,
                 degraded,
-                steadySinceNanos);
+                comebacks,
+                sign);
     }
 
     /** With other networks down. */
@@ -211,7 +291,8 @@ public record HostHealth(
                 other,
                 holdUntilNanos,
                 degraded,
-                steadySinceNanos);
+                comebacks,
+                sign);
     }
 
     /** With other parts degraded. */
@@ -228,7 +309,8 @@ public record HostHealth(
                 networksDown,
                 holdUntilNanos,
                 other,
-                steadySinceNanos);
+                comebacks,
+                sign);
     }
 
     /** What is wrong with a part of a plane that works badly; null: nothing that counts. */

@@ -100,6 +100,24 @@ public record LeaseStatus(
         return held && !legs.storageSilent();
     }
 
+    /** It is renewed, and not paused for so long. */
+    public boolean fresh(int pausedMillis) {
+        return renews() && ageMillis < pausedMillis;
+    }
+
+    /** Its last renewal, by the clock that heard of it at this instant; 0: there was none. */
+    public long renewedNanos(long heardNanos) {
+        return ageMillis < 0 ? 0 : heardNanos - 1_000_000L * ageMillis;
+    }
+
+    /** Something works again that did not in the report of so long ago. A short pause may fall between the two. */
+    boolean mends(LeaseStatus was, int pausedMillis, long agoNanos) {
+        return (!was.fresh(pausedMillis) && fresh(pausedMillis))
+                || (was.noCarrier && !noCarrier)
+                || (was.legs.full() && !legs.full())
+                || (legs.sincePauseMillis() > 0 && 1_000_000L * legs.sincePauseMillis() <= agoNanos);
+    }
+
     /** A lease on storage that is no SAN. */
     public LeaseStatus(
             DatastoreId datastore,

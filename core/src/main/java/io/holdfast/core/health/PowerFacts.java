@@ -1,5 +1,8 @@
 package io.holdfast.core.health;
 
+import io.holdfast.core.inventory.Bmc;
+import io.holdfast.core.patience.BmcSign;
+
 /**
  * What a new leader must know of a host's BMC, and of the times that HA has switched the host off.
  *
@@ -17,6 +20,13 @@ public record PowerFacts(
     /** With other knowledge of the BMC. */
     public PowerFacts withBmc(boolean failed, boolean sign) {
         return new PowerFacts(failed, sign, fencedMillis, fencedBeforeMillis, leftOff);
+    }
+
+    /** After a regular read of the BMC of a host that reports. A sign that stands still now tells of no hang later. */
+    public PowerFacts ofWellHost(PowerState answer, BmcSign sign, long wallMillis) {
+        boolean shown = !sign.equals(BmcSign.NONE) && !sign.stopped() && (signShown || sign.movedNanos() != 0);
+        PowerFacts read = withBmc(answer != PowerState.ON && answer != PowerState.OFF, shown);
+        return wallMillis - fencedMillis > Bmc.MOST_TIMEOUT_MILLIS ? read.released() : read;
     }
 
     /** HA switches the host off now. A command that is repeated is the same fence. */

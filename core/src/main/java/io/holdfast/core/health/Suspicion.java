@@ -18,7 +18,8 @@ import org.pcollections.TreePVector;
  * @param announced it has been told to people: as many reports missed as the cluster allows, or a failover opened
  * @param lockOuts lock-outs sent, by datastore
  * @param leaseAliveNanos when its lease slot was last seen to change, at the latest; 0: not since the suspicion began
- * @param poolPausedNanos when a Ceph pool of its VMs was last not seen to serve the other hosts; 0: never
+ * @param businessNanos when its slots last showed no fault of the business plane; 0: not since the suspicion began
+ * @param plannedNanos when other hosts were last sought for its guests; 0: never
  * @param evidence at most {@link #EVIDENCE_LIMIT}
  */
 public record Suspicion(
@@ -32,7 +33,8 @@ public record Suspicion(
         PeerSurvey peers,
         PSortedMap<DatastoreId, LockOutTry> lockOuts,
         long leaseAliveNanos,
-        long poolPausedNanos,
+        long businessNanos,
+        long plannedNanos,
         PVector<Evidence> evidence) {
     /** More evidence is not kept, so that people can still read the story. */
     public static final int EVIDENCE_LIMIT = 60;
@@ -49,6 +51,7 @@ public record Suspicion(
                 PowerLadder.NEW,
                 PeerSurvey.NEW,
                 TreePMap.empty(),
+                0,
                 0,
                 0,
                 TreePVector.empty());
@@ -72,7 +75,8 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 leaseAliveNanos,
-                poolPausedNanos,
+                businessNanos,
+                plannedNanos,
                 evidence);
     }
 
@@ -89,7 +93,8 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 leaseAliveNanos,
-                poolPausedNanos,
+                businessNanos,
+                plannedNanos,
                 evidence);
     }
 
@@ -106,7 +111,8 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 leaseAliveNanos,
-                poolPausedNanos,
+                businessNanos,
+                plannedNanos,
                 evidence);
     }
 
@@ -123,7 +129,8 @@ public record Suspicion(
                 other,
                 lockOuts,
                 leaseAliveNanos,
-                poolPausedNanos,
+                businessNanos,
+                plannedNanos,
                 evidence);
     }
 
@@ -140,7 +147,8 @@ public record Suspicion(
                 peers,
                 lockOuts.plus(datastore, other),
                 leaseAliveNanos,
-                poolPausedNanos,
+                businessNanos,
+                plannedNanos,
                 evidence);
     }
 
@@ -157,7 +165,8 @@ public record Suspicion(
                 PeerSurvey.NEW,
                 TreePMap.empty(),
                 leaseAliveNanos,
-                poolPausedNanos,
+                businessNanos,
+                plannedNanos,
                 evidence);
     }
 
@@ -174,12 +183,13 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 nanos,
-                poolPausedNanos,
+                businessNanos,
+                plannedNanos,
                 evidence);
     }
 
-    /** A Ceph pool of its VMs is not seen to serve the other hosts at this instant. */
-    public Suspicion withPoolPaused(long nanos) {
+    /** Its slots show no fault of the business plane at this instant. */
+    public Suspicion withBusiness(long nanos) {
         return new Suspicion(
                 sinceNanos,
                 sinceWallMillis,
@@ -191,6 +201,25 @@ public record Suspicion(
                 peers,
                 lockOuts,
                 leaseAliveNanos,
+                nanos,
+                plannedNanos,
+                evidence);
+    }
+
+    /** Other hosts are sought for its guests at this instant. */
+    public Suspicion withPlanned(long nanos) {
+        return new Suspicion(
+                sinceNanos,
+                sinceWallMillis,
+                cause,
+                causeArguments,
+                verdict,
+                announced,
+                power,
+                peers,
+                lockOuts,
+                leaseAliveNanos,
+                businessNanos,
                 nanos,
                 evidence);
     }
@@ -210,7 +239,8 @@ public record Suspicion(
                         peers,
                         lockOuts,
                         leaseAliveNanos,
-                        poolPausedNanos,
+                        businessNanos,
+                        plannedNanos,
                         evidence.plus(more));
     }
 }

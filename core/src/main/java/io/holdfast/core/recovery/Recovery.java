@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param failover the failover that it belongs to, or null for an operator's start
  * @param waiting why it is not further: always in stage WAITING; in the others when there is something to tell, else
  *     null
- * @param preferredHost where it ran before, preferred when that makes sense (a crashed process)
+ * @param preferredHost where a crashed process ran, where a person has sent it, or where room is held for it
  * @param leaving true: the former host is to be left, the run there is being stopped on purpose (its uplinks are lost)
  * @param plannedHost in stage PLACED: where it will start when that host has a start slot free
  * @param operation the start command's operation in stage STARTING; sent again under the same id
@@ -203,6 +203,40 @@ public record Recovery(
                 failedHosts,
                 lastError,
                 sinceWallMillis);
+    }
+
+    /** Its former run is not being stopped on purpose. */
+    public Recovery stay() {
+        return new Recovery(
+                vm,
+                failover,
+                stage,
+                waiting,
+                preferredHost,
+                false,
+                plannedHost,
+                operation,
+                localRetries,
+                failedHosts,
+                lastError,
+                sinceWallMillis);
+    }
+
+    /** While its former run is isolated: this host has room for the next one from this instant on; null: none has. */
+    public Recovery promised(@Nullable HostId host, long wallMillis) {
+        return new Recovery(
+                vm,
+                failover,
+                stage,
+                null,
+                host,
+                leaving,
+                plannedHost,
+                operation,
+                localRetries,
+                failedHosts,
+                lastError,
+                wallMillis);
     }
 
     /** All hosts may be tried again. */

@@ -12,6 +12,10 @@ public record Waiting(Reason reason, List<String> arguments) {
     /** The closed set. */
     public enum Reason {
         NO_PROOF(Message.WAIT_NO_PROOF),
+        /** Its host may only be cut off. */
+        PATIENCE(Message.WAIT_PATIENCE),
+        /** Its guest may be parked, and HA would not start it again. Arguments: the host, the VM. */
+        NOT_RESTARTED(Message.WAIT_NOT_RESTARTED),
         WRITES_IN_FLIGHT(Message.WAIT_WRITES_IN_FLIGHT),
         FILE_LOCKS(Message.WAIT_FILE_LOCKS),
         NO_HEALTHY_HOST(Message.WAIT_NO_HEALTHY_HOST),

@@ -23,6 +23,11 @@ public enum Message implements Wording {
             "主机 {0} 可疑：{1}。正在查询对等主机、租约和 BMC。"),
     HOST_BACK("Host {0} reports again after {1} ms.", "主机 {0} 在 {1} 毫秒后恢复上报。"),
     HOST_VERDICT_DEAD(WARNING, "Host {0} is dead: {1}.", "主机 {0} 已宕机：{1}。"),
+    HOST_SWITCHED_ON("Host {0} was fenced, and is switched on again.", "主机 {0} 曾被隔离关机，现已重新开机。"),
+    HOST_VERDICT_CUT_OFF(
+            WARNING,
+            "Host {0} lives, but reaches neither the manager nor its storage. Its guests are kept while its networks may come back.",
+            "主机 {0} 存活，但无法连接管理节点和存储。在网络可能恢复期间保留其虚拟机。"),
     HOST_VERDICT_PARTITIONED(
             WARNING,
             "Host {0} lives, but its reports do not reach the manager; its virtual machines run on. Its management network is cut off, or its clock is wrong.",
@@ -35,8 +40,8 @@ public enum Message implements Wording {
     HOST_VERDICT_UPLINK_LOST(ERROR, "Host {0} has lost the uplinks of network {1}.", "主机 {0} 在网络 {1} 上的上行链路全部中断。"),
     HOST_VERDICT_MANAGER_SIDE(
             ERROR,
-            "{0} of {1} hosts vanished at once: the fault is probably on the manager's side. No host is fenced.",
-            "{1} 台主机中有 {0} 台同时失联：故障很可能在管理侧，不隔离任何主机。"),
+            "{0} of {1} hosts vanished at once: the fault is probably on the manager's side. No host is fenced unless others see its lease stand still.",
+            "{1} 台主机中有 {0} 台同时失联：故障很可能在管理侧。除非其他主机发现其租约停止更新，否则不隔离任何主机。"),
     HOST_LET_IN("Host {0} may use datastore {1} again.", "主机 {0} 可以重新使用数据存储 {1}。"),
     HOST_FLAPPING(
             WARNING,
@@ -82,7 +87,9 @@ public enum Message implements Wording {
     RUNG_POWER_OFF_COMMANDED("power-off commanded", "已下达强制关机命令"),
     RUNG_POWER_OFF_CONFIRMED("power-off commanded and read back as off", "已下达强制关机命令，并确认电源已关闭"),
     RUNG_POWER_OFF_FAILED("the power-off command failed: {0}", "强制关机命令失败：{0}"),
-    RUNG_POWER_OFF_BRAKED("forced power-off is held by the brake: {0} hosts failed at once", "{0} 台主机同时故障，熔断已阻止强制关机"),
+    RUNG_POWER_OFF_BRAKED(
+            "forced power-off is held by the brake: {0} hosts failed at once or were fenced lately",
+            "{0} 台主机同时故障或近期被隔离，熔断已阻止强制关机"),
     RUNG_LEASE_WATCHED("lease on {0} unchanged for {1} ms of {2} ms", "{0} 上的租约已 {1} 毫秒未变（须满 {2} 毫秒）"),
     RUNG_LEASE_EXPIRED(
             "lease on {0} unchanged for {1} ms, bound {2} ms, seen by {3}", "{0} 上的租约已 {1} 毫秒未变，超过 {2} 毫秒的界限，观察者为 {3}"),
@@ -239,6 +246,12 @@ public enum Message implements Wording {
     WAIT_NO_PROOF(
             "host {0} is not proven isolated from its disks yet; all proofs go on being sought",
             "尚未证明主机 {0} 已与磁盘隔离；仍在继续获取各种证明"),
+    WAIT_PATIENCE(
+            "host {0} may only be cut off; its guests are kept until the patience is over",
+            "主机 {0} 可能只是网络中断；在容忍时间结束前保留其虚拟机"),
+    WAIT_NOT_RESTARTED(
+            "its guest may be parked on host {0}, and is kept because it would not be restarted. To give it up: holdfast vm stop --force {1}",
+            "其可能被冻结在主机 {0} 上，因不会被重启而予以保留。如需放弃：“holdfast vm stop --force {1}”"),
     WAIT_NO_HEALTHY_HOST("no healthy host may take it", "没有健康的主机可以接收它"),
     WAIT_NO_HOST_REACHES_DATASTORE("no healthy host holds a lease on datastore {0}", "没有健康的主机持有数据存储 {0} 上的租约"),
     WAIT_HOST_READS_LEASES("host {0} is still finding out what the other hosts run", "主机 {0} 仍在确认其他主机上运行的虚拟机"),
@@ -296,12 +309,16 @@ public enum Message implements Wording {
     OPERATOR_DID("{0}: {1} {2}", "{0}：{1} {2}"),
     BRAKE_ON(
             ERROR,
-            "{0} of {1} hosts failed within {2} s: the brake holds forced power-off. Proofs that need no force still count. Release the brake if the hosts are really lost.",
-            "{1} 台主机中有 {0} 台在 {2} 秒内故障，已触发熔断：暂停强制关机。无需强制的证明仍然有效。若确认主机已损坏，请解除熔断。"),
+            "{0} of {1} hosts failed within {2} s, or were fenced within an hour: the brake holds forced power-off. Proofs that need no force still count. Release the brake if the hosts are really lost.",
+            "{1} 台主机中有 {0} 台在 {2} 秒内故障或在一小时内被隔离，已触发熔断：暂停强制关机。无需强制的证明仍然有效。若确认主机已损坏，请解除熔断。"),
     BRAKE_RELEASED(WARNING, "{0} released the brake.", "{0} 已解除熔断。"),
 
     // Alarms
     ALARM_HOST_DOWN(ERROR, "Host {0} does not report.", "主机 {0} 没有上报。"),
+    ALARM_STAYS_OFF(
+            ERROR,
+            "Host {0} was fenced, and stays off: {1}. Find the cause, and then type: holdfast host power-on {0}",
+            "主机 {0} 已被隔离关机，且保持关机：{1}。请查明原因，然后执行：“holdfast host power-on {0}”"),
     ALARM_MANAGER_SIDE(
             ERROR,
             "Most hosts vanished at once; no host is fenced. Check the manager's own network.",

@@ -92,6 +92,9 @@ public enum Phrase implements Wording {
     POWER_UNREACHABLE("no answer", "无应答"),
     POWER_WRONG_PASSWORD("user or password refused", "用户名或密码被拒绝"),
     POWER_ERROR("an error", "返回错误"),
+    FENCED_TWICE("it was fenced twice within a day", "一天内已被隔离两次"),
+    FENCED_BY_SETTING("the cluster is set not to switch fenced hosts on", "集群已设置为不自动开启被隔离的主机"),
+    FENCED_IN_WORK("it is disabled, or is being worked on", "该主机已停用或正在维护"),
 
     // Why a run ended
     END_NONE("the cause is not known", "原因未知"),

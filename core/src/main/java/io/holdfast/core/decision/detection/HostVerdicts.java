@@ -3,15 +3,14 @@ package io.holdfast.core.decision.detection;
 import io.holdfast.core.About;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
-import io.holdfast.core.decision.isolation.CephLockOutTiming;
-import io.holdfast.core.decision.isolation.Homecoming;
 import io.holdfast.core.decision.isolation.Mailbox;
-import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.SignsOfLife;
-import io.holdfast.core.decision.isolation.SuddenSilence;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.Gate;
 import io.holdfast.core.decision.recovery.GuestFences;
+import io.holdfast.core.decision.recovery.ParkedRuns;
+import io.holdfast.core.decision.recovery.Patience;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PeerAnswer;
@@ -21,8 +20,8 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.policy.Action;
-import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,39 +38,39 @@ final class HostVerdicts {
      */
     private static final long HEARD_NANOS = 1_000_000_000L;
 
-    /** A few late reports give a verdict, but they shall cost no guest. */
-    private static final long STOPS_AFTER_NANOS = 2_500_000_000L;
-
     private HostVerdicts() {}
 
-    static void judge(StepDraft turn, HostId host, LeaseView leases) {
+    static void judge(StepDraft turn, HostId host, LeaseView leases, Patience patience) {
         HostHealth health = turn.health(host);
         Suspicion suspicion = Objects.requireNonNull(health.suspicion());
         if (!health.silentLong(turn.nanos(), turn.settings().silenceNanos())) {
             return;
         }
         FailoverStory.announce(turn, host);
-        Verdict verdict = decide(turn, host, suspicion, leases);
+        boolean still = patience.still() && (suspicion.verdict() == Verdict.DEAD || !patience.othersReturn());
+        Verdict verdict = decide(turn, host, leases, still, patience.lives());
         if (verdict != suspicion.verdict()) {
             turn.put(host, Objects.requireNonNull(turn.health(host).suspicion()).withVerdict(verdict));
-            tell(turn, host, verdict, leases);
+            tell(turn, host, verdict, leases, still);
         }
-        if (verdict == Verdict.DEAD) {
-            affectAll(turn, host, Verdict.DEAD);
-        } else if (verdict != null && CephLockOutTiming.answersWithoutLease(turn, host, leases)) {
-            affectAll(turn, host, verdict);
+        if (verdict == Verdict.DEAD || (verdict != null && still)) {
+            for (VmId vm : turn.liveOn(host)) {
+                Recoveries.affect(turn, vm, host, verdict, List.of());
+            }
         } else if (verdict == Verdict.PARTITIONED) {
-            affectPartitioned(turn, host, leases);
+            affectPartitioned(turn, host, leases, patience);
         }
     }
 
-    private static @Nullable Verdict decide(StepDraft turn, HostId host, Suspicion suspicion, LeaseView leases) {
-        LeaseProfile lease = LeaseInForce.of(turn, host);
+    /** @param still hosts that renew see its leases stand still, so the fault is not on the manager's side alone */
+    private static @Nullable Verdict decide(
+            StepDraft turn, HostId host, LeaseView leases, boolean still, boolean lives) {
+        Suspicion suspicion = Objects.requireNonNull(turn.health(host).suspicion());
         if (SignsOfLife.powerOff(turn, host, leases)) {
             return Verdict.DEAD;
         }
-        int vanished = (turn.suspects.size() < 2 ? 1 : vanished(turn, suspicion)) + PowerFencing.silentInGrace(turn);
-        if (vanished >= 2 && 2 * vanished > turn.facts().size()) {
+        int vanished = (turn.suspects.size() < 2 ? 1 : vanished(turn, suspicion)) + Patience.silentInGrace(turn);
+        if (!still && vanished >= 2 && 2 * vanished > turn.facts().size()) {
             return Verdict.MANAGER_SIDE;
         }
         if (answers(turn, suspicion, PeerAnswer.AGENT_ANSWERS)) {
@@ -81,22 +80,16 @@ final class HostVerdicts {
             return Verdict.AGENT_DOWN;
         }
         Verdict before = suspicion.verdict() == Verdict.MANAGER_SIDE ? null : suspicion.verdict();
-        boolean still = leases.stale(lease.lossMillis())
-                || SuddenSilence.shown(turn, host, leases)
-                || CephLockOutTiming.silentAlone(turn, host, leases);
-        if (still && SuddenSilence.outlastsPause(turn, host, leases, suspicion.peers())) {
+        if (still) {
             // A new leader finds a lease that is long stale before it has heard a single peer.
-            return suspicion.peers().heard(turn.nanos(), HEARD_NANOS) && !Homecoming.awaits(turn, host)
-                    ? Verdict.DEAD
-                    : before;
+            return lives
+                    ? Verdict.PARTITIONED
+                    : suspicion.peers().heard(turn.nanos(), HEARD_NANOS) ? Verdict.DEAD : before;
         }
         // A change this long after the host went quiet is a renewal, not the late reading of its last one.
-        boolean renewed =
-                suspicion.leaseAliveNanos() - suspicion.sinceNanos() > 2_000_000L * lease.renewMillis() + 500_000_000L;
-        if (renewed && !leases.newest().isEmpty()) {
-            return Verdict.PARTITIONED;
-        }
-        return before;
+        boolean renewed = suspicion.leaseAliveNanos() - suspicion.sinceNanos()
+                > 2_000_000L * LeaseInForce.of(turn, host).renewMillis() + 500_000_000L;
+        return renewed && !leases.newest().isEmpty() ? Verdict.PARTITIONED : before;
     }
 
     private static boolean answers(StepDraft turn, Suspicion suspicion, PeerAnswer answer) {
@@ -125,17 +118,19 @@ final class HostVerdicts {
         return result;
     }
 
-    private static void tell(StepDraft turn, HostId host, @Nullable Verdict verdict, LeaseView leases) {
+    private static void tell(StepDraft turn, HostId host, @Nullable Verdict verdict, LeaseView leases, boolean still) {
         String name = turn.name(host);
-        FailoverStory.leaseEvidence(turn, host, leases, verdict);
+        FailoverStory.leaseEvidence(turn, host, leases, still ? Verdict.DEAD : verdict);
         if (verdict != Verdict.MANAGER_SIDE) {
             clearManagerSide(turn);
         }
         switch (verdict) {
             case DEAD -> warn(turn, host, Message.HOST_VERDICT_DEAD, name, whyDead(turn, host));
             case PARTITIONED -> {
-                warn(turn, host, Message.HOST_VERDICT_PARTITIONED, name);
-                turn.raise(Message.ALARM_PARTITIONED, host.value(), List.of(name));
+                warn(turn, host, still ? Message.HOST_VERDICT_CUT_OFF : Message.HOST_VERDICT_PARTITIONED, name);
+                if (!still) {
+                    turn.raise(Message.ALARM_PARTITIONED, host.value(), List.of(name));
+                }
             }
             case AGENT_DOWN -> {
                 warn(turn, host, Message.HOST_VERDICT_AGENT_DOWN, name);
@@ -178,34 +173,31 @@ final class HostVerdicts {
         turn.clear(Message.ALARM_MANAGER_SIDE, turn.cluster().id().value());
     }
 
-    /** All VMs that may be alive there, and shall run, are affected: proofs are sought. */
-    static void affectAll(StepDraft turn, HostId host, Verdict verdict) {
-        for (VmId vm : turn.liveOn(host)) {
-            Recoveries.affect(turn, vm, host, verdict, List.of());
-        }
-    }
-
     /** Rows (fault, ok, …): what is to leave is stopped through the mailbox. */
-    private static void affectPartitioned(StepDraft turn, HostId host, LeaseView leases) {
-        if (turn.haPaused() || !turn.health(host).silentLong(turn.nanos(), STOPS_AFTER_NANOS)) {
-            return;
-        }
-        boolean leaving = false;
+    private static void affectPartitioned(StepDraft turn, HostId host, LeaseView leases, Patience patience) {
+        List<Vm> toLeave = new ArrayList<>();
         for (VmId id : turn.liveOn(host)) {
-            Vm vm = turn.vms().get(id);
-            if (vm == null) {
-                continue;
-            }
-            leaving |= GuestFences.doomed(turn, id);
-            boolean business = leases.businessFault() && !vm.nics().isEmpty();
-            if (turn.policy(vm).action(true, false, business) != Action.KEEP) {
-                leaving = true;
-                if (Recoveries.affect(turn, id, host, Verdict.PARTITIONED, List.of())) {
-                    turn.put(Objects.requireNonNull(turn.recoveries.get(id)).leave());
-                }
+            if (turn.vms().get(id) instanceof Vm vm
+                    && Objects.requireNonNull(turn.placements().get(id))
+                            .servingHost()
+                            .equals(host)
+                    && turn.policy(vm)
+                                    .action(
+                                            true,
+                                            false,
+                                            leases.businessFault() && !vm.nics().isEmpty())
+                            != Action.KEEP) {
+                toLeave.add(vm);
             }
         }
-        if (leaving || leases.businessFault()) {
+        for (VmId id : Gate.pass(turn, host, toLeave, patience::overByPolicy, Verdict.PARTITIONED, List.of())) {
+            if (Recoveries.affect(turn, id, host, Verdict.PARTITIONED, List.of())) {
+                turn.put(Objects.requireNonNull(turn.recoveries.get(id)).leave());
+            }
+        }
+        if (!turn.haPaused()
+                && turn.liveOn(host).stream()
+                        .anyMatch(id -> GuestFences.doomed(turn, id) || ParkedRuns.leaves(turn, id))) {
             Mailbox.stopLeaving(turn, host, leases);
         }
     }

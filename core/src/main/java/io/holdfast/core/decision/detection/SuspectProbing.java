@@ -4,13 +4,12 @@ import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
-import io.holdfast.core.decision.isolation.CephLockOutTiming;
+import io.holdfast.core.decision.isolation.FencedHosts;
 import io.holdfast.core.decision.isolation.IsolationProofs;
-import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.SignsOfLife;
-import io.holdfast.core.decision.isolation.SuddenSilence;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.GuestFences;
+import io.holdfast.core.decision.recovery.Patience;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PeerAnswer;
@@ -24,6 +23,7 @@ import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
+import io.holdfast.core.patience.BmcSign;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +43,10 @@ public final class SuspectProbing {
     private static final long PROBE_AGAIN_LATER_NANOS = 5_000_000_000L;
     private static final long POWER_AGAIN_NANOS = 1_000_000_000L;
     private static final long POWER_AGAIN_LATER_NANOS = 5_000_000_000L;
-    /** A sign of life that was seen late costs little. */
-    private static final long POWER_CONTRADICTED_NANOS = 200_000_000L;
+    /** After a sign of life that was seen late, and while the one in the BMC may show a hang. */
+    private static final long POWER_SOON_NANOS = 200_000_000L;
+
+    private static final long HANG_SHOWS_NANOS = 3_000_000_000L;
     /** A wrong password is not tried often: BMCs lock users out. */
     private static final long POWER_AGAIN_PASSWORD_NANOS = 30_000_000_000L;
 
@@ -78,14 +80,16 @@ public final class SuspectProbing {
         if (leases.lastChangeNanos() != 0 && leases.lastChangeNanos() != suspicion.leaseAliveNanos()) {
             turn.put(host, suspicion.withLeaseAlive(leases.lastChangeNanos()));
         }
+        if (!leases.businessFault() && !turn.liveOn(host).isEmpty()) {
+            turn.put(host, suspicion(turn, host).withBusiness(turn.nanos()));
+        }
         contradict(turn, host);
         SignsOfLife.tellContradictions(turn, host, leases);
         askPeers(turn, host);
-        CephLockOutTiming.watchPools(turn, host, leases);
         IsolationProofs.endHandedOver(turn, host);
-        HostVerdicts.judge(turn, host, leases);
-        IsolationProofs.seek(turn, host, leases);
-        PowerFencing.consider(turn, host, leases);
+        Patience patience = new Patience(turn, host, leases);
+        HostVerdicts.judge(turn, host, leases, patience);
+        IsolationProofs.seek(turn, host, leases, patience);
         askPower(turn, host);
     }
 
@@ -126,9 +130,7 @@ public final class SuspectProbing {
     private static void askPeers(StepDraft turn, HostId host) {
         Suspicion suspicion = suspicion(turn, host);
         PeerSurvey peers = suspicion.peers();
-        boolean last = SuddenSilence.lastProbeDue(turn, host, peers);
-        int timeoutMillis = last ? SuddenSilence.LAST_PROBE_MILLIS : PROBE_TIMEOUT_MILLIS;
-        if (!last && !peersDue(turn, suspicion)) {
+        if (!peersDue(turn, suspicion)) {
             return;
         }
         PSortedMap<HostId, OperationId> round = TreePMap.empty();
@@ -136,7 +138,7 @@ public final class SuspectProbing {
             OperationId operation = turn.nextOperation();
             round = round.plus(prober, operation);
             turn.commands.add(new Command.ProbePeer(
-                    operation, turn.epoch(), prober, host, turn.host(host).managementAddress(), timeoutMillis));
+                    operation, turn.epoch(), prober, host, turn.host(host).managementAddress(), PROBE_TIMEOUT_MILLIS));
         }
         turn.put(host, suspicion.withPeers(peers.ask(round, turn.nanos())));
     }
@@ -223,8 +225,10 @@ public final class SuspectProbing {
         if (unfinished && confirming) {
             return 0;
         }
-        if (unfinished && early && last == PowerState.OFF && power.offReads() == 0) {
-            return POWER_CONTRADICTED_NANOS;
+        boolean mayHang = !turn.health(host).sign().equals(BmcSign.NONE)
+                && turn.nanos() - suspicion.sinceNanos() < HANG_SHOWS_NANOS;
+        if (unfinished && (mayHang || (early && last == PowerState.OFF && power.offReads() == 0))) {
+            return POWER_SOON_NANOS;
         }
         return unfinished && early ? POWER_AGAIN_NANOS : POWER_AGAIN_LATER_NANOS;
     }
@@ -244,6 +248,8 @@ public final class SuspectProbing {
         PowerLadder before = suspicion.power();
         PowerLadder power = before.answer(event.power(), turn.nanos());
         turn.put(event.host(), suspicion.withPower(power));
+        SignsOfLife.readSign(turn, event, before.askedNanos());
+        FencedHosts.read(turn, event.host(), power);
         if (before.last() != event.power() || power.offReads() == 2) {
             FailoverStory.see(
                     turn,

@@ -6,8 +6,9 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.Gate;
+import io.holdfast.core.decision.recovery.Patience;
 import io.holdfast.core.decision.recovery.Recoveries;
-import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.health.EndCause;
@@ -32,7 +33,9 @@ import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,25 +48,48 @@ public final class IsolationProofs {
     private IsolationProofs() {}
 
     /**
-     * Looks at everything known of a host that does not report, or has lost storage, and ends every run that is proven
-     * to have no writer.
+     * Looks at everything known of a host that does not report. A run ends when it is proven to have no writer and its
+     * guest is lost anyway, or the {@link Gate} lets it. For the others that have passed there, force is used.
      */
-    public static void seek(StepDraft turn, HostId host, LeaseView leases) {
+    public static void seek(StepDraft turn, HostId host, LeaseView leases, Patience patience) {
         Proof whole = poweredOff(turn, host, leases);
         // A look at all observers costs much in a large cluster, and a dead host is pursued for as long as it is dead.
         LeaseView runs = turn.liveOn(host).isEmpty() ? leases : LeaseView.withRuns(turn, host);
-        for (VmId vm : turn.liveOn(host)) {
-            Placement placement = turn.liveHere(vm, host);
+        PowerFencing force = new PowerFencing(turn, host, leases, patience);
+        Map<VmId, List<Proof>> held = new HashMap<>();
+        List<Vm> guests = new ArrayList<>();
+        for (VmId id : turn.liveOn(host)) {
+            Placement placement = turn.liveHere(id, host);
             boolean off = whole != null && SignsOfLife.unseen(turn, placement, leases) == null;
             List<Proof> proofs = off ? List.of(whole) : forRun(turn, placement, leases, runs);
-            if (!proofs.isEmpty()) {
+            if (!proofs.isEmpty() && !mayBeWoken(turn, placement, proofs, runs)) {
                 endByProof(turn, placement, proofs, leases);
+            } else if (turn.vms().get(id) instanceof Vm vm && (!proofs.isEmpty() || force.reaches(vm))) {
+                held.put(id, proofs);
+                guests.add(vm);
             }
         }
+        List<VmId> passed = Gate.pass(turn, host, guests, patience::over, verdict(turn, host), List.of());
+        for (VmId id : passed) {
+            if (held.get(id) instanceof List<Proof> proofs && !proofs.isEmpty()) {
+                endByProof(turn, turn.liveHere(id, host), proofs, leases);
+            }
+        }
+        force.use(passed);
         StrayRuns.seek(turn, host, leases);
         if (!leases.newest().isEmpty()) {
             watchRung(turn, host, leases);
         }
+    }
+
+    /** These proofs only show that the run does not write: its guest may be parked. A lock-out has cost it already. */
+    private static boolean mayBeWoken(StepDraft turn, Placement run, List<Proof> proofs, LeaseView runs) {
+        return switch (proofs.getFirst()) {
+            case Proof.ProcessEnded ended ->
+                ended.how() == Proof.ProcessEnded.How.NEW_GENERATION && runs.stillLists(run);
+            default ->
+                proofs.stream().allMatch(Proof.LeaseExpired.class::isInstance) && !Gate.endsWithItsLease(turn, run);
+        };
     }
 
     /**
@@ -111,8 +137,9 @@ public final class IsolationProofs {
             if (recovery != null && recovery.stage() == Stage.ISOLATING) {
                 leases = leases == null ? LeaseView.of(turn, host) : leases;
                 Placement placement = turn.liveHere(vm, host);
-                List<Proof> proofs = forRun(turn, placement, leases, LeaseView.withRuns(turn, host));
-                if (!proofs.isEmpty()) {
+                LeaseView runs = LeaseView.withRuns(turn, host);
+                List<Proof> proofs = forRun(turn, placement, leases, runs);
+                if (!proofs.isEmpty() && (recovery.leaving() || !mayBeWoken(turn, placement, proofs, runs))) {
                     RunEnds.end(turn, placement, proofs, null);
                 }
             }
@@ -125,14 +152,16 @@ public final class IsolationProofs {
         if (proofs.getFirst() instanceof Proof.PoweredOff) {
             confirmDead(turn, host);
         }
-        Suspicion suspicion = turn.health(host).suspicion();
-        Verdict verdict = suspicion == null || suspicion.verdict() == null ? Verdict.DEAD : suspicion.verdict();
-        Recoveries.affect(
-                turn, placement.vm(), host, verdict == Verdict.MANAGER_SIDE ? Verdict.DEAD : verdict, List.of());
+        Recoveries.affect(turn, placement.vm(), host, verdict(turn, host), List.of());
         if (!opened && FailoverStory.openFor(turn, host) != null) {
             FailoverStory.leaseEvidence(turn, host, leases, Verdict.DEAD);
         }
         RunEnds.end(turn, placement, proofs, null);
+    }
+
+    private static Verdict verdict(StepDraft turn, HostId host) {
+        Verdict verdict = turn.health(host).suspicion() instanceof Suspicion suspicion ? suspicion.verdict() : null;
+        return verdict == null || verdict == Verdict.MANAGER_SIDE ? Verdict.DEAD : verdict;
     }
 
     private static void confirmDead(StepDraft turn, HostId host) {
@@ -217,19 +246,9 @@ public final class IsolationProofs {
      * generation. Waking is better than restarting, so this counts only when the leader can't reach the host.
      */
     private static boolean parkedOutOfReach(StepDraft turn, Placement placement) {
-        HostId host = placement.host();
-        HostHealth health = turn.health(host);
-        Suspicion suspicion = health.suspicion();
-        Vm vm = turn.vms().get(placement.vm());
-        return vm != null
-                && suspicion != null
-                // An old database may have forgotten a wake. Only a report of the host itself would have shown that.
-                && health.report() != null
-                && Grants.parks(turn, host)
-                && !turn.haPaused()
-                && Homecoming.missedAlone(turn, suspicion)
-                && !Homecoming.awaits(turn, host)
-                && RestartPlanning.anotherHostTakes(turn, vm, host);
+        HostHealth health = turn.health(placement.host());
+        // An old database may have forgotten a wake. Only a report of the host itself would have shown that.
+        return health.suspicion() != null && health.report() != null && Grants.parks(turn, placement.host());
     }
 
     /**
@@ -274,11 +293,7 @@ public final class IsolationProofs {
         LeaseProfile lease = LeaseInForce.of(turn, placement.host());
         LeaseView.Seen seen = expiredSlot(turn, placement, datastore, leases);
         boolean watchdog = watchdogCounts(turn, placement.host());
-        if (seen == null
-                || !(watchdog || turn.settings().acceptLeaseWithoutWatchdog())
-                || (turn.health(placement.host()).suspicion() != null
-                        && (SuddenSilence.mayEnd(turn, placement.host())
-                                || Homecoming.awaits(turn, placement.host())))) {
+        if (seen == null || !(watchdog || turn.settings().acceptLeaseWithoutWatchdog())) {
             return null;
         }
         return new Proof.LeaseExpired(

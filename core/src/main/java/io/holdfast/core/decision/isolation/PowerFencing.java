@@ -4,18 +4,23 @@ import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.Gate;
 import io.holdfast.core.decision.recovery.GuestFences;
+import io.holdfast.core.decision.recovery.Patience;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PowerLadder;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Bmc;
-import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
@@ -23,43 +28,122 @@ import io.holdfast.core.settings.Brake;
 import io.holdfast.core.text.Message;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * Power-off and lock-out by force (safety argument, section 5). The only things in here that can hurt a living host, so
- * the list of conditions is long: the host is held for dead because there is no sign of it on any plane, its leases
- * have been seen unchanged for F or longer (or {@link SuddenSilence} is shown), no {@link Homecoming} is awaited,
- * something is to be recovered, HA acts, and the brake is off; for power-off besides, its BMC says that the power is
- * on. Both are sought side by side. {@link CephLockOutTiming} names two more cases for a lock-out.
+ * Force against a silent host, for VMs that have passed the {@link Gate} (safety argument, section 5). It ends all
+ * guests of the host, so the mildest proof that will come is waited for: expiry, then lock-out, then power-off. Only
+ * where the wait spares nobody is the fastest one taken. An instance is for one host in one step.
  */
 public final class PowerFencing {
     private static final long AGAIN_NANOS = 6_000_000_000L;
+    private static final long HOUR_MILLIS = 3_600_000;
 
-    private PowerFencing() {}
+    /** An expiry that is so late has no observer who could tell of it. */
+    private static final int OVERDUE_MILLIS = 5000;
 
-    public static void consider(StepDraft turn, HostId host, LeaseView leases) {
-        Suspicion suspicion = turn.health(host).suspicion();
-        if (suspicion == null) {
+    private final StepDraft turn;
+    private final HostId host;
+    private final LeaseView leases;
+    private final Patience patience;
+    private final Suspicion suspicion;
+    private final boolean allowed;
+
+    PowerFencing(StepDraft turn, HostId host, LeaseView leases, Patience patience) {
+        this.turn = turn;
+        this.host = host;
+        this.leases = leases;
+        this.patience = patience;
+        suspicion = Objects.requireNonNull(turn.health(host).suspicion());
+        allowed = !turn.haPaused()
+                && suspicion.verdict() != null
+                && suspicion.verdict() != Verdict.MANAGER_SIDE
+                && (!turn.liveOn(host).isEmpty() || GuestFences.awaited(turn, host))
+                && patience.still();
+    }
+
+    /** This VM waits for a proof, and force would bring one for each of its disks. */
+    boolean reaches(Vm vm) {
+        return allowed
+                && (turn.recoveries.containsKey(vm.id()) || GuestFences.doomed(turn, vm.id()))
+                && (maySwitchOff() || datastores(vm).allMatch(each -> expires(each) || each.lockOutDriver() != null));
+    }
+
+    /** @param passed VMs of this host; those that have ended meanwhile need no force */
+    void use(List<VmId> passed) {
+        if (!allowed) {
             return;
         }
-        boolean dead = suspicion.verdict() == Verdict.DEAD;
-        boolean silent =
-                leases.stale(LeaseInForce.of(turn, host).lossMillis()) || SuddenSilence.shown(turn, host, leases);
-        boolean noSign = dead && silent;
-        boolean onCeph = dead
-                ? CephLockOutTiming.silentAlone(turn, host, leases)
-                : CephLockOutTiming.answersWithoutLease(turn, host, leases);
-        if (!(noSign || onCeph)
-                || turn.haPaused()
-                || !somethingToRecover(turn, host)
-                || Homecoming.awaits(turn, host)) {
-            return;
-        }
-        boolean powerOff = noSign && powerOffDue(turn, host, suspicion);
-        List<Datastore> lockOuts = StorageFencing.due(turn, host, suspicion).stream()
-                // What Ceph shows says nothing of a SAN, where one dead path stops a healthy host for seconds.
-                .filter(datastore -> !datastore.reserved() || silent)
+        List<Datastore> needed = passed.stream()
+                .filter(turn.liveOn(host)::contains)
+                .map(turn.vms()::get)
+                .filter(this::reaches)
+                .flatMap(this::datastores)
+                .distinct()
                 .toList();
-        if (!powerOff && lockOuts.isEmpty()) {
+        boolean awaited = GuestFences.awaited(turn, host);
+        boolean spares = !patience.hangs() && !passed.containsAll(turn.liveOn(host));
+        boolean onlyWay = needed.stream().anyMatch(each -> !expires(each) && !locksOut(each))
+                || (awaited && !IsolationProofs.watchdogCounts(turn, host));
+        boolean faster = awaited || needed.stream().anyMatch(each -> patience.hangs() || !locksOut(each));
+        if ((onlyWay || (faster && !spares && !mayServeCeph())) && maySwitchOff()) {
+            powerOff();
+        }
+        for (Datastore datastore : needed) {
+            if ((!spares || !expires(datastore)) && StorageFencing.due(turn, suspicion, datastore)) {
+                StorageFencing.send(turn, host, datastore, leases);
+            }
+        }
+    }
+
+    private Stream<Datastore> datastores(Vm vm) {
+        return vm.writableDatastores().stream().map(turn.datastores()::get).filter(Objects::nonNull);
+    }
+
+    private boolean expires(Datastore datastore) {
+        long overdueMillis = LeaseInForce.of(turn, host).expiryMillis()
+                + Grants.graceMillis(turn, host, datastore.id())
+                + OVERDUE_MILLIS;
+        return datastore.expiryProves()
+                && (IsolationProofs.watchdogCounts(turn, host)
+                        || turn.settings().acceptLeaseWithoutWatchdog())
+                && (turn.nanos() - turn.leases.grantedNanos(host) < 1_000_000 * overdueMillis
+                        || !leases.stale((int) overdueMillis)
+                        || leases.newest().stream()
+                                .anyMatch(seen -> seen.observation().datastore().equals(datastore.id())
+                                        && Grants.expired(turn, host, seen)));
+    }
+
+    /** A Ceph that can't lock out can't start the VM either, and the loss of one of its hosts would not help it. */
+    private boolean locksOut(Datastore datastore) {
+        return datastore.lockOutDriver() != null
+                && (!StorageFencing.fails(turn, suspicion, datastore.id())
+                        || (datastore.location() instanceof Datastore.Location.Ceph && mayServeCeph()));
+    }
+
+    /** Ceph may need this host for its majority or its replicas. A host tells only that it runs some service. */
+    private boolean mayServeCeph() {
+        return !(turn.health(host).report() instanceof Report report && report.serviceMemoryBytes() == 0)
+                && turn.datastores().values().stream()
+                        .anyMatch(each -> each.location() instanceof Datastore.Location.Ceph);
+    }
+
+    /** No peer gets an answer from the host, and a BMC that is believed says that its power is on. */
+    private boolean maySwitchOff() {
+        PowerLadder power = suspicion.power();
+        return turn.host(host).bmc() != null
+                && (suspicion.verdict() == Verdict.DEAD
+                        || (patience.lives() && suspicion.peers().answered() == null))
+                && power.last() == PowerState.ON
+                && power.answeredNanos() > suspicion.sinceNanos()
+                && !SignsOfLife.distrusted(turn, host);
+    }
+
+    private void powerOff() {
+        Bmc bmc = Objects.requireNonNull(turn.host(host).bmc());
+        PowerLadder power = suspicion.power();
+        long again = power.offCommand() != null ? bmc.answerLostNanos() : AGAIN_NANOS;
+        if (power.offSentNanos() != 0 && turn.nanos() - power.offSentNanos() < again) {
             return;
         }
         int failing = failingTogether(turn);
@@ -67,26 +151,14 @@ public final class PowerFencing {
             hold(turn, host, failing);
             return;
         }
-        if (powerOff) {
-            powerOff(turn, host, suspicion);
+        if (turn.facts().get(host) instanceof HostFacts facts) {
+            turn.put(facts.withPower(facts.power().fenced(turn.wall())));
         }
-        lockOuts.forEach(datastore -> StorageFencing.send(turn, host, datastore, leases));
-    }
-
-    private static boolean powerOffDue(StepDraft turn, HostId host, Suspicion suspicion) {
-        PowerLadder power = suspicion.power();
-        boolean saysOn = power.last() == PowerState.ON && power.answeredNanos() > suspicion.sinceNanos();
-        Bmc bmc = turn.host(host).bmc();
-        long again = bmc != null && power.offCommand() != null ? bmc.answerLostNanos() : AGAIN_NANOS;
-        boolean sentLately = power.offSentNanos() != 0 && turn.nanos() - power.offSentNanos() < again;
-        return bmc != null && saysOn && !sentLately && !SignsOfLife.distrusted(turn, host);
-    }
-
-    private static void powerOff(StepDraft turn, HostId host, Suspicion suspicion) {
-        Bmc bmc = Objects.requireNonNull(turn.host(host).bmc());
-        PowerLadder power = suspicion.power();
         OperationId operation = turn.nextOperation();
-        turn.put(host, suspicion.withPower(power.switchOff(operation, turn.nanos())));
+        turn.put(
+                host,
+                Objects.requireNonNull(turn.health(host).suspicion())
+                        .withPower(power.switchOff(operation, turn.nanos())));
         turn.commands.add(new Command.PowerOff(operation, host, bmc));
         FailoverStory.rung(
                 turn,
@@ -94,15 +166,6 @@ public final class PowerFencing {
                 ProofAttempt.Kind.POWER_OFF_COMMAND,
                 ProofAttempt.Outcome.ASKED,
                 Message.RUNG_POWER_OFF_COMMANDED);
-    }
-
-    private static boolean somethingToRecover(StepDraft turn, HostId host) {
-        for (VmId vm : turn.liveOn(host)) {
-            if (turn.recoveries.containsKey(vm)) {
-                return true;
-            }
-        }
-        return GuestFences.awaited(turn, host);
     }
 
     private static void hold(StepDraft turn, HostId host, int failing) {
@@ -126,39 +189,24 @@ public final class PowerFencing {
                 String.valueOf(failing));
     }
 
-    /** Hosts whose failure began within the brake's window before now. */
+    /** Hosts that were fenced within the last hour, and those that have just failed: at least the one that waits. */
     private static int failingTogether(StepDraft turn) {
         long windowNanos = 1_000_000L * turn.settings().brake().windowMillis();
-        int result = silentInGrace(turn);
-        for (HostId id : turn.suspects) {
-            HostHealth health = turn.health(id);
-            Suspicion suspicion = health.suspicion();
-            if (suspicion != null
-                    && turn.nanos() - suspicion.sinceNanos() <= windowNanos
+        int fenced = 0;
+        int failed = Patience.silentInGrace(turn);
+        int waiting = 0;
+        for (HostFacts facts : turn.facts().values()) {
+            HostHealth health = turn.health(facts.host());
+            if (facts.power().fencedMillis() != 0
+                    && Math.abs(turn.wall() - facts.power().fencedMillis()) < HOUR_MILLIS) {
+                fenced++;
+            } else if (health.suspicion() instanceof Suspicion its
                     && health.silentLong(turn.nanos(), turn.settings().silenceNanos())) {
-                result++;
+                failed += turn.nanos() - its.sinceNanos() <= windowNanos ? 1 : 0;
+                waiting = turn.liveOn(facts.host()).isEmpty() ? waiting : 1;
             }
         }
-        return result;
-    }
-
-    /**
-     * Hosts of a large cluster that are overdue, and do not count as silent yet because their suspicion was put off.
-     * Whoever asks how many hosts have failed together must count them.
-     */
-    public static int silentInGrace(StepDraft turn) {
-        if (turn.hosts().size() <= Cluster.CROWD) {
-            return 0;
-        }
-        long silenceNanos = turn.settings().silenceNanos();
-        int result = 0;
-        for (HostHealth host : turn.health.values()) {
-            boolean putOff = host.heardNanos() != 0 && host.graceUntilNanos() > host.heardNanos();
-            boolean overdue = turn.nanos() - host.heardNanos()
-                    > 1_000_000L * turn.settings().reportIntervalMillis();
-            result += putOff && overdue && !host.silentLong(turn.nanos(), silenceNanos) ? 1 : 0;
-        }
-        return result;
+        return fenced + Math.max(failed, waiting);
     }
 
     private static boolean braked(StepDraft turn, int failing) {
@@ -174,7 +222,8 @@ public final class PowerFencing {
     public static void tick(StepDraft turn) {
         String cluster = turn.cluster().id().value();
         if (turn.alarms().containsKey(Message.ALARM_BRAKE.name() + "/" + cluster)
-                && !braked(turn, failingTogether(turn))) {
+                && (!braked(turn, failingTogether(turn))
+                        || turn.suspects.stream().allMatch(id -> turn.liveOn(id).isEmpty()))) {
             turn.clear(Message.ALARM_BRAKE, cluster);
         }
     }

@@ -5,6 +5,7 @@ import io.holdfast.core.Event;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PowerLadder;
@@ -14,6 +15,7 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.leadership.OperationId;
+import io.holdfast.core.patience.BmcSign;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.settings.LeaseProfile;
@@ -205,6 +207,20 @@ public final class SignsOfLife {
                 && turn.health(event.host()).reporting()) {
             raise(turn, Message.ALARM_POWER_CONTRADICTED, event.host(), event.host());
         }
+        if (event.operation().equals(OperationId.NOBODY)
+                && turn.health(event.host()).reporting()
+                && turn.facts().get(event.host()) instanceof HostFacts facts) {
+            BmcSign sign = readSign(turn, event, turn.nanos());
+            turn.put(facts.withPower(facts.power().ofWellHost(event.power(), sign, turn.wall())));
+        }
+    }
+
+    /** Notes the sign of life in this answer, and returns it. */
+    public static BmcSign readSign(StepDraft turn, Event.PowerRead event, long askedNanos) {
+        HostHealth health = turn.health(event.host());
+        BmcSign sign = health.sign().read(event.sign(), askedNanos, turn.nanos());
+        turn.put(health.withSign(sign));
+        return sign;
     }
 
     static void raise(StepDraft turn, Message alarm, HostId host, HostId other) {

@@ -16,7 +16,6 @@ import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.isolation.ProofAttempt;
@@ -26,7 +25,6 @@ import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,28 +39,18 @@ public final class StorageFencing {
 
     private StorageFencing() {}
 
-    /**
-     * Datastores that can refuse the host, carry a writable disk of something to be recovered from it, and are not
-     * refusing it yet nor being asked to.
-     */
-    static List<Datastore> due(StepDraft turn, HostId host, Suspicion suspicion) {
-        TreeSet<DatastoreId> wanted = new TreeSet<>();
-        for (VmId id : turn.liveOn(host)) {
-            Vm vm = turn.vms().get(id);
-            if (vm != null && turn.recoveries.containsKey(id)) {
-                wanted.addAll(vm.writableDatastores());
-            }
-        }
-        List<Datastore> result = new ArrayList<>();
-        for (DatastoreId id : wanted) {
-            Datastore datastore = turn.datastores().get(id);
-            LockOutTry sent = suspicion.lockOuts().get(id);
-            boolean settled = sent != null && (sent.confirmed() || turn.nanos() - sent.sentNanos() < AGAIN_NANOS);
-            if (datastore != null && datastore.lockOutDriver() != null && !settled) {
-                result.add(datastore);
-            }
-        }
-        return result;
+    /** The datastore can refuse the host, and is neither doing so nor being asked to. */
+    static boolean due(StepDraft turn, Suspicion suspicion, Datastore datastore) {
+        LockOutTry sent = suspicion.lockOuts().get(datastore.id());
+        return datastore.lockOutDriver() != null
+                && (sent == null || (!sent.confirmed() && turn.nanos() - sent.sentNanos() >= AGAIN_NANOS));
+    }
+
+    /** It has been asked to, and has refused or has not answered in time. */
+    static boolean fails(StepDraft turn, Suspicion suspicion, DatastoreId datastore) {
+        return suspicion.lockOuts().get(datastore) instanceof LockOutTry sent
+                && !sent.confirmed()
+                && (!sent.method().isEmpty() || turn.nanos() - sent.sentNanos() >= AGAIN_NANOS);
     }
 
     static void send(StepDraft turn, HostId host, Datastore datastore, LeaseView leases) {

@@ -109,9 +109,10 @@ public final class WhatIf {
             } else if (outage.standby()) {
                 loseStandby();
             }
-            waitMillis = outage.plane() == Outage.Plane.STORAGE
-                    ? state.cluster().settings().storageWaitMillis()
-                    : 0;
+            ClusterSettings settings = state.cluster().settings();
+            waitMillis = Math.max(
+                    settings.patienceMillis(),
+                    outage.plane() == Outage.Plane.STORAGE ? settings.storageWaitMillis() : 0);
             complete &= runUntilCalm();
         }
         List<Prediction.OfVm> vms = new ArrayList<>();

@@ -8,7 +8,6 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
-import io.holdfast.core.recovery.Recovery;
 
 /**
  * After a power failure of the whole room, VMs wait a moment for hosts that are still booting (hole L12). Otherwise all
@@ -45,14 +44,11 @@ final class ColdStart {
         return first != Long.MAX_VALUE && awaited >= 2;
     }
 
-    /** A VM does not wait if its own host is back, its priority is the highest, or an operator has started it. */
-    static boolean holds(StepDraft turn, Vm vm, Recovery recovery) {
+    /** A VM does not wait if its own host is back, or its priority is the highest. */
+    static boolean holds(StepDraft turn, Vm vm) {
         Placement former = turn.placements().get(vm.id());
         Host host = former == null ? null : turn.hosts().get(former.host());
-        return recovery.failover() != null
-                && vm.priority() != RestartPriority.HIGHEST
-                && host != null
-                && !takesVms(turn, host);
+        return vm.priority() != RestartPriority.HIGHEST && host != null && !takesVms(turn, host);
     }
 
     /** A host reports some seconds before it holds a lease. */

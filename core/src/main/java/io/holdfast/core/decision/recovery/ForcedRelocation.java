@@ -6,7 +6,6 @@ import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
-import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
@@ -16,8 +15,10 @@ import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Sentence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Kills a guest that can't use its disks on a host that reports, so that the guest starts elsewhere. The proof is the
@@ -29,30 +30,41 @@ import java.util.Objects;
 final class ForcedRelocation {
     private ForcedRelocation() {}
 
-    /** It is {@link #wanted}, and another host takes the VM. */
-    static boolean allowed(StepDraft turn, Vm vm, Placement placement) {
-        return wanted(turn, vm, placement) && RestartPlanning.anotherHostTakes(turn, vm, placement.host());
+    /**
+     * Kills those of these guests that the {@link Gate} lets go, and returns them.
+     *
+     * @param seen the evidence, with {@code what} as its only argument
+     */
+    static List<VmId> begin(
+            StepDraft turn, HostId host, List<Vm> vms, Predicate<Vm> waited, Message seen, String what) {
+        List<Vm> wanted = vms.stream()
+                .filter(vm -> wanted(turn, vm, turn.liveHere(vm.id(), host)))
+                .toList();
+        List<Evidence> evidence = turn.evidence(host, Evidence.Plane.STORAGE, seen, what);
+        List<VmId> killed = new ArrayList<>();
+        for (VmId id : Gate.pass(turn, host, wanted, waited, Verdict.STORAGE_LOST, evidence)) {
+            if (Recoveries.affect(turn, id, host, Verdict.STORAGE_LOST, evidence)) {
+                // This host counts as one that failed to run it: it is not the next one to be tried.
+                turn.put(Objects.requireNonNull(turn.recoveries.get(id))
+                        .forgetFailures()
+                        .startFailed(host, false, new Sentence(seen, List.of(what)).asArgument(), turn.wall())
+                        .to(Stage.ISOLATING, turn.wall())
+                        .leave());
+                turn.stop(turn.liveHere(id, host), true, 0);
+                killed.add(id);
+            }
+        }
+        return killed;
     }
 
-    /** The VM may be restarted elsewhere, and nothing else is being done with it. */
-    static boolean wanted(StepDraft turn, Vm vm, Placement placement) {
+    /** The VM may change its host, and nothing else is being done with it. */
+    private static boolean wanted(StepDraft turn, Vm vm, Placement run) {
         Recovery recovery = turn.recoveries.get(vm.id());
-        return vm.requested() == RequestedState.STARTED
-                && vm.priority() != RestartPriority.NEVER
-                && vm.ha().maxRelocations() > 0
+        return vm.ha().maxRelocations() > 0
                 && !turn.haPaused()
-                && endsItsMove(turn, placement)
-                && !turn.stops.containsKey(RunKey.of(placement))
+                && !turn.stops.containsKey(RunKey.of(run))
                 && (recovery == null || !recovery.leaving())
                 && turn.frozenWith(vm.id()) == null;
-    }
-
-    /** It does not move, or it is the source of a move whose target can tell of its own end: a restart needs both. */
-    private static boolean endsItsMove(StepDraft turn, Placement run) {
-        Placement whole = Objects.requireNonNull(turn.placements().get(run.vm()));
-        return !whole.migrating()
-                || (whole.servingHost().equals(run.host())
-                        && turn.health(whole.host()).reporting());
     }
 
     /** The source of this VM's live move is being killed, and may yet turn out to have handed its guest over. */
@@ -84,25 +96,5 @@ final class ForcedRelocation {
                 recovery.failover(),
                 id,
                 outcome -> outcome.withResult(VmOutcome.Result.KEPT, Message.VM_ARRIVED, List.of(turn.name(id))));
-    }
-
-    /**
-     * @param seen the evidence, with {@code what} as its only argument
-     * @return false when nothing was done
-     */
-    static boolean begin(StepDraft turn, Placement placement, Message seen, String what) {
-        HostId host = placement.host();
-        List<Evidence> evidence = turn.evidence(host, Evidence.Plane.STORAGE, seen, what);
-        if (!Recoveries.affect(turn, placement.vm(), host, Verdict.STORAGE_LOST, evidence)) {
-            return false;
-        }
-        // This host counts as one that failed to run it: it is not the next one to be tried.
-        Recovery recovery = Objects.requireNonNull(turn.recoveries.get(placement.vm()));
-        turn.put(recovery.forgetFailures()
-                .startFailed(host, false, new Sentence(seen, List.of(what)).asArgument(), turn.wall())
-                .to(Stage.ISOLATING, turn.wall())
-                .leave());
-        turn.stop(placement, true, 0);
-        return true;
     }
 }

@@ -109,8 +109,7 @@ public final class IoErrors {
                 && !turn.leftOnIoError.containsKey(vm.id())
                 && UnfinishedDisks.overlay(turn, vm.disks()) == null
                 && vm.writableDatastores().stream().noneMatch(datastore -> DatastoreSpace.refuses(turn, datastore, 0))
-                && !storageErrs(turn, vm, placement.host())
-                && ForcedRelocation.allowed(turn, vm, placement);
+                && !storageErrs(turn, vm, placement.host());
     }
 
     /** A guest on another host is paused as well, and has a datastore in common with this VM. */
@@ -133,7 +132,9 @@ public final class IoErrors {
 
     private static void leave(StepDraft turn, Placement placement) {
         VmId vm = placement.vm();
-        if (ForcedRelocation.begin(turn, placement, Message.SEEN_IO_ERROR, turn.name(vm))) {
+        List<Vm> guest = List.of(Objects.requireNonNull(turn.vms().get(vm)));
+        if (!ForcedRelocation.begin(turn, placement.host(), guest, _ -> true, Message.SEEN_IO_ERROR, turn.name(vm))
+                .isEmpty()) {
             turn.leftOnIoError = turn.leftOnIoError.plus(vm, turn.nanos());
             String seconds = String.valueOf(LIMIT_MILLIS / 1000);
             tell(turn, placement, Message.VM_IO_ERROR_LEAVES, turn.name(placement.host()), seconds);

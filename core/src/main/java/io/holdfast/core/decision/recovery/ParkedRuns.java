@@ -76,7 +76,7 @@ public final class ParkedRuns {
     }
 
     /** A failover takes this VM off its host, so its parked run there is never woken. Its next run is. */
-    static boolean leaves(StepDraft turn, VmId vm) {
+    public static boolean leaves(StepDraft turn, VmId vm) {
         return turn.recoveries.get(vm) instanceof Recovery recovery
                 && recovery.leaving()
                 && Recoveries.isolating(recovery)

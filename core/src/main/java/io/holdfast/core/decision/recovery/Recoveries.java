@@ -70,7 +70,7 @@ public final class Recoveries {
         }
         FailoverStory.addVm(turn, failover.id(), VmOutcome.affected(id, host, placement.servingRun()));
         Recovery base = present != null
-                ? present.withFailover(failover.id())
+                ? (isolating(present) ? present : present.stay()).withFailover(failover.id())
                 : Recovery.begin(id, failover.id(), Stage.ISOLATING, null, turn.wall());
         turn.put(base.to(turn.haPaused() ? Stage.AFFECTED : Stage.ISOLATING, turn.wall()));
         turn.startsSent = turn.startsSent.minus(id);
@@ -210,21 +210,24 @@ public final class Recoveries {
             boolean told = recovery.failover() != null
                     || (WaitLimits.startOverdue(turn, recovery) && !DiskWork.underWay(turn, recovery.vm()));
             Waiting why = recovery.waiting() != null || !told ? null : reason(turn, recovery);
-            if (why == null) {
-                continue;
+            if (why != null) {
+                tell(turn, recovery, why);
             }
-            turn.put(recovery.because(why));
-            Message message = why.reason().message();
-            String text = message.asArgument(why.arguments());
-            turn.raise(Message.ALARM_VM_DOWN, recovery.vm().value(), List.of(turn.name(recovery.vm()), text));
-            turn.tell(
-                    Message.VM_WAITS, About.of(recovery.vm()).in(recovery.failover()), turn.name(recovery.vm()), text);
-            FailoverStory.outcome(
-                    turn,
-                    recovery.failover(),
-                    recovery.vm(),
-                    outcome -> outcome.withResult(VmOutcome.Result.WAITING, message, why.arguments()));
         }
+    }
+
+    /** The VM stays in its stage, and people are told why. */
+    static void tell(StepDraft turn, Recovery recovery, Waiting why) {
+        turn.put(recovery.because(why));
+        Message message = why.reason().message();
+        String text = message.asArgument(why.arguments());
+        turn.raise(Message.ALARM_VM_DOWN, recovery.vm().value(), List.of(turn.name(recovery.vm()), text));
+        turn.tell(Message.VM_WAITS, About.of(recovery.vm()).in(recovery.failover()), turn.name(recovery.vm()), text);
+        FailoverStory.outcome(
+                turn,
+                recovery.failover(),
+                recovery.vm(),
+                outcome -> outcome.withResult(VmOutcome.Result.WAITING, message, why.arguments()));
     }
 
     private static @Nullable Waiting reason(StepDraft turn, Recovery recovery) {

@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -28,6 +29,7 @@ import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,29 +108,14 @@ public final class RestartPlanning {
             if (!plannable || vm == null || turn.notBefore.containsKey(recovery.vm())) {
                 continue;
             }
-            if (Recoveries.holds(turn, recovery)) {
-                Recoveries.wait(turn, recovery, StepDraft.HA_PAUSED);
-                continue;
-            }
-            if (coldStart && ColdStart.holds(turn, vm, recovery)) {
-                Recoveries.wait(turn, recovery, new Waiting(Waiting.Reason.HOSTS_BOOT, List.of()));
-                continue;
-            }
-            Vm owner = SharedVolumes.running(turn, vm);
-            if (owner != null) {
-                Recoveries.wait(turn, recovery, new Waiting(Waiting.Reason.VOLUME_IN_USE, List.of(owner.name())));
-                continue;
-            }
-            Waiting disks = UnfinishedDisks.why(turn, unfinished, vm);
-            if (disks != null) {
-                Recoveries.wait(turn, recovery, disks);
+            Waiting held = Recoveries.holds(turn, recovery)
+                    ? StepDraft.HA_PAUSED
+                    : whyNotNow(turn, vm, coldStart && recovery.failover() != null, unfinished);
+            if (held != null) {
+                Recoveries.wait(turn, recovery, held);
                 continue;
             }
             HostWork work = turn.frozenWith(recovery.vm());
-            if (work != null && (!work.back() || HostCapacity.whyNotEligible(turn, turn.host(work.host())) != null)) {
-                Recoveries.wait(turn, recovery, new Waiting(Waiting.Reason.FROZEN, List.of(turn.name(work.host()))));
-                continue;
-            }
             if (awaitsTarget(turn, vm, recovery)) {
                 turn.notBefore = turn.notBefore.plus(vm.id(), turn.nanos() + TARGET_PATIENCE_NANOS / 25);
                 continue;
@@ -145,6 +133,23 @@ public final class RestartPlanning {
         if (!vms.isEmpty()) {
             apply(turn, planOnSoundHosts(turn, vms));
         }
+    }
+
+    /** What holds a VM back whatever room there is; null: nothing. */
+    private static @Nullable Waiting whyNotNow(StepDraft turn, Vm vm, boolean coldStart, List<Volume> unfinished) {
+        if (coldStart && ColdStart.holds(turn, vm)) {
+            return new Waiting(Waiting.Reason.HOSTS_BOOT, List.of());
+        }
+        if (SharedVolumes.running(turn, vm) instanceof Vm owner) {
+            return new Waiting(Waiting.Reason.VOLUME_IN_USE, List.of(owner.name()));
+        }
+        if (UnfinishedDisks.why(turn, unfinished, vm) instanceof Waiting disks) {
+            return disks;
+        }
+        return turn.frozenWith(vm.id()) instanceof HostWork work
+                        && (!work.back() || HostCapacity.whyNotEligible(turn, turn.host(work.host())) != null)
+                ? new Waiting(Waiting.Reason.FROZEN, List.of(turn.name(work.host())))
+                : null;
     }
 
     /**
@@ -435,54 +440,81 @@ public final class RestartPlanning {
         return toStart(turn, vm, demand(turn, vm, its));
     }
 
-    /** Another host could take this VM now: asked before a running one is stopped to be moved. */
-    public static boolean anotherHostTakes(StepDraft turn, Vm vm, HostId except) {
-        return !takenElsewhere(turn, List.of(vm), except).isEmpty();
-    }
-
     /**
-     * Those of these VMs that other hosts could start together. VMs that are being ended or wait for a host get their
-     * room first: else two guests would be ended for one place.
+     * Where these VMs of one host could start now, if their runs were ended. Two guests shall not be ended for one
+     * place. So VMs that were promised room or are about to start keep theirs, and those of a higher priority on other
+     * failed hosts go first.
      */
-    static List<Vm> takenElsewhere(StepDraft turn, List<Vm> vms, HostId except) {
+    static Plan elsewhere(StepDraft turn, List<Vm> vms, HostId except) {
+        TreeMap<VmId, HostId> placed = new TreeMap<>();
+        TreeMap<VmId, Waiting> refused = new TreeMap<>();
         Map<VmId, PlanVm> demands = new LinkedHashMap<>();
+        List<PlanVm> rivals = new ArrayList<>();
+        RestartPriority lowest =
+                vms.stream().map(Vm::priority).max(Comparator.naturalOrder()).orElseThrow();
         for (Recovery recovery : turn.recoveries.values()) {
-            Vm vm = turn.vms().get(recovery.vm());
-            Placement placement = turn.placements().get(recovery.vm());
-            boolean live = placement != null && placement.live();
-            if (vm != null && (live ? recovery.leaving() : recovery.stage() != Stage.WAITING) && !vms.contains(vm)) {
-                demands.put(
-                        vm.id(),
-                        elsewhere(turn, vm, live && placement != null ? List.of(placement.servingHost()) : List.of()));
+            if (!(turn.vms().get(recovery.vm()) instanceof Vm vm) || vms.contains(vm)) {
+                continue;
+            }
+            boolean provable = recovery.waiting() == null || recovery.waiting().reason() != Waiting.Reason.NO_PROOF;
+            if (recovery.stage() == Stage.ISOLATED || recovery.stage() == Stage.PLACED) {
+                demands.put(vm.id(), startDemand(turn, vm, recovery));
+            } else if (recovery.stage() == Stage.ISOLATING && provable) {
+                PlanVm away = leaving(
+                        turn,
+                        vm,
+                        Objects.requireNonNull(turn.placements().get(vm.id())).servingHost());
+                if (recovery.leaving() || recovery.preferredHost() != null) {
+                    demands.put(vm.id(), away);
+                } else if (vm.priority().compareTo(lowest) < 0) {
+                    rivals.add(away);
+                }
             }
         }
-        Set<VmId> promised = demands.isEmpty() ? Set.of() : placed(turn, demands);
-        vms.forEach(vm -> demands.put(vm.id(), elsewhere(turn, vm, List.of(except))));
-        Set<VmId> placed = placed(turn, demands);
-        return placed.containsAll(promised)
-                ? vms.stream().filter(vm -> placed.contains(vm.id())).toList()
-                : List.of();
+        Set<VmId> promised = demands.isEmpty()
+                ? Set.of()
+                : planOnSoundHosts(turn, List.copyOf(demands.values())).placed().keySet();
+        boolean coldStart = ColdStart.underWay(turn);
+        List<Volume> unfinished = UnfinishedDisks.volumes(turn);
+        for (Vm vm : vms) {
+            if (whyNotNow(turn, vm, coldStart, unfinished) instanceof Waiting held) {
+                refused.put(vm.id(), held);
+            } else if (roomAtTarget(turn, vm, except) instanceof HostId target) {
+                placed.put(vm.id(), target);
+            } else {
+                demands.put(vm.id(), leaving(turn, vm, except));
+            }
+        }
+        Plan plan = planOnSoundHosts(
+                turn, Stream.concat(demands.values().stream(), rivals.stream()).toList());
+        boolean keepsPromises = plan.placed().keySet().containsAll(promised);
+        for (Vm vm : vms) {
+            if (plan.refused().get(vm.id()) instanceof Waiting why) {
+                refused.put(vm.id(), why);
+            } else if (keepsPromises && plan.placed().get(vm.id()) instanceof HostId to) {
+                placed.put(vm.id(), to);
+            }
+        }
+        return new Plan(placed, refused, List.of());
     }
 
-    private static Set<VmId> placed(StepDraft turn, Map<VmId, PlanVm> demands) {
-        return Planner.plan(problem(turn, List.copyOf(demands.values())))
-                .placed()
-                .keySet();
+    /** The room that a live move holds is this VM's own, though no plan sees it as free. Null: it has none. */
+    private static @Nullable HostId roomAtTarget(StepDraft turn, Vm vm, HostId source) {
+        Host target =
+                turn.host(Objects.requireNonNull(turn.placements().get(vm.id())).host());
+        return !target.id().equals(source)
+                        && HostCapacity.whyNotEligible(turn, target) == null
+                        && HostCapacity.capacity(turn, target) instanceof PlanHost there
+                        && there.datastores().containsAll(vm.datastores())
+                        && vm.nics().stream().allMatch(nic -> there.networks().contains(nic.network()))
+                ? target.id()
+                : null;
     }
 
-    private static PlanVm elsewhere(StepDraft turn, Vm vm, List<HostId> excluded) {
-        PlanVm demand = demand(turn, vm, Recovery.begin(vm.id(), null, Stage.ISOLATED, null, 0));
-        return toStart(
-                turn,
-                vm,
-                new PlanVm(
-                        demand.id(),
-                        demand.cpuCores(),
-                        demand.memoryBytes(),
-                        demand.datastores(),
-                        demand.networks(),
-                        demand.priority(),
-                        null,
-                        excluded));
+    private static PlanVm leaving(StepDraft turn, Vm vm, HostId from) {
+        PlanVm demand = startDemand(turn, vm, turn.recoveries.get(vm.id()));
+        return excluding(
+                demand,
+                Stream.concat(demand.excluded().stream(), Stream.of(from)).toList());
     }
 }

@@ -43,7 +43,7 @@ public final class AlarmEnds {
 
     private static boolean over(StepDraft turn, Alarm alarm) {
         return switch (alarm.message()) {
-            case ALARM_HOST_DOWN, ALARM_PARTITIONED, ALARM_AGENT_DOWN, ALARM_BMC ->
+            case ALARM_HOST_DOWN, ALARM_PARTITIONED, ALARM_AGENT_DOWN, ALARM_BMC, ALARM_STAYS_OFF ->
                 reports(turn, alarm, (report, part) -> true);
             case ALARM_UPLINK ->
                 reports(turn, alarm, (report, network) -> carries(report, network) || removed(turn, report, network));

@@ -3,8 +3,9 @@ package io.holdfast.core.decision.report;
 import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.LiveTargets;
+import io.holdfast.core.decision.recovery.Gate;
+import io.holdfast.core.decision.recovery.Patience;
 import io.holdfast.core.decision.recovery.Recoveries;
-import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
@@ -23,11 +24,11 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.policy.Action;
-import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.text.Message;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -183,7 +184,7 @@ public final class HostPlanes {
         long limit = turn.settings().silenceNanos();
         for (var network : down.entrySet()) {
             if (turn.nanos() - network.getValue() >= limit) {
-                networkDown(turn, host, network.getKey());
+                networkDown(turn, host, network.getKey(), network.getValue());
             }
         }
     }
@@ -197,7 +198,7 @@ public final class HostPlanes {
         return most;
     }
 
-    private static void networkDown(StepDraft turn, HostId host, String network) {
+    private static void networkDown(StepDraft turn, HostId host, String network, long sinceNanos) {
         String subject = host.value() + "/" + network;
         boolean isNew = !turn.alarms().containsKey(Message.ALARM_UPLINK.name() + "/" + subject);
         if (isNew) {
@@ -209,34 +210,30 @@ public final class HostPlanes {
             return;
         }
         LiveTargets targets = new LiveTargets(turn);
-        for (VmId id : turn.liveOn(host)) {
-            Vm vm = turn.vms().get(id);
-            if (vm != null && vm.nics().stream().map(Nic::network).anyMatch(network::equals)) {
-                leave(turn, host, vm, network, targets);
+        List<Vm> toLeave = turn.liveOn(host).stream()
+                .map(turn.vms()::get)
+                .filter(vm -> vm != null && restarts(turn, vm, network, targets))
+                .toList();
+        List<Evidence> evidence = turn.evidence(host, Evidence.Plane.BUSINESS, Message.SEEN_UPLINK_DOWN, network);
+        Predicate<Vm> waited =
+                vm -> Patience.over(turn, sinceNanos, turn.settings().patienceMillis(vm.ha()));
+        for (VmId id : Gate.pass(turn, host, toLeave, waited, Verdict.UPLINK_LOST, evidence)) {
+            if (Recoveries.affect(turn, id, host, Verdict.UPLINK_LOST, evidence)) {
+                turn.put(Objects.requireNonNull(turn.recoveries.get(id)).leave());
+                turn.stop(turn.liveHere(id, host), false, GRACE_MILLIS);
             }
         }
     }
 
-    /**
-     * Stopped here and restarted elsewhere, where the policy says so and another host can take it. Moving live is
-     * {@code MigrationReasons}'.
-     */
-    private static void leave(StepDraft turn, HostId host, Vm vm, String network, LiveTargets targets) {
+    /** The policy has it stopped here and restarted elsewhere. Moving live is {@code MigrationReasons}'. */
+    private static boolean restarts(StepDraft turn, Vm vm, String network, LiveTargets targets) {
         Action action = turn.policy(vm).action(false, false, true);
-        boolean restarts = action == Action.STOP_AND_RESTART
-                || action == Action.RESTART_WHEN_PROVEN
-                || (action == Action.MIGRATE_OR_RESTART && (!vm.ha().liveMigration() || targets.whyTied(vm) != null));
-        if (!restarts
-                || turn.haPaused()
-                || turn.recoveries.containsKey(vm.id())
-                || !RestartPlanning.anotherHostTakes(turn, vm, host)) {
-            return;
-        }
-        List<Evidence> evidence = turn.evidence(host, Evidence.Plane.BUSINESS, Message.SEEN_UPLINK_DOWN, network);
-        if (Recoveries.affect(turn, vm.id(), host, Verdict.UPLINK_LOST, evidence)) {
-            Recovery recovery = Objects.requireNonNull(turn.recoveries.get(vm.id()));
-            turn.put(recovery.leave());
-            turn.stop(turn.liveHere(vm.id(), host), false, GRACE_MILLIS);
-        }
+        return vm.nics().stream().map(Nic::network).anyMatch(network::equals)
+                && !turn.haPaused()
+                && !turn.recoveries.containsKey(vm.id())
+                && (action == Action.STOP_AND_RESTART
+                        || action == Action.RESTART_WHEN_PROVEN
+                        || (action == Action.MIGRATE_OR_RESTART
+                                && (!vm.ha().liveMigration() || targets.whyTied(vm) != null)));
     }
 }

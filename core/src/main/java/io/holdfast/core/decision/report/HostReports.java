@@ -234,7 +234,7 @@ public final class HostReports {
         LostPaths.reported(turn, host, last, report);
         RunReports.reported(turn, host, report);
         StrayRuns.reported(turn, host, report);
-        StorageLoss.reported(turn, host, fresh ? null : last, report);
+        StorageLoss.reported(turn, host, report);
         HostPlanes.uplinks(turn, host, report);
         Degradations.reported(turn, host, report);
         FailingHardware.reported(turn, host, report);

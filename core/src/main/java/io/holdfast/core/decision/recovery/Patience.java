@@ -1,0 +1,198 @@
+package io.holdfast.core.decision.recovery;
+
+import static java.util.Objects.requireNonNull;
+
+import io.holdfast.core.LeaseView;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.PowerFacts;
+import io.holdfast.core.health.PowerState;
+import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.inventory.Cluster;
+import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.patience.BmcSign;
+import io.holdfast.core.patience.Comeback;
+import io.holdfast.core.policy.Action;
+import io.holdfast.core.settings.LeaseProfile;
+import java.util.stream.Stream;
+
+/**
+ * The one clock that says when a fault has lasted long enough to end guests for it (safety argument, section 5).
+ * Evidence shortens the wait, and silence does not. No proof depends on it.
+ *
+ * <p>An instance holds what is known of one silent host in one step.
+ */
+public final class Patience {
+    private static final long MILLI = 1_000_000L;
+    private static final long HANG_NANOS = 2000 * MILLI;
+
+    /** A host that shows life gets so many times the patience. That outlasts the old spanning tree. */
+    private static final int FOR_THE_LIVING = 4;
+
+    private final StepDraft turn;
+    private final HostHealth health;
+    private final Suspicion suspicion;
+    private final LeaseView leases;
+    private final LeaseProfile lease;
+    private final long silentNanos;
+
+    /** When the last of the hosts fell silent that did so together with this one; 0: none did. */
+    private final long companyNanos;
+
+    /** The host must be suspect. */
+    public Patience(StepDraft turn, HostId host, LeaseView leases) {
+        this.turn = turn;
+        this.leases = leases;
+        health = turn.health(host);
+        suspicion = requireNonNull(health.suspicion());
+        lease = LeaseInForce.of(turn, host);
+        silentNanos = health.silentSinceNanos();
+        companyNanos = turn.liveOn(host).isEmpty() ? 0 : company(turn, health);
+    }
+
+    private static long company(StepDraft turn, HostHealth health) {
+        long latest = silentInGrace(turn) > 0 ? health.silentSinceNanos() : 0;
+        for (HostId id : turn.suspects) {
+            HostHealth other = turn.health(id);
+            if (!id.equals(health.host())
+                    && other.suspicion() instanceof Suspicion its
+                    && !its.power().seenOff()
+                    && other.silentLong(turn.nanos(), turn.settings().silenceNanos())
+                    && Math.abs(other.silentSinceNanos() - health.silentSinceNanos()) <= together(turn)) {
+                latest = Math.max(latest, other.silentSinceNanos());
+            }
+        }
+        return latest;
+    }
+
+    /**
+     * Hosts of a large cluster that are overdue, and do not count as silent yet because their suspicion was put off.
+     * Whoever asks how many hosts have failed together must count them.
+     */
+    public static int silentInGrace(StepDraft turn) {
+        if (turn.hosts().size() <= Cluster.CROWD) {
+            return 0;
+        }
+        long silenceNanos = turn.settings().silenceNanos();
+        int result = 0;
+        for (HostHealth host : turn.health.values()) {
+            boolean putOff = host.heardNanos() != 0 && host.graceUntilNanos() > host.heardNanos();
+            boolean overdue = turn.nanos() - host.heardNanos()
+                    > 1_000_000L * turn.settings().reportIntervalMillis();
+            result += putOff && overdue && !host.silentLong(turn.nanos(), silenceNanos) ? 1 : 0;
+        }
+        return result;
+    }
+
+    /** Faults that begin within this of each other may have one cause. */
+    private static long together(StepDraft turn) {
+        return MILLI * turn.settings().patienceMillis();
+    }
+
+    /** For a plane that has been away since this instant, on a host that still reports. 0: it never worked. */
+    public static boolean over(StepDraft turn, long sinceNanos, long waitMillis) {
+        return turn.nanos() - sinceNanos >= MILLI * waitMillis && settled(turn, sinceNanos, sinceNanos);
+    }
+
+    /** For a guest of this host that has lost its lease. */
+    public boolean over(Vm vm) {
+        boolean sudden = sudden();
+        if (hangs() || (sudden && lostItsPower() && turn.nanos() - silentNanos >= MILLI * lease.expiryMillis())) {
+            return true;
+        }
+        long since = Math.max(Math.max(silentNanos, companyNanos), sudden ? 0 : leases.stoodStillNanos(vm, lease));
+        long alive = Math.max(health.sign().movedNanos(), sudden ? 0 : suspicion.aliveNanos());
+        long wait = MILLI * turn.settings().patienceMillis(vm.ha());
+        return turn.nanos() >= Math.min(Math.max(since, alive) + wait, since + FOR_THE_LIVING * wait) && settled(since);
+    }
+
+    /** For a guest of this host that keeps its lease, and is to leave by the policy table. */
+    public boolean overByPolicy(Vm vm) {
+        boolean anyway = turn.policy(vm).action(true, false, false) != Action.KEEP;
+        long since = Math.max(Math.max(silentNanos, companyNanos), anyway ? 0 : suspicion.businessNanos());
+        return turn.nanos() - since >= MILLI * turn.settings().patienceMillis(vm.ha()) && settled(since);
+    }
+
+    /** Its leases stand still in front of hosts that renew theirs. An old read shows nothing: grants outlast it. */
+    public boolean still() {
+        long readNanos = Math.max(health.heardNanos() + HANG_NANOS, turn.nanos() - MILLI * lease.expiryMillis());
+        return hangs() || (leases.stale(lease.lossMillis()) && leases.readSince(turn, readNanos));
+    }
+
+    /** Its sign of life has moved during its silence, and goes on moving. */
+    public boolean lives() {
+        return health.sign().movedNanos() > silentNanos && !health.sign().stopped();
+    }
+
+    /** Other hosts are coming back from the same outage, so this one may be the next. */
+    public boolean othersReturn() {
+        return !hangs() && !(sudden() && lostItsPower()) && !settled(silentNanos);
+    }
+
+    /** It alone is silent, and its sign of life has stopped in a BMC that answers. */
+    public boolean hangs() {
+        BmcSign sign = health.sign();
+        return sign.stopped()
+                && power().signShown()
+                && sign.firstNanos() > silentNanos - HANG_NANOS
+                && turn.nanos() - sign.lastNanos() <= HANG_NANOS
+                && turn.nanos() - Math.max(silentNanos, suspicion.peers().aliveNanos()) >= HANG_NANOS
+                && leases.stale(2 * lease.renewMillis())
+                && alone();
+    }
+
+    private boolean lostItsPower() {
+        PowerState last = suspicion.power().last();
+        return turn.host(health.host()).bmc() != null
+                && !power().bmcFailed()
+                && (last == null || last == PowerState.UNREACHABLE)
+                && alone();
+    }
+
+    private PowerFacts power() {
+        return turn.facts().get(health.host()) instanceof HostFacts facts ? facts.power() : PowerFacts.NONE;
+    }
+
+    /** Reports, leases and the answers to its peers all ended at one instant. */
+    private boolean sudden() {
+        return suspicion.peers().aliveNanos() == 0 && leases.endedWithReports(health, lease);
+    }
+
+    private boolean alone() {
+        return companyNanos == 0 && comebacks(turn, silentNanos, silentNanos).noneMatch(Comeback::unheard);
+    }
+
+    private boolean settled(long sinceNanos) {
+        return settled(turn, health.wholeNanos(), sinceNanos);
+    }
+
+    /**
+     * The ports of a switch come back one by one, so each that does begins {@code storageWaitMillis} anew. A plane that
+     * failed much later has another cause, and does not count: so neither a flapping host nor the noise of a large
+     * cluster holds a failover up.
+     */
+    private static boolean settled(StepDraft turn, long firstNanos, long lastNanos) {
+        long wait = Math.max(MILLI * turn.settings().storageWaitMillis(), together(turn));
+        long[] backs = comebacks(turn, firstNanos, lastNanos)
+                .mapToLong(Comeback::backNanos)
+                .sorted()
+                .toArray();
+        long restless = turn.nanos() + 1;
+        for (int at = backs.length - 1; at >= 0 && restless - backs[at] <= wait; at--) {
+            restless = backs[at];
+        }
+        return restless > turn.nanos() || turn.nanos() - restless >= ClusterSettings.MOST_STORAGE_WAITS * wait;
+    }
+
+    /** Of the planes that were away together with a host whose own planes failed between these two instants. */
+    private static Stream<Comeback> comebacks(StepDraft turn, long firstNanos, long lastNanos) {
+        long leftBy = lastNanos + together(turn);
+        return turn.health.values().stream()
+                .flatMap(host -> host.comebacks().stream())
+                .filter(back -> back.backNanos() > firstNanos && back.leftNanos() <= leftBy);
+    }
+}

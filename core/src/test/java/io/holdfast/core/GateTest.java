@@ -1,0 +1,164 @@
+package io.holdfast.core;
+
+import static io.holdfast.core.PatienceTest.CEPH;
+import static io.holdfast.core.PatienceTest.cut;
+import static io.holdfast.core.PatienceTest.hosts;
+import static io.holdfast.core.PatienceTest.pause;
+import static io.holdfast.core.PatienceTest.unharmed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Rule;
+import io.holdfast.core.inventory.RuleId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Waiting;
+import io.holdfast.core.settings.HaMode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A guest that may live is ended only when somebody has asked, or another host starts its VM. */
+class GateTest {
+    private static final VmId VM = World.vm(1);
+
+    private World world = World.withDefaults(3, 1);
+
+    private void pin() {
+        world.request(new Request.PutRule(new Rule.VmHost(
+                new RuleId("licence"), true, List.of(VM), List.of(new Rule.HostPriority(World.host(1), 1)))));
+    }
+
+    /** Five guests of 5.5 GiB fill a host. */
+    private static World full(int hosts, int vms, Datastore.Location location) {
+        World world = World.withDefaults(hosts, 0, location);
+        for (int number = 1; number <= vms; number++) {
+            Vm vm = World.machine(number);
+            world.request(new Request.AddVm(new Vm(
+                    vm.id(),
+                    vm.name(),
+                    1,
+                    11L << 29,
+                    vm.disks(),
+                    vm.nics(),
+                    vm.boot(),
+                    vm.requested(),
+                    vm.priority(),
+                    -1,
+                    vm.ha())));
+        }
+        world.run(5000);
+        return world;
+    }
+
+    private List<VmId> restarted() {
+        return world.state.placements().values().stream()
+                .filter(run -> !run.only(1))
+                .map(Placement::vm)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FREEZE", "IGNORE"})
+    void whileHaIsPausedAGuestIsKeptForAnyTime(HaMode mode) {
+        world.request(new Request.SetHaMode(mode));
+        pause(world, 120_000, world.at(1));
+        world.run(3000);
+        world.request(new Request.SetHaMode(HaMode.ACTIVE));
+        unharmed(world);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGuestThatIsPinnedToItsHostIsKept(boolean ceph) {
+        world = ceph ? World.withDefaults(3, 1, CEPH) : world;
+        pin();
+        cut(true, world.at(1));
+        world.run(120_000);
+        assertThat(world.state.recoveries().get(VM).waiting().reason()).isEqualTo(Waiting.Reason.RULES);
+        cut(false, world.at(1));
+        unharmed(world);
+    }
+
+    @Test
+    void theMailboxKillsNoGuestThatIsPinnedToItsHost() {
+        pin();
+        world.at(1).managementCut = true;
+        world.at(1).uplinkDown = true;
+        world.run(120_000);
+        assertThat(world.sent(Command.WriteMailbox.class)).isEmpty();
+    }
+
+    @Test
+    void aGuestThatWouldNotBeRestartedIsKeptUntilSomebodyStopsIt() {
+        world.request(new Request.ChangeVm(world.state.vms().get(VM).withPriority(RestartPriority.NEVER)));
+        cut(true, world.at(1));
+        world.run(120_000);
+        assertThat(world.state.recoveries().get(VM).waiting().reason()).isEqualTo(Waiting.Reason.NOT_RESTARTED);
+        assertThat(world.placement(1).live()).isTrue();
+        assertThat(world.request(new Request.StopVm(VM, true, 0))).isNull();
+        world.until(1000, () -> !world.placement(1).live());
+    }
+
+    @Test
+    void onlyAsManyGuestsAreEndedAsFindRoomAndTheHighestPriorityGetsIt() {
+        world = full(6, 29, World.ISCSI);
+        VmId first = world.on(5).getLast();
+        assertThat(world.on(6)).hasSize(4);
+        world.request(new Request.ChangeVm(world.state.vms().get(first).withPriority(RestartPriority.HIGH)));
+        pause(world, 60_000, hosts(world, 1, 5));
+        world.run(30_000);
+        assertThat(restarted()).containsExactly(first);
+        assertThat(world.runningOn(first)).isEqualTo(World.host(6));
+    }
+
+    @Test
+    void oneFreePlaceCostsOneHostItsAccessToCeph() {
+        world = full(6, 29, CEPH);
+        world.lockOutMillis = 2000;
+        pause(world, 60_000, hosts(world, 1, 5));
+        assertThat(world.sent(Command.LockOut.class)).hasSize(1);
+    }
+
+    @Test
+    void aGuestThatWasKeptLeavesWhenThereIsRoom() {
+        world = full(2, 10, World.ISCSI);
+        cut(true, world.at(1));
+        world.run(60_000);
+        assertThat(restarted()).isEmpty();
+        VmId stopped = world.on(2).getFirst();
+        world.request(new Request.StopVm(stopped, true, 0));
+        world.run(3000);
+        assertThat(restarted())
+                .filteredOn(vm -> !vm.equals(stopped))
+                .singleElement()
+                .matches(vm -> world.at(2).runs(vm));
+    }
+
+    @Test
+    void aProgramThatAsksForAGuestsEndDoesNotWaitForThePatience() {
+        pin();
+        cut(true, world.at(1));
+        world.run(1000);
+        assertThat(world.request(new Request.FenceVm(VM, 0, true, true))).isNull();
+        world.until(4000, () -> world.state.stored().fence(VM).endedRun() == 1);
+    }
+
+    @Test
+    void aHostThatMayServeCephKeepsItsPowerWhileALockOutIsSought() {
+        world = World.withDefaults(3, 1, CEPH);
+        world.told = (_, report) -> Told.withServices(report, 4L << 30);
+        world.storageDead = true;
+        world.bmcs.showSigns();
+        world.at(1).agent = false;
+        world.at(1).watchdogArmed = false;
+        cut(true, world.at(1));
+        world.run(30_000);
+        assertThat(world.sent(Command.LockOut.class)).isNotEmpty();
+        assertThat(world.sent(Command.PowerOff.class)).isEmpty();
+    }
+}
