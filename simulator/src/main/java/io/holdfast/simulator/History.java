@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class History {
     private static final long MILLI = 1_000_000L;
+    private static final long GIB = 1L << 30;
     private static final long SECOND = 1_000_000_000L;
     /** At least so much of the time before a fault is lived through, not skipped. */
     private static final long LEAD_IN = SECOND / 2;
@@ -79,11 +80,14 @@ public final class History {
         Dice dice = new Dice(seed);
         LeaseProfile drawn = PROFILES.get(dice.below(PROFILES.size()));
         LeaseProfile profile = options.profile() == null ? drawn : options.profile();
-        settings = Settings.of(options.hosts(), options.vms(), profile);
-        inventory = Inventory.random(dice.split(), settings, profile);
+        Settings roomy = Settings.of(options.hosts(), options.vms(), profile);
+        inventory = Inventory.random(dice.split(), roomy, profile);
         Schedule random =
-                Schedule.random(dice.split(), options.faults(), options.hosts(), options.vms(), settings.datastores());
+                Schedule.random(dice.split(), options.faults(), options.hosts(), options.vms(), roomy.datastores());
         schedule = given == null ? random : given;
+        long guests = inventory.vms().values().stream().mapToLong(Vm::memoryBytes).sum();
+        long little = Math.max(4 * GIB, guests / options.hosts() + dice.between(1, 4) * GIB);
+        settings = roomy.with(dice.percent(50) ? little : roomy.memoryPerHost(), options.hosts() >= 3 && dice.percent(30));
     }
 
     /** The schedule that a seed makes. */
@@ -131,9 +135,10 @@ public final class History {
                     .filter(host -> dice.percent(50))
                     .forEach(host -> host.runsOldSoftware(dice.percent(40)));
         }
+        world.hosts().forEach(host -> host.bmc.showsSign(dice.percent(60)));
         List<Datastore> datastores = List.copyOf(inventory.datastores().values());
         for (int index = 0; index < datastores.size(); index++) {
-            if (datastores.get(index).lockOutDriver() == null && dice.percent(25)) {
+            if (datastores.get(index).location() instanceof Datastore.Location.SharedPath) {
                 world.storages().get(index).asNetworkFileSystem();
             }
         }
@@ -160,7 +165,7 @@ public final class History {
         world.managers().forEach(manager -> manager.powerOn(world.dice().between(0, SECOND)));
         List<Fault> lasting = new ArrayList<>();
         for (Turn turn : turns()) {
-            goOn(world, injector, lasting, turn.atMillis() * MILLI);
+            goOn(world, lasting, turn.atMillis() * MILLI);
             Fault fault = turn.fault();
             if (!turn.begins()) {
                 lasting.remove(fault);
@@ -173,31 +178,24 @@ public final class History {
                 lasting.add(fault);
             }
         }
-        goOn(world, injector, lasting, schedule.lengthMillis() * MILLI);
+        goOn(world, lasting, schedule.lengthMillis() * MILLI);
         settle(world, injector);
     }
 
     /** Lives until an instant of total time, and skips what is quiet. */
-    private static void goOn(World world, Injector injector, List<Fault> lasting, long untilTotal) {
+    private static void goOn(World world, List<Fault> lasting, long untilTotal) {
         // The part of a second makes what comes next fall anywhere between two renewals, reports and ticks.
         long leadIn = LEAD_IN + untilTotal % SECOND;
         while (world.totalNanos() < untilTotal) {
             long left = untilTotal - world.totalNanos();
             if (left > leadIn + LOOK && standing(lasting) && Quiet.is(world)) {
-                if (injector.leftOff()) {
-                    injector.switchOn();
-                } else {
-                    if (lasting.isEmpty() && Quiet.allHeard(world)) {
-                        world.calm();
-                    }
-                    world.skip(left - leadIn);
-                    left = leadIn;
+                if (lasting.isEmpty() && Quiet.allHeard(world)) {
+                    world.calm();
                 }
+                world.skip(left - leadIn);
+                left = leadIn;
             }
             world.runUntil(world.now() + Math.min(left, LOOK));
-            if (world.totalNanos() / SECOND % 60 == 0) {
-                injector.switchOn();
-            }
         }
     }
 

@@ -21,6 +21,7 @@ public final class Main {
             usage: holdfast simulate --seeds N [--from S] [--hosts H] [--vms V] [--faults NAME,NAME,…] [--threads T] [--json] [--trace] [--schedule TEXT]
                    holdfast simulate --scenarios FILE.json --out RESULTS.json [--threads T] [--trace]
                    holdfast simulate --explore [BUDGET] [--json]
+                   holdfast simulate --curve [--json]
               --seeds N       so many random histories
               --aimed N       instead: so many pairs of faults, the second within 0.3 s of a command or a proof
               --from S        first seed (default 1)
@@ -31,6 +32,7 @@ public final class Main {
               --json          print the summary as JSON
               --trace         print the story of each history
               --schedule TEXT these faults instead of the seed's own (as a violation prints them)
+              --curve         the share of guests that a pause of the networks ends, by its length
               --explore       search every interleaving of a small cluster of two hosts and two managers; the budget:
                               --vms 1|2 (1), --fault-budget N (2) faults in the first --fault-seconds N (2),
                               --losses N (1) lost commands, --seconds N (20) looked at
@@ -43,6 +45,7 @@ public final class Main {
     private int vms;
     private int threads = Runtime.getRuntime().availableProcessors();
     private boolean explore;
+    private boolean curve;
     private boolean aimed;
     private Explorer.Budget budget = Explorer.Budget.SMALL;
     private List<FaultKind> faults = Options.DEFAULT.faults();
@@ -65,6 +68,9 @@ public final class Main {
             if (!main.read(arguments, out)) {
                 return 0;
             }
+            if (main.curve) {
+                return Curve.run(main.json, out);
+            }
             if (main.explore) {
                 return Exploration.run(main.budget, main.json, out);
             }
@@ -82,6 +88,7 @@ public final class Main {
                 case "--json" -> json = true;
                 case "--trace" -> trace = true;
                 case "--explore" -> explore = true;
+                case "--curve" -> curve = true;
                 case "--help", "-h" -> {
                     out.print(USAGE);
                     return false;
@@ -105,7 +112,7 @@ public final class Main {
     }
 
     private void check() {
-        if (seeds == 0 && scenarios == null && !explore) {
+        if (seeds == 0 && scenarios == null && !explore && !curve) {
             throw new IllegalArgumentException("nothing asked\n" + USAGE);
         }
         if (scenarios != null && this.out == null) {

@@ -3,6 +3,9 @@ package io.holdfast.simulator;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.movement.Move;
+import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.Stage;
+import io.holdfast.core.recovery.Waiting;
 import io.holdfast.simulator.world.SimHost;
 import io.holdfast.simulator.world.SimManager;
 import io.holdfast.simulator.world.World;
@@ -21,15 +24,15 @@ final class Quiet {
     static boolean is(World world) {
         SimManager leader = world.leader();
         if (leader == null
-                || !leader.state().failovers().isEmpty()
-                || !leader.state().recoveries().isEmpty()
+                || !leader.state().recoveries().values().stream().allMatch(Quiet::waitsForRoom)
+                || leader.state().facts().values().stream().anyMatch(facts -> facts.power().leftOff() && !world.host(facts.host()).power())
                 || leader.state().moves().values().stream().anyMatch(Move::underWay)) {
             return false;
         }
         for (SimHost host : world.hosts()) {
             boolean quiet = host.power()
                     ? lives(world, host)
-                    : leader.state().liveOn(host.id).isEmpty();
+                    : leader.state().liveOn(host.id).isEmpty() && !host.bmc.powerComesBackSoon();
             if (!quiet) {
                 return false;
             }
@@ -40,6 +43,12 @@ final class Quiet {
             }
         }
         return true;
+    }
+
+    private static boolean waitsForRoom(Recovery recovery) {
+        return recovery.stage() == Stage.WAITING
+                && recovery.waiting() instanceof Waiting why
+                && (why.reason() == Waiting.Reason.NO_CAPACITY || why.reason() == Waiting.Reason.RULES || why.reason() == Waiting.Reason.NO_HEALTHY_HOST);
     }
 
     /** The database is not known to be old. Every host reports to the leader, and has carried out every stop. */

@@ -26,7 +26,7 @@ final class GrantSabotages {
     /** The state of a leader that remembers neither a grant nor its take-over. */
     static State withoutGrants(State state) {
         LeaseMemory known = state.working.leases();
-        return with(state, new LeaseMemory(Long.MIN_VALUE / 2, TreePMap.empty(), known.returned(), known.neverHeld()));
+        return with(state, new LeaseMemory(Long.MIN_VALUE / 2, TreePMap.empty(), known.neverHeld()));
     }
 
     static State with(State state, LeaseMemory other) {

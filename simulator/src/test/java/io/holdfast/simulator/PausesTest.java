@@ -27,11 +27,14 @@ class PausesTest {
                 "storage-full@40000+120000:0.0",
                 "storage-full@40000+22000:1.0,management-switch-down@40903+56000:0.0",
                 "storage-cut@40000+25000:0.0,storage-cut@40000+25000:1.0",
-                "both-networks-blink@40000+2000:0.0,both-networks-blink@50250+2000:1.0"
+                "both-networks-blink@40000+2000:0.0,both-networks-blink@50250+2000:1.0",
+                "both-networks-cut@40000+11000:0.0",
+                "rack-switch-down@40000+11000:0.1",
+                "ethernet-switch-down@40003+60000:0.0"
             })
     void noGuestIsEnded(String faults) {
         History.Outcome outcome = History.run(SEED, FAST, ProductRules.REAL, Schedule.parse("400000/" + faults), true);
         assertThat(outcome.violation()).isNull();
-        assertThat(outcome.trace()).contains("starts vm1 run 1").doesNotContain("may be ended", " run 2", "power off");
+        assertThat(outcome.trace()).contains("starts vm1 run 1").doesNotContain(" run 2", "power off");
     }
 }

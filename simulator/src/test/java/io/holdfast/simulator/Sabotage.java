@@ -125,29 +125,20 @@ enum Sabotage {
     LOCK_OUT_ENDS_THE_GUEST(FenceSabotages.LockOutEndsTheGuest::new, HOST_FROZEN, KEEPER_STOPPED, MANAGEMENT_CUT),
     LIVE_MOVE_ENDS_THE_GUEST(FenceSabotages.MoveEndsTheGuest::new, OPERATOR_MOVES),
 
-    // Patience. These come last.
-    NO_HOMECOMING(PatienceSabotages.NoHomecoming::new),
-    RELOCATION_DURING_A_GENERAL_OUTAGE(PatienceSabotages.RelocateInOutage::new),
-    LAST_HOST_BACK_IS_NOT_WAITED_FOR(PatienceSabotages.ForgetReturns::new),
-    PAUSE_OF_TWO_SECONDS_COUNTS_AS_DEATH(PatienceSabotages.BlinkIsDeath::new, BOTH_NETWORKS_BLINK),
-    SHORT_PAUSES_OF_OTHER_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookShortPauses::new),
-    HOST_THAT_ONLY_READS_HAS_NOT_COME_BACK(PatienceSabotages.OverlookReads::new),
-    HOST_THAT_HAS_JUST_BOOTED_IS_A_STEADY_WITNESS(PatienceSabotages.TrustBootedWitness::new),
-    PARKED_GUESTS_ARE_GIVEN_UP_WHILE_HOSTS_COME_BACK(PatienceSabotages.ForgetGapsInReports::new),
+    // Writes in flight, and fenced hosts.
+    START_IGNORES_WRITES_IN_FLIGHT(cut("StartOrder", "WritesInFlight.possible", false)),
+    WAKE_IGNORES_WRITES_IN_FLIGHT(cut("ParkedRuns", "holdWake", false)),
+    FENCED_HOST_STAYS_OFF(cut("SuspectProbing", "FencedHosts.read", null)),
+
+    // Rules that spare guests. These come last.
+    EXPIRY_GOES_ROUND_THE_GATE(cut("IsolationProofs.seek", "mayBeWoken", false)),
+    GATE_HAS_NO_PATIENCE(cut("Gate.pass", "Predicate.test", true)),
+    EVERY_END_COUNTS_AS_ASKED_FOR(cut("Gate.pass", "asked", true)),
+    EVERY_SILENCE_IS_A_HANG(cut("Patience.over", "hangs", true)),
     HAND_OVER_IN_THE_SLOT_IS_OVERLOOKED(PatienceSabotages.OverlookHandOver::new),
     AGENT_THAT_HANGS_AT_THE_HAND_OVER_IS_NOT_WAITED_FOR(PatienceSabotages.OverlookHangingAgent::new),
-    HOST_WITHOUT_A_LEASE_HAS_NOT_COME_BACK(PatienceSabotages.OverlookReturnWithoutLease::new),
-    UNHEARD_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookUnheardHosts::new),
-    RETURN_OF_A_CARRIER_AND_UNHEARD_HOSTS_ARE_OVERLOOKED(PatienceSabotages.OverlookCarrierReturn::new),
-    HOST_WITH_PARKED_GUESTS_IS_FORGIVEN_NO_PAUSE(PatienceSabotages.ForgiveNoParkedHost::new),
     NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE(PatienceSabotages.BelieveReportsOfBefore::new),
-    SILENT_STORAGE_COUNTS_AS_A_PULLED_CABLE(cut("StorageLoss.cutOff", "noCarrier", true)),
-    GUESTS_LEAVE_FOR_HOSTS_THAT_HAVE_STOPPED_RENEWING_TOO(cut("StorageLoss.judge", "anotherWentOn", true)),
-    READ_AFTER_A_TIME_WITHOUT_GRANTS_IS_NO_RETURN(cut("StorageLoss.readsAgain", "StepDraft.nanos", Long.MAX_VALUE)),
-    LOST_LEASE_GIVES_PARKED_GUESTS_UP(cut("HostPlanes", "two", false), cut("ParkedRuns.reported", "kept", null)),
     HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK(cut("Grants.parks", "anyMatch", false)),
-    PARKED_GUESTS_ARE_GIVEN_UP_FOR_A_FAULT_OF_THE_LEADER(cut("Homecoming.missedAlone", "verdict", null)),
-    HOST_WITH_SILENT_STORAGE_IS_FORGIVEN_NO_PAUSE(cut("SuddenSilence", "awaitsPeers", false)),
     MOVED_GUEST_DOES_NOT_WAIT_FOR_THE_STORAGE_OF_ITS_TARGET(cut("LiveMigrations", "holdsUp", false)),
     HANGING_AGENT_COUNTS_ONLY_BY_ITS_VERDICT(cut("IsolationProofs.awaitsHandOver", "withoutAgent", false)),
     VERDICT_COMES_BEFORE_A_HAND_OVER(cut("SuspectProbing", "endHandedOver", null)),
@@ -179,7 +170,7 @@ enum Sabotage {
         if (this == LOCK_OUT_ENDS_THE_GUEST || this == LIVE_MOVE_ENDS_THE_GUEST) {
             return violation.invariant().equals("DeclaredEndedStaysSilent");
         }
-        boolean sparesGuests = this == KILL_INSTEAD_OF_PARKING || compareTo(NO_HOMECOMING) >= 0;
+        boolean sparesGuests = this == KILL_INSTEAD_OF_PARKING || compareTo(EXPIRY_GOES_ROUND_THE_GATE) >= 0;
         return !violation.invariant().equals("AlarmsEnd")
                 && violation.invariant().equals("NoHarm") == sparesGuests;
     }
@@ -205,7 +196,7 @@ enum Sabotage {
                     NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS,
                     PROOF_IGNORES_WHEN_THE_SLOT_WAS_READ -> History.PATIENT;
             case GRANTS_ARE_NEVER_WITHHELD -> LeaseProfile.STANDARD;
-            case REVIVE_LATE_ACKNOWLEDGEMENT, PAUSE_OF_TWO_SECONDS_COUNTS_AS_DEATH -> LeaseProfile.FAST;
+            case REVIVE_LATE_ACKNOWLEDGEMENT -> LeaseProfile.FAST;
             default -> null;
         };
         return new Options(3, vms, faults, profile);

@@ -64,49 +64,30 @@ class ScriptedSabotageTest {
                         "a slow watchdog does not lengthen the expiry",
                         "LeaseInForceTest.watchdogThatKeepsItsTimeLengthensTheExpiryOfItsHost",
                         cut("LeaseInForce.of", "watchdogTimeoutMillis", 0L)),
-                // Sudden silence.
-                broken(
-                        "a hung host is given F",
-                        "SecondLegTest.aHungHostIsSwitchedOffBeforeItsLeaseIsLost",
-                        cut("HostVerdicts", "shown", false),
-                        cut("PowerFencing", "shown", false)),
-                broken(
-                        "a long lease is hurried",
-                        "SecondLegTest.aLongLeaseKeepsItsPatience",
-                        cut("SuddenSilence.hurries", "lossMillis", 0L)),
-                broken(
-                        "a host with one leg is hurried",
-                        "LockOutTest.powerCutThatTakesTheBmcAlongIsProvenByTheStorageLongBeforeTheLeaseExpires",
-                        cut("SuddenSilence.applies", "given", true)),
-                broken(
-                        "witnesses need not renew",
-                        "SecondLegTest.aHostIsNotHurriedWhileItsWitnessesCannotRenewEither",
-                        cut("SuddenSilence.shown", "hasJustRenewed", true)),
-                broken(
-                        "an earlier answer to a peer is forgotten",
-                        "SecondLegTest.aHostIsNotHurriedThatAPeerHasReachedInItsSilence",
-                        cut("SuddenSilence.shown", "aliveNanos", 0L)),
-                broken(
-                        "the lease may have outlived the reports",
-                        "SecondLegTest.aHostIsNotHurriedWhoseLeaseOutlivedItsReports",
-                        cut("SuddenSilence.shown", "lastChangeNanos", 0L)),
-                broken(
-                        "a standstill of before the silence counts",
-                        "SecondLegTest.aStandstillThatWasSeenUnderGrantsIsNoSignOfDeath",
-                        cut("SuddenSilence", "readLateEnough", true)),
+                // Patience.
+                broken("a hang is not seen", "PatienceTest.aHostWhoseSignOfLifeHasStoppedIsSwitchedOffAtOnce", cut("Patience", "hangs", false)),
+                broken("a sign that never moved is believed", "PatienceTest.aSignThatStoodStillWhileTheHostWasWellIsNotBelieved", cut("Patience.hangs", "signShown", true), cut("Patience.hangs", "firstNanos", Long.MAX_VALUE)),
+                broken("a sign of life counts for nothing", "PatienceTest.aHostThatGivesItsSignOfLifeGetsAMinute", cut("Patience.over", "movedNanos", 0L)),
+                broken("a BMC that had failed tells of a power loss", "PatienceTest.aBmcThatHadFailedBeforeTellsOfNoPowerLoss", cut("Patience", "bmcFailed", false)),
+                broken("the lease may have outlived the reports", "PatienceTest.aBmcThatFellSilentBeforeTheLeaseTellsOfNoPowerLoss", cut("Patience", "endedWithReports", true)),
+                broken("a rack counts as one host", "PatienceTest.racksThatPauseInTurnWithTheirBmcsLoseNothing", cut("Patience", "alone", true)),
+                broken("ports that come back are not waited for", "PatienceTest.portsThatComeBackOneByOneCostNoGuest", cut("Patience", "settled", true)),
+                broken("every return counts", "PatienceTest.hostsThatKeepFlappingHoldAFailoverUpForLessThanAMinuteAndAHalf", cut("Patience", "leftNanos", 0L)),
+                broken("the business plane counts from the silence", "PatienceTest.aBusinessNetworkThatBlinksOnAnUnheardHostCostsNoGuest", cut("Patience", "businessNanos", 0L)),
+                broken("a standstill of before the silence counts", "SecondLegTest.aStandstillThatWasSeenUnderGrantsIsNoSignOfDeath", cut("Patience", "readSince", true)),
+                broken("a host that waits for its storage is given up", "ParkingTest.aHostThatStillWaitsForItsStorageIsWaitedFor", cut("Patience", "wholeNanos", Long.MAX_VALUE)),
+                // The gate, and force.
+                broken("a guest is ended while HA is paused", "ParkingTest.aParkedGuestOutOfReachIsKeptWhileHaIsPaused", cut("Gate", "haPaused", false)),
+                broken("a guest is ended that would not be restarted", "GateTest.aGuestThatWouldNotBeRestartedIsKeptUntilSomebodyStopsIt", cut("Gate", "priority", null)),
+                broken("room is promised twice", "GateTest.oneFreePlaceCostsOneHostItsAccessToCeph", cut("RestartPlanning.elsewhere", "preferredHost", null)),
+                broken("a program waits for the patience", "GateTest.aProgramThatAsksForAGuestsEndDoesNotWaitForThePatience", cut("Gate", "doomed", false)),
+                broken("force ends neighbours that an expiry would spare", "PatienceTest.aVmMayHaveAShorterPatienceThatCostsItsNeighbourNothing", cut("PowerFencing.use", "containsAll", true)),
+                broken("a host that serves Ceph is switched off", "GateTest.aHostThatMayServeCephKeepsItsPowerWhileALockOutIsSought", cut("PowerFencing", "mayServeCeph", false)),
+                broken("the brake forgets fences", "FencedHostTest.theBrakeCountsTheFencesOfAnHour", cut("PowerFencing", "fencedMillis", 0L)),
                 // A lost datastore.
-                broken(
-                        "no guest leaves its host",
-                        "StorageLossTest.aHostThatAloneIsSilentLosesItsGuestsAfterTheWait",
-                        cut("StorageLoss.judge", "leave", null)),
-                broken(
-                        "a host without carrier is waited for",
-                        "StorageLossTest.aHostWithoutCarrierLosesItsGuestsSoon",
-                        cut("StorageLoss.judge", "cutOff", false)),
-                broken(
-                        "a third host holds guests up for ever",
-                        "StorageLossTest.aThirdHostThatComesAndGoesHoldsGuestsUpForTenWaitsAlsoWhereTheLeaseHasNoAge",
-                        cut("StorageLoss.judge", "waitedLongEnough", false)),
+                broken("no guest leaves its host", "StorageLossTest.aHostThatAloneIsSilentLosesItsGuestsAfterTheWait", cut("StorageLoss.reported", "judge", null)),
+                broken("a host without carrier is waited for as a silent one", "StorageLossTest.aHostWithoutCarrierLosesItsGuestsAfterThePatience", cut("StorageLoss.judge", "noCarrier", false)),
+                broken("the room that a live move holds counts as taken", "MoveWithoutStorageTest.vmWhoseSourceAloneLosesItsStorageRestartsAsSoonAsAnyOther", cut("RestartPlanning.elsewhere", "roomAtTarget", null)),
                 broken(
                         "a full storage counts as lost",
                         "StorageLossTest.fullStorageEndsNoGuestEvenWhereOneHostStillRenews",
@@ -115,11 +96,6 @@ class ScriptedSabotageTest {
                         "one lost command counts as a lost SAN",
                         "StorageLossTest.oneLostCommandOnASanEndsNoGuest",
                         cut("StorageLoss.judge", "mayHangAlone", false)),
-                broken(
-                        "guests are ended that no host can start",
-                        "StorageLossTest.onlyAsManyGuestsAreEndedAsOtherHostsCanStart",
-                        cut("RestartPlanning.takenElsewhere", "contains", true),
-                        cut("RestartPlanning.takenElsewhere", "containsAll", true)),
                 broken(
                         "a common outage counts as errors of each disk",
                         "StorageLossTest.storageThatIsAwayForEverybodyEndsNoGuestAndIsOneAlarm",
@@ -130,33 +106,9 @@ class ScriptedSabotageTest {
                         cut("GuestHeartbeats", "heldUpWithin", false)),
                 // Parked guests.
                 broken(
-                        "a host that waits for its storage is given up",
-                        "ParkingTest.aHostThatStillWaitsForItsStorageIsWaitedFor",
-                        cut("Homecoming.awaits", "waitsForItsStorage", false)),
-                broken(
-                        "a host that has just said Hello is given up",
-                        "ParkingTest.aHostThatHasJustSaidHelloGetsTimeForItsReport",
-                        cut("Homecoming.awaits", "millisSince", Long.MAX_VALUE)),
-                broken(
-                        "a lease without age is not lacking",
-                        "ParkingTest.aHostWithParkedGuestsWaitsForItsStorageAlsoWhereTheLeaseHasNoAge",
-                        cut("Homecoming.waitsForItsStorage", "anyMatch", false)),
-                broken(
-                        "only the return of a witness counts",
-                        "ParkingTest.aHostThatCameBackAndHasGoneAgainBeginsTheWaitAnew",
-                        cut("Homecoming.awaits", "returnedNanos", 0L)),
-                broken(
                         "a parked guest out of reach stays for ever",
                         "ParkingTest.aParkedGuestThatNoManagerReachesIsStartedElsewhere",
                         cut("IsolationProofs.endedBySlot", "parkedOutOfReach", false)),
-                broken(
-                        "it is given up while HA is paused",
-                        "ParkingTest.aParkedGuestOutOfReachIsKeptWhileHaIsPaused",
-                        cut("IsolationProofs.parkedOutOfReach", "haPaused", false)),
-                broken(
-                        "it is given up though no host can start it",
-                        "ParkingTest.aParkedGuestOutOfReachIsKeptWhileNoOtherHostCanStartIt",
-                        cut("IsolationProofs.parkedOutOfReach", "anotherHostTakes", true)),
                 broken(
                         "its failover goes on when its host is back",
                         "ParkingTest.aShortSilenceCostsNoParkedGuestWhoseLeaseExpiredBefore",
@@ -177,11 +129,6 @@ class ScriptedSabotageTest {
                         "a parked run that was given up blocks an adoption",
                         "ParkingTest.anAdoptionPassesOverAParkedRunThatWasStartedElsewhere",
                         cut("Adoption.collect", "givenUp", false)),
-                broken(
-                        "Ceph locks a host that parks out at F",
-                        "LockOutTest.hostThatParksAndAnswersItsPeersIsLockedOutOnlyWhenItsLeaseHasExpired",
-                        cut("CephLockOutTiming.answersWithoutLease", "within", false),
-                        cut("CephLockOutTiming.answersWithoutLease", "parks", false)),
                 // The platform's own work.
                 broken(
                         "a live move is given up in spite of progress",
@@ -191,14 +138,6 @@ class ScriptedSabotageTest {
                         "a live move without progress goes on",
                         "LongMoveTest.moveThatStandsStillIsGivenUpAndTheGuestRunsOn",
                         cut("LiveMigrations", "stalled", false)),
-                broken(
-                        "a live move shelters a guest without storage",
-                        "MoveWithoutStorageTest.vmWhoseSourceAloneLosesItsStorageRestartsAsSoonAsAnyOther",
-                        cut("ForcedRelocation.wanted", "endsItsMove", false)),
-                broken(
-                        "the room that a live move holds counts as taken",
-                        "MoveWithoutStorageTest.vmWhoseSourceAloneLosesItsStorageRestartsAsSoonAsAnyOther",
-                        cut("StorageLoss.leave", "hasRoomAtTarget", false)),
                 broken(
                         "a hand-over before the kill is thrown away",
                         "MoveWithoutStorageTest.handOverThatComesBeforeTheKillKeepsTheGuest",
@@ -210,7 +149,7 @@ class ScriptedSabotageTest {
                 broken(
                         "a live move goes on to a host without storage",
                         "MoveWithoutStorageTest.moveToATargetThatAloneLosesItsStorageIsCancelledAndTheGuestRunsOn",
-                        cut("StorageLoss.leave", "callOff", null)),
+                        cut("StorageLoss.judge", "callOff", null)),
                 broken(
                         "a cancel is waited for without end",
                         "MoveWithoutStorageTest.moveThatNoCancelEndsIsGivenUpWithoutItsSourceWhoseGuestIsKept",

@@ -58,26 +58,19 @@ final class Traps {
                         paths("storage-slow@76000+20000:2"));
             case GRANTS_ARE_NEVER_WITHHELD -> faults(NO_BMC + ",both-networks-cut@40000+3800:0.0");
             case GRACE_THAT_THE_PROOF_DOES_NOT_COUNT -> faults(NO_BMC + ",both-networks-cut@40000+30000:0.0");
+            case WAKE_IGNORES_WRITES_IN_FLIGHT -> faults("both-switches-down@40000+4000:0.0");
+            case START_IGNORES_WRITES_IN_FLIGHT -> faults("power-off@40000+20000:0.0");
+            case FENCED_HOST_STAYS_OFF -> faults("host-frozen@40000+20000:0.0");
+            case EXPIRY_GOES_ROUND_THE_GATE, EVERY_END_COUNTS_AS_ASKED_FOR, HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK ->
+                faults("both-networks-cut@40000+70000:0.0");
+            case GATE_HAS_NO_PATIENCE, EVERY_SILENCE_IS_A_HANG -> faults("both-networks-cut@40000+4000:0.0");
             case PARKED_WITH_A_WRITE_IN_FLIGHT -> faults("both-switches-down@40000+60000:0.0");
             case WAKE_IN_ANY_GENERATION ->
                 faults(
                         "commands-repeated@39000+60000:0.0,both-switches-down@40000+6000:0.0",
                         "management-switch-down@49000+25000:0.0,storage-switch-down@49000+6000:0.0");
-            case NO_HOMECOMING -> faults("both-switches-down@40003+60000:0.0");
-            case RELOCATION_DURING_A_GENERAL_OUTAGE -> faults("storage-take-over@40000+60000:0.0");
-            case LAST_HOST_BACK_IS_NOT_WAITED_FOR -> faults("storage-take-over@40003+90000:0.0");
             case LOST_STOP_OF_A_PARKED_RUN_IS_NOT_SENT_AGAIN ->
                 faults("both-networks-cut@40000+5000:2.0,storage-cut@40000+60000:2.0", each("vm-stuck@60000+30000", 5));
-            case SHORT_PAUSES_OF_OTHER_HOSTS_ARE_OVERLOOKED ->
-                faults("storage-silent@40000+43000:1.0,storage-slow@41800+58000:0.0");
-            case HOST_THAT_ONLY_READS_HAS_NOT_COME_BACK ->
-                faults("both-networks-cut@23467+17486:0.1,storage-take-over@36239+84700:1.0,disk-full@62058+68363:0.1");
-            case HOST_THAT_HAS_JUST_BOOTED_IS_A_STEADY_WITNESS ->
-                faults(
-                        "both-switches-down@30306+64577:0.0,host-frozen@30790+12382:1.0",
-                        "both-switches-down@84519+51667:0.1");
-            case PARKED_GUESTS_ARE_GIVEN_UP_WHILE_HOSTS_COME_BACK ->
-                faults("both-switches-down@22725+71465:0.1,management-cut@88446+32063:2.1");
             case HAND_OVER_IN_THE_SLOT_IS_OVERLOOKED ->
                 faults("operator-maintenance@40000+60000:0.0,host-unseen@40500+60000:0.0");
             case AGENT_THAT_HANGS_AT_THE_HAND_OVER_IS_NOT_WAITED_FOR ->
@@ -87,10 +80,6 @@ final class Traps {
             case WOKEN_GUEST_IS_TAKEN_FOR_PARKED_AFTER_A_RESTORE ->
                 Schedule.parse("200000/both-switches-down@20060+20987:0.0,database-restored@101122+0:0.0,"
                         + "management-cut-out@101437+52299:0.0");
-            case HOST_WITHOUT_A_LEASE_HAS_NOT_COME_BACK ->
-                Schedule.parse("180000/disk-full@41966+71915:2.1,both-switches-down@43899+58739:0.0");
-            case UNHEARD_HOSTS_ARE_OVERLOOKED ->
-                faults("management-cut-out@38074+34051:2.0,storage-switch-down@40027+2624:0.0");
             case NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE ->
                 faults(
                         "operator-maintenance@39173+33145:2.0,host-unseen@41179+25215:0.1",
@@ -101,16 +90,6 @@ final class Traps {
             case LAST_REPORT_OF_A_DEAD_HOST_UNDOES_AN_ADOPTION ->
                 Schedule.parse("738136/management-slow@79835+58838:2.1,database-restored@270654+0:0.1,"
                         + "storage-switch-down@564567+53171:0.0,power-off@587708+10690:0.1");
-            case SILENT_STORAGE_COUNTS_AS_A_PULLED_CABLE -> Schedule.parse("85000/storage-silent@37397+28027:1.1");
-            case READ_AFTER_A_TIME_WITHOUT_GRANTS_IS_NO_RETURN ->
-                Schedule.parse("883155/management-lossy@271590+15044:2.0,commit-lands-late@307330+0:0.0,"
-                        + "disk-full@403980+44675:0.0,both-networks-cut@405112+31913:0.0,"
-                        + "storage-silent@418152+32444:1.1");
-            case LOST_LEASE_GIVES_PARKED_GUESTS_UP -> Schedule.parse("200000/both-switches-down@40001+57198:0.0");
-            case PARKED_GUESTS_ARE_GIVEN_UP_FOR_A_FAULT_OF_THE_LEADER ->
-                Schedule.parse("792368/manager-stops-before-commit@84427+20166:1.1,host-cloned@96734+75765:2.1,"
-                        + "both-switches-down@330429+31760:0.1,host-unseen@332434+55673:2.0,"
-                        + "management-cut@352358+44355:1.0");
             case MOVED_GUEST_DOES_NOT_WAIT_FOR_THE_STORAGE_OF_ITS_TARGET ->
                 Schedule.parse("97000/operator-moves@41790+0:1.1,storage-stalled@42397+27124:0.0,"
                         + "manager-stops-before-sending@44236+33152:1.1");
@@ -139,16 +118,6 @@ final class Traps {
                                     + "database-restored@494889+0:0.0");
                 case GUEST_THAT_IS_PARKED_ON_ITS_NEXT_HOST_IS_NOT_WOKEN ->
                     new Rare(142349, "686838/storage-unplugged@111178+10059:0.0,both-switches-down@114212+78076:0.1");
-                case RETURN_OF_A_CARRIER_AND_UNHEARD_HOSTS_ARE_OVERLOOKED ->
-                    new Rare(
-                            1002414,
-                            "798730/storage-unplugged@84186+17695:1.0,vm-killed@101199+0:0.1,"
-                                    + "management-cut@488788+47399:2.0,storage-switch-down@489415+3890:0.0");
-                case HOST_WITH_PARKED_GUESTS_IS_FORGIVEN_NO_PAUSE ->
-                    new Rare(
-                            128611,
-                            "874463/operator-reboots@74149+11261:0.1,storage-silent@585579+46114:0.1,"
-                                    + "host-updated@609555+0:0.1");
                 case OLDER_OBSERVER_PROVES_THE_EXPIRY_OF_A_GRANTED_LEASE ->
                     new Rare(373, "103000/storage-full@49385+34402:0.0,storage-unplugged@51805+31162:2.1");
                 case PARKED_GUEST_WITHOUT_A_LEASE_IS_NOT_ADOPTED ->
@@ -161,15 +130,6 @@ final class Traps {
                             1410,
                             "166000/database-restored@50507+0:0.0,host-frozen@52739+22220:0.1,"
                                     + "storage-take-over@56654+89925:0.1");
-                case GUESTS_LEAVE_FOR_HOSTS_THAT_HAVE_STOPPED_RENEWING_TOO ->
-                    new Rare(1141, "200000/storage-unplugged@40022+20000:0.0,storage-stalled@40318+20000:0.0");
-                case HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK ->
-                    new Rare(870, "132000/both-switches-down@42039+70718:0.0");
-                case HOST_WITH_SILENT_STORAGE_IS_FORGIVEN_NO_PAUSE ->
-                    new Rare(
-                            406,
-                            "200000/storage-cut@40000+30000:0.0,storage-cut@40000+30000:0.1,"
-                                    + "management-cut@55498+1855:0.0");
                 case HANGING_AGENT_COUNTS_ONLY_BY_ITS_VERDICT ->
                     new Rare(
                             18655,

@@ -51,13 +51,19 @@ public enum FaultKind {
     MANAGEMENT_SWITCH_DOWN(Target.NONE, 1, 60),
     /** All hosts lose both networks. With an odd part the managers lose theirs, too. */
     BOTH_SWITCHES_DOWN(Target.NONE, 1, 90),
+    /** All hosts lose the management and the business network. The storage has a fabric of its own. */
+    ETHERNET_SWITCH_DOWN(Target.NONE, 1, 90),
+    /** The hosts of this host's rack lose both networks. With an odd part their BMCs lose theirs, too. */
+    RACK_SWITCH_DOWN(Target.HOST, 1, 90),
+    /** The hosts of this host's rack lose their power, and their BMCs with them. */
+    RACK_POWER_CUT(Target.HOST, 5, 60),
     /** A datastore refuses every write, and can be read. */
     STORAGE_FULL(Target.DATASTORE, 1, 60),
     /** The path is cut, and the host sees that it has no carrier. */
     STORAGE_UNPLUGGED(Target.HOST, 1, 40),
-    BOTH_NETWORKS_CUT(Target.HOST, 1, 40),
+    BOTH_NETWORKS_CUT(Target.HOST, 1, 70),
     /** The same for so short a time that it must cost nothing. */
-    BOTH_NETWORKS_BLINK(Target.HOST, 1, 2),
+    BOTH_NETWORKS_BLINK(Target.HOST, 1, 6),
     /** Most grants to a host get lost. */
     GRANTS_LOST(Target.HOST, 5, 60),
     /** They take up to 20 s, and overtake each other. */
@@ -185,6 +191,8 @@ public enum FaultKind {
                     STORAGE_SWITCH_DOWN,
                     MANAGEMENT_SWITCH_DOWN,
                     BOTH_SWITCHES_DOWN,
+                    ETHERNET_SWITCH_DOWN,
+                    RACK_SWITCH_DOWN,
                     STORAGE_FULL,
                     STORAGE_UNPLUGGED,
                     BOTH_NETWORKS_CUT,

@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.settings.HaMode;
+import io.holdfast.core.text.Message;
 import io.holdfast.simulator.world.Crash;
 import io.holdfast.simulator.world.SimHost;
 import io.holdfast.simulator.world.SimManager;
@@ -48,7 +49,6 @@ public final class Injector {
     private final Set<HostId> rejoining = new TreeSet<>();
 
     private final List<VmId> vms;
-    private final int[] unpowered;
     private final int[] machinesOff = new int[2];
     private final int[] managersDown = new int[2];
     private final int[] managersDeaf = new int[2];
@@ -63,7 +63,6 @@ public final class Injector {
         this.world = world;
         this.vms = vms;
         outages = new Outages(world);
-        unpowered = new int[world.hosts().size()];
     }
 
     /** Begins a fault now. One that lasts is mended by {@link #end}. */
@@ -130,7 +129,8 @@ public final class Injector {
                         on);
             case STORAGE_CUT -> storage(fault).cut(host.index, on);
             case STORAGE_UNPLUGGED -> storage(fault).unplug(host.index, on);
-            case BOTH_NETWORKS_CUT, BOTH_NETWORKS_BLINK -> outages.cutOff(host, on);
+            case BOTH_NETWORKS_CUT, BOTH_NETWORKS_BLINK -> Outages.cutOff(world, host, on);
+            case RACK_SWITCH_DOWN, RACK_POWER_CUT -> outages.apply(fault, on);
             case GRANTS_LOST -> host.agent().grants.lose(on);
             case GRANTS_LATE -> host.agent().grants.delay(on);
             case HOST_UPDATED -> host.update();
@@ -237,28 +237,13 @@ public final class Injector {
     }
 
     private void power(SimHost host, boolean off) {
-        unpowered[host.index] += off ? 1 : -1;
-        if (off) {
-            host.powerOff("power cut");
-        } else if (unpowered[host.index] == 0) {
-            host.powerOn(BOOT);
-        }
+        host.bmc.cutSupply(off, "power cut");
     }
 
-    /** Something stands without power for no fault's sake. */
-    public boolean leftOff() {
+    /** A person switches a host on only where an alarm asks for that, or a restored database has forgotten a fence. */
+    private void followAlarmsOfPower() {
         for (SimHost host : world.hosts()) {
-            if (!host.power() && unpowered[host.index] == 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** A person switches on what stands without power for no fault's sake. */
-    public void switchOn() {
-        for (SimHost host : world.hosts()) {
-            if (!host.power() && unpowered[host.index] == 0) {
+            if (putBack || world.database.stored().alarms().containsKey(Message.ALARM_STAYS_OFF + "/" + host.id)) {
                 host.powerOn(BOOT);
             }
         }
@@ -370,7 +355,7 @@ public final class Injector {
     private void onAll(Fault fault, boolean on) {
         int first = world.hosts().size();
         switch (fault.kind()) {
-            case STORAGE_SWITCH_DOWN, MANAGEMENT_SWITCH_DOWN, BOTH_SWITCHES_DOWN -> outages.apply(fault, on);
+            case STORAGE_SWITCH_DOWN, MANAGEMENT_SWITCH_DOWN, BOTH_SWITCHES_DOWN, ETHERNET_SWITCH_DOWN -> outages.apply(fault, on);
             case MANAGERS_APART -> apart(first, first + 1, on);
             case MANAGER_SIDE_CUT -> {
                 for (SimHost host : world.hosts()) {
@@ -461,7 +446,7 @@ public final class Injector {
      */
     private void followAlarmOfTwoMachines() {
         for (SimHost host : world.hosts()) {
-            if (host.takenForAnother() && unpowered[host.index] == 0) {
+            if (host.takenForAnother() && !host.bmc.withoutSupply()) {
                 host.lastFaultAt = world.now();
                 power(host, true);
                 confirm(host);
@@ -496,7 +481,7 @@ public final class Injector {
 
     /** What an operator does when all faults are over: everything is enabled again. */
     public void tidyUp() {
-        switchOn();
+        followAlarmsOfPower();
         followAlarmOfTwoMachines();
         if (putBack) {
             letInForgottenHosts();
@@ -508,6 +493,8 @@ public final class Injector {
         List<Request> requests = new ArrayList<>();
         requests.add(new Request.SetHaMode(HaMode.ACTIVE));
         requests.addAll(setBmcs());
+        // Little room is a fault that a person mends, too.
+        requests.add(new Request.ChangeSettings(world.database.stored().cluster().settings().withOvercommit(10, 10)));
         for (SimHost host : world.hosts()) {
             requests.add(new Request.SetAdminState(host.id, AdminState.ENABLED));
             requests.add(new Request.LiftHold(host.id));

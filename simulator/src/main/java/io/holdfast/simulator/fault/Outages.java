@@ -1,12 +1,14 @@
 package io.holdfast.simulator.fault;
 
+import io.holdfast.simulator.world.Inventory;
 import io.holdfast.simulator.world.SimHost;
 import io.holdfast.simulator.world.SimStorage;
 import io.holdfast.simulator.world.World;
+import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Faults that take a network or a storage from all hosts at once. The hosts may come back one by one. */
-final class Outages {
+/** Faults that take a network or a storage from all hosts at once, or from a rack. The hosts may come back one by one. */
+public final class Outages {
     private static final long MILLI = 1_000_000;
     private static final long LONGEST_GAP_MILLIS = 20_000;
 
@@ -28,19 +30,43 @@ final class Outages {
                 oneByOne(fault, on, (host, cut) -> world.network.cut(host.index, true, true, cut));
             }
             case BOTH_SWITCHES_DOWN -> {
-                oneByOne(fault, on, this::cutOff);
+                oneByOne(fault, on, (host, cut) -> cutOff(world, host, cut));
                 if (on && fault.part() % 2 == 1) {
                     managersToo(fault);
                 }
             }
+            case ETHERNET_SWITCH_DOWN ->
+                oneByOne(fault, on, (host, cut) -> {
+                    world.network.cut(host.index, true, true, cut);
+                    host.business(cut);
+                });
+            case RACK_SWITCH_DOWN ->
+                oneByOne(fault, rack(fault), on, (host, cut) -> {
+                    cutOff(world, host, cut);
+                    if (fault.part() % 2 == 1) {
+                        host.bmc.dead(cut);
+                    }
+                });
+            case RACK_POWER_CUT ->
+                rack(fault).forEach(host -> {
+                    host.lastFaultAt = world.now();
+                    host.bmc.dead(on);
+                    host.bmc.cutSupply(on, "power cut of its rack");
+                });
             default -> throw new IllegalArgumentException(fault + " is no outage");
         }
     }
 
     /** Both networks of one host. */
-    void cutOff(SimHost host, boolean on) {
+    public static void cutOff(World world, SimHost host, boolean on) {
         world.network.cut(host.index, true, true, on);
         world.storages().forEach(storage -> storage.cut(host.index, on));
+    }
+
+    private List<SimHost> rack(Fault fault) {
+        int hosts = world.hosts().size();
+        int rack = Inventory.rackOf(fault.target() % hosts, hosts);
+        return world.hosts().stream().filter(host -> Inventory.rackOf(host.index, hosts) == rack).toList();
     }
 
     private void unplugStorage(SimHost host, boolean on) {
@@ -57,10 +83,14 @@ final class Outages {
         }
     }
 
-    /** The last host comes back when the fault ends. */
     private void oneByOne(Fault fault, boolean on, BiConsumer<SimHost, Boolean> cut) {
-        int hosts = world.hosts().size();
-        for (SimHost host : world.hosts()) {
+        oneByOne(fault, world.hosts(), on, cut);
+    }
+
+    /** The last host comes back when the fault ends. */
+    private void oneByOne(Fault fault, List<SimHost> hit, boolean on, BiConsumer<SimHost, Boolean> cut) {
+        int hosts = hit.size();
+        for (SimHost host : hit) {
             host.lastFaultAt = world.now();
             int fromLast = (int) ((host.index + fault.durationMillis()) % hosts);
             if (on) {

@@ -55,7 +55,9 @@ public final class BackWithinBound implements Invariant {
             }
         }
         for (SimHost host : world.hosts()) {
-            if (host.power() && host.agent().works() && !host.keeper().holdsAll()) {
+            if (!host.power()) {
+                result.add(host.id + " is off");
+            } else if (host.agent().works() && !host.keeper().holdsAll()) {
                 result.add(host.id + " does not hold all its leases");
             }
         }

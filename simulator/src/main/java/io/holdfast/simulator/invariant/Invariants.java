@@ -23,6 +23,7 @@ public final class Invariants {
                 new NeverContinuedFromOldMemory(),
                 new ParkedRunsRest(),
                 new DeclaredEndedStaysSilent(),
+                new LateWritesLandFirst(),
                 new NoHarm());
     }
 }

@@ -1,80 +1,252 @@
 package io.holdfast.simulator.invariant;
 
 import io.holdfast.core.Change;
+import io.holdfast.core.Command;
 import io.holdfast.core.Request;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.Shutdown;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.simulator.world.Failures;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Recovery;
+import io.holdfast.simulator.world.Ending;
 import io.holdfast.simulator.world.Invariant;
 import io.holdfast.simulator.world.SimHost;
+import io.holdfast.simulator.world.SimManager;
 import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.World;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Section 8, 8: no guest is ended while its host has not failed and nobody asked for it. {@link Failures} says what a
- * failure is.
+ * Section 8, 8: when Holdfast ends a guest on a powered host unasked, it places that VM's next run on another host.
+ * Force against a whole host needs one such VM. A host ends a guest by itself only where it can't park it.
  */
 public final class NoHarm implements Invariant {
+    private static final long MILLI = 1_000_000;
+
+    /** A decision to end guests on a host. It is justified when one of these runs is followed by one elsewhere. */
+    private record Debt(SimHost host, long decided, Map<VmId, Long> runs, Set<HostId> chosen, String how) {}
+
+    private record Choice(HostId host, long nanos) {}
+
     private final Set<VmId> askedVms = new TreeSet<>();
-    private final Set<HostId> askedHosts = new TreeSet<>();
-    /** A person has put an old database back, with the wishes of its time. */
-    private boolean restored;
+    private final Set<HostId> workedOn = new TreeSet<>();
+    private final Set<HostId> confirmed = new TreeSet<>();
+    private final Map<VmId, Choice> choices = new TreeMap<>();
+    private final List<Debt> debts = new ArrayList<>();
+
+    /** Guests whose end has been judged, though their processes may still be there. */
+    private final Set<SimProcess> judged = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private long requestedAt = Long.MIN_VALUE;
 
     @Override
-    public void attempted(World world, Request request) {
+    public void accepted(World world, Request request) {
+        requestedAt = world.now();
         switch (request) {
             case Request.StopVm stop -> askedVms.add(stop.vm());
             case Request.SetRequestedState set when set.state() != RequestedState.STARTED -> askedVms.add(set.vm());
-            case Request.FenceVm fence when fence.kills() -> askedVms.add(fence.vm());
+            case Request.FenceVm fence -> askedVms.add(fence.vm());
             case Request.MoveVm move when !move.live() -> askedVms.add(move.vm());
-            case Request.SetAdminState set when set.admin() == AdminState.MAINTENANCE -> askedHosts.add(set.host());
-            case Request.ShutDownHost down -> askedHosts.add(down.host());
-            case Request.ConfirmIsolation confirm -> askedHosts.add(confirm.host());
+            case Request.SetAdminState set when set.admin() == AdminState.MAINTENANCE -> workedOn.add(set.host());
+            case Request.ShutDownHost down -> workedOn.add(down.host());
+            case Request.ConfirmIsolation confirm -> confirmed.add(confirm.host());
             default -> {}
         }
     }
 
+    /** The wishes of the backup's time count again. */
     @Override
     public void restored(World world) {
-        restored = true;
+        requestedAt = world.now();
+        StoredState stored = world.database.stored();
+        for (Vm vm : stored.vms().values()) {
+            if (vm.requested() != RequestedState.STARTED
+                    || stored.fence(vm.id()).order() != null
+                    || (stored.recoveries().get(vm.id()) instanceof Recovery recovery && recovery.leaving())) {
+                askedVms.add(vm.id());
+            }
+        }
+        workedOn.addAll(stored.hostWork().keySet());
     }
 
     @Override
     public void calm(World world) {
+        settled(world);
         askedVms.clear();
-        askedHosts.clear();
+        confirmed.clear();
         // Work that a paused HA holds back is still asked for.
-        world.database.stored().hostWork().values().stream()
-                .filter(work -> !work.back())
-                .forEach(work -> askedHosts.add(work.host()));
-        restored = false;
+        workedOn.retainAll(world.database.stored().hostWork().keySet());
     }
 
-    /** A guest that is parked or locked out is lost when its run is given up, though its process is killed later. */
+    @Override
+    public void settled(World world) {
+        debts.forEach(debt -> unpaid(world, debt, "no next run is placed"));
+        debts.clear();
+    }
+
     @Override
     public void beforeChange(World world, StoredState stored, long epoch, Change change, List<Change> transaction) {
-        if (change instanceof Change.RecordProof record) {
-            SimHost host = world.host(record.proof().host());
-            for (SimProcess process : host.processes()) {
-                if (process.vm.id().equals(record.vm()) && process.run == record.run() && process.hasGuest()) {
-                    guestEnded(world, process, host, "given up");
+        if (NoPlacementWithoutProof.adopts(transaction)) {
+            return; // Its proofs speak of what the old database said, and end nothing.
+        }
+        if (change == transaction.getFirst()) {
+            transaction.forEach(each -> noteChoice(world, each));
+        }
+        switch (change) {
+            case Change.RecordProof record -> {
+                SimHost host = world.host(record.proof().host());
+                for (SimProcess process : host.processes()) {
+                    if (process.vm.id().equals(record.vm()) && process.run == record.run() && process.hasGuest()) {
+                        guestEnded(world, process, host, Ending.DECISION);
+                    }
                 }
+            }
+            case Change.PutHostFacts put
+            when stored.facts().get(put.facts().host()) instanceof HostFacts before
+                    && !before.lockOuts().containsAll(put.facts().lockOuts()) ->
+                forced(world, world.host(before.host()), "a lock-out");
+            case Change.PutPlacement put when put.placement().live() -> placed(world, put.placement());
+            case Change.RemoveRecovery removed -> choices.remove(removed.vm());
+            default -> {}
+        }
+    }
+
+    private void noteChoice(World world, Change change) {
+        if (change instanceof Change.PutRecovery put) {
+            VmId vm = put.recovery().vm();
+            if (!(put.recovery().preferredHost() instanceof HostId host)) {
+                choices.remove(vm);
+            } else if (!(choices.get(vm) instanceof Choice before && before.host().equals(host))) {
+                choices.put(vm, new Choice(host, world.now()));
             }
         }
     }
 
     @Override
-    public void guestEnded(World world, SimProcess process, SimHost host, String how) {
-        boolean asked = restored || askedVms.contains(process.vm.id()) || askedHosts.contains(host.id);
-        if (!asked && world.failures.excuse(process.vm.id()) == null) {
-            throw violated(process.vm.id() + " run " + process.run + " is ended (" + how + "), though " + host.id
-                    + " has not failed and nobody asked for it");
+    public void commanded(World world, SimManager manager, Command command) {
+        if (command instanceof Command.PowerOff) {
+            forced(world, world.host(command.host()), "a power-off");
+        }
+    }
+
+    private void forced(World world, SimHost host, String how) {
+        boolean ends = false;
+        for (SimProcess process : host.processes()) {
+            ends |= process.hasGuest() && judged.add(process);
+        }
+        StoredState stored = world.database.stored();
+        Map<VmId, Long> runs = new TreeMap<>();
+        for (Placement placement : stored.placements().values()) {
+            if (placement.live() && placement.on(host.id) != null) {
+                runs.put(placement.vm(), placement.run());
+            }
+        }
+        boolean strayAwaited = stored.straying().keySet().stream().anyMatch(askedVms::contains);
+        if (ends && !strayAwaited && debts.stream().noneMatch(debt -> debt.host() == host && debt.runs().size() > 1)) {
+            owe(world, host, runs, how);
+        }
+    }
+
+    @Override
+    public void guestEnded(World world, SimProcess process, SimHost host, Ending how) {
+        if (!judged.add(process) || process.inDoubt() || asked(world, process.vm.id(), host)) {
+            return;
+        }
+        String guest = process.vm.id() + " run " + process.run + " on " + host.id;
+        switch (how) {
+            case FAULT -> {}
+            case DECISION -> {
+                if (process.incoming() && !choices.containsKey(process.vm.id())) {
+                    throw violated(guest + " has arrived whole by a live move, and is ended");
+                }
+                owe(world, host, Map.of(process.vm.id(), process.run), "its end");
+            }
+            case SELF_FENCE -> {
+                if (!world.troubles.cannotBeParked(process, host)) {
+                    throw violated(guest + " is killed by its host, though it could be parked");
+                }
+            }
+            case WATCHDOG -> {
+                if (world.now() - world.troubles.hindered(host) > world.profile().watchdogNanos()) {
+                    throw violated(guest + " is lost by a reset, though nothing hindered its lease keeper");
+                }
+            }
+        }
+    }
+
+    private boolean asked(World world, VmId id, SimHost host) {
+        return askedVms.contains(id)
+                || confirmed.contains(host.id)
+                || (!workedOn.isEmpty()
+                        && world.database.stored().vms().get(id) instanceof Vm vm
+                        && vm.shutdown() instanceof Shutdown order
+                        && order.forWork());
+    }
+
+    private void owe(World world, SimHost host, Map<VmId, Long> runs, String how) {
+        if (runs.keySet().stream().anyMatch(vm -> asked(world, vm, host))) {
+            return;
+        }
+        List<Choice> made = runs.keySet().stream()
+                .map(choices::get)
+                .filter(choice -> choice != null && !choice.host().equals(host.id))
+                .toList();
+        String what = how + " is decided for " + runs + " on " + host.id;
+        if (made.isEmpty()) {
+            throw violated(what + ", though nobody asked for it and no other host is chosen");
+        }
+        long decided = made.stream().mapToLong(Choice::nanos).min().orElseThrow();
+        requirePatience(world, host, what);
+        debts.add(new Debt(host, decided, new TreeMap<>(runs), made.stream().map(Choice::host).collect(Collectors.toSet()), what));
+    }
+
+    /** What the settings promise: no trouble that is shorter than both the patience and E costs a guest, but a hang. */
+    private void requirePatience(World world, SimHost host, String what) {
+        long promised = Math.min(world.profile().expiryNanos(), MILLI * world.database.stored().cluster().settings().patienceMillis());
+        long lasted = world.troubles.until(host) - world.troubles.since(host);
+        // A pause begins up to one report after the last one, and the host's last renewal may be a little older.
+        if (lasted < promised - 2 * world.profile().renewNanos() - 500 * MILLI && world.troubles.hindered(host) < world.troubles.since(host)) {
+            throw violated(what + " after a trouble of only " + lasted / MILLI + " ms");
+        }
+    }
+
+    private void placed(World world, Placement next) {
+        for (Debt debt : List.copyOf(debts)) {
+            if (debt.runs().get(next.vm()) instanceof Long run && next.run() > run) {
+                debt.runs().remove(next.vm());
+                if (!next.host().equals(debt.host().id)) {
+                    debts.remove(debt);
+                } else if (debt.runs().isEmpty()) {
+                    debts.remove(debt);
+                    unpaid(world, debt, "the next run is on the same host");
+                }
+            }
+        }
+    }
+
+    /** No leader can know that its choice is about to fail, or that others will need the room. */
+    private void unpaid(World world, Debt debt, String what) {
+        boolean overtaken = requestedAt >= debt.decided();
+        for (SimHost other : world.hosts()) {
+            overtaken |= other != debt.host()
+                    && (debt.chosen().contains(other.id) ? world.troubles.until(other) : world.troubles.since(other))
+                            >= debt.decided() - world.profile().lossNanos();
+        }
+        if (!overtaken) {
+            throw violated(debt.how() + ", and " + what);
         }
     }
 }

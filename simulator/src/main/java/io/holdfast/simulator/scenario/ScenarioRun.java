@@ -64,7 +64,7 @@ final class ScenarioRun {
                 9_900,
                 0.3,
                 Settings.times(LeaseProfile.STANDARD),
-                scenario.balances());
+                scenario.balances(), false);
         world = new World(
                 settings,
                 scenario.id().hashCode(),

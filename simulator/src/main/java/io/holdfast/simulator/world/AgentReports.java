@@ -4,6 +4,7 @@ import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.ObserverRule;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
@@ -55,10 +56,13 @@ final class AgentReports {
                         host.disk.highestEpoch,
                         load,
                         memory,
-                        true)
-                .withHighestCommit(host.disk.highestCommit)
-                .withLeaseProfile(agent.host.keeper.profile)
-                .withSentNanos(host.oldAgent ? 0 : agent.localNow());
+                        true,
+                        List.of(),
+                        host.disk.highestCommit,
+                        host.keeper.profile,
+                        host.oldAgent ? 0 : agent.localNow(),
+                        world.ceph.servedBy(host) ? 1L << 32 : 0,
+                        HostHardware.UNKNOWN);
     }
 
     private List<LeaseStatus> leases() {

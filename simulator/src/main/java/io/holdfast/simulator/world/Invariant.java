@@ -30,7 +30,10 @@ public interface Invariant {
     default void writerGone(World world, SimProcess process, SimHost host) {}
 
     /** A guest loses its memory: its process is killed, or its host goes off. */
-    default void guestEnded(World world, SimProcess process, SimHost host, String how) {}
+    default void guestEnded(World world, SimProcess process, SimHost host, Ending how) {}
+
+    /** A run is frozen, and its connections are reset. */
+    default void parked(World world, SimProcess process, SimHost host) {}
 
     /** A parked run is about to go on. */
     default void woken(World world, SimProcess process, SimHost host) {}
@@ -52,6 +55,9 @@ public interface Invariant {
 
     /** A manager takes up an operator's request; it may be carried out even if nobody is ever told. */
     default void attempted(World world, Request request) {}
+
+    /** The core has found nothing against it. */
+    default void accepted(World world, Request request) {}
 
     /** An operator's request was answered as done. */
     default void acknowledged(World world, Request request) {}

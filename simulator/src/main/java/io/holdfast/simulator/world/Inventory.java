@@ -27,11 +27,14 @@ import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.settings.ShutdownPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the inventory of a simulated cluster. */
 public final class Inventory {
     private static final long GIB = 1L << 30;
+    private static final int IN_FLIGHT_MILLIS = 5000;
+    private static final String FSID = "4f1c2d3e-0000-4000-8000-000000000001";
 
     private Inventory() {}
 
@@ -43,7 +46,7 @@ public final class Inventory {
         }
         List<Host> hosts = new ArrayList<>();
         for (int index = 0; index < settings.hosts(); index++) {
-            hosts.add(host(index, dice.percent(80), datastores));
+            hosts.add(host(index, dice.percent(80), datastores).withRack("rack" + (1 + rackOf(index, settings.hosts()))));
         }
         List<Vm> vms = new ArrayList<>();
         for (int index = 0; index < settings.vms(); index++) {
@@ -63,7 +66,41 @@ public final class Inventory {
         }
         ShutdownPolicy policy = ShutdownPolicy.values()[dice.below(4)];
         ClusterSettings cluster = ClusterSettings.DEFAULT.withLease(profile).withShutdownPolicy(policy);
-        return stored(cluster, hosts, datastores, vms, rules(dice, hosts, vms));
+        List<Rule> rules = rules(dice, hosts, vms);
+        datastores.replaceAll(each -> ofRealKind(each, dice.percent(25), dice.percent(20) ? IN_FLIGHT_MILLIS : 0));
+        return stored(cluster, hosts, datastores, vms, rules);
+    }
+
+    /** Default settings, iSCSI, a BMC for each host, and VMs that are all alike. */
+    public static StoredState plain(Settings settings) {
+        List<Datastore> datastores =
+                datastores(settings.datastores()).stream().map(each -> ofRealKind(each, false, 0)).toList();
+        return stored(
+                ClusterSettings.DEFAULT,
+                IntStream.range(0, settings.hosts()).mapToObj(index -> host(index, true, datastores)).toList(),
+                datastores,
+                IntStream.range(0, settings.vms())
+                        .mapToObj(index -> vm(index, 1, GIB, List.of(disk(index, 0, datastores.getFirst().id(), false)), RestartPriority.MEDIUM))
+                        .toList(),
+                List.of());
+    }
+
+    /** What locks hosts out is Ceph, or a SAN with reservations. The rest is NFS or iSCSI. */
+    private static Datastore ofRealKind(Datastore drawn, boolean nfs, int inFlightMillis) {
+        String name = drawn.name();
+        if (!drawn.expiryProves()) {
+            return new Datastore(drawn.id(), name, new Datastore.Location.Ceph(FSID, List.of("monitor"), name, "user", "key"));
+        }
+        boolean san = drawn.lockOutDriver() != null;
+        Datastore.Location location = san
+                ? new Datastore.Location.San("wwid-of-" + name, false)
+                : nfs ? drawn.location() : new Datastore.Location.Iscsi("array:3260", "iqn.2026-01.example:" + name, 0);
+        return new Datastore(drawn.id(), name, location, san ? Datastore.SCSI_DRIVER : null, true, inFlightMillis);
+    }
+
+    /** A third of the hosts, and at least two, share a rack. A cluster of two has two racks. */
+    public static int rackOf(int host, int hosts) {
+        return hosts == 2 ? host : host / Math.max(2, Math.ceilDiv(hosts, 3));
     }
 
     /** Storage that can refuse a host. */
@@ -135,7 +172,7 @@ public final class Inventory {
     }
 
     public static Disk disk(int vm, int number, DatastoreId datastore, boolean readOnly) {
-        return new Disk("vm" + (vm + 1) + "-" + number, datastore, "vm" + (vm + 1) + "-" + number, GIB, readOnly);
+        return new Disk("vm" + (vm + 1) + "-" + number, datastore, String.valueOf(2 * vm + number + 1), GIB, readOnly);
     }
 
     public static Vm vm(int index, int cores, long memory, List<Disk> disks, RestartPriority priority) {

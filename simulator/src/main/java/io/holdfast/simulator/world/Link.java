@@ -25,6 +25,8 @@ final class Link {
     private long lastUp;
     private long lastDown;
     private boolean broken;
+    private long brokenAt;
+    private long resendAt;
     int slow;
     int lossy;
 
@@ -54,7 +56,7 @@ final class Link {
 
     /** What is sent now arrives at once, both ways. */
     boolean sound() {
-        return open && slow == 0 && lossy == 0 && upWorks() && downWorks();
+        return open && world.now() >= resendAt && slow == 0 && lossy == 0 && upWorks() && downWorks();
     }
 
     /** The agent dials. */
@@ -152,10 +154,18 @@ final class Link {
                 && host.agent.up()
                 && host.agent.starts() == agentLife;
         if (works) {
+            if (broken) {
+                // All that is sent meanwhile queues behind the first segment.
+                long again = world.now() + Network.backOff(world.now() - brokenAt);
+                lastUp = Math.max(lastUp, again);
+                lastDown = Math.max(lastDown, again);
+                resendAt = again;
+            }
             broken = false;
             flush();
         } else if (!broken) {
             broken = true;
+            brokenAt = world.now();
             int mine = life;
             world.at(world.now() + KEEP_ALIVE, () -> {
                 if (open && broken && life == mine) {

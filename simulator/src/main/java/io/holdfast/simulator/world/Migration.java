@@ -182,6 +182,7 @@ final class Migration {
             world.say(source.id.value(), "has handed over " + from.vm.id() + " run " + from.run);
             from.hasGuest = false;
             there.hasGuest = true;
+            world.troubles.handedOver(source, there);
             phase = Phase.OVER;
             outcome.handedOver(this);
             return;

@@ -5,6 +5,9 @@ package io.holdfast.simulator.world;
  * the arbiter.
  */
 public final class Network {
+    private static final long FIRST_RETRY = 200_000_000;
+    private static final long LONGEST_RETRY = 2_000_000_000L;
+
     private final World world;
     private final int[] in;
     private final int[] out;
@@ -15,6 +18,18 @@ public final class Network {
         in = new int[nodes];
         out = new int[nodes];
         pair = new int[nodes][nodes];
+    }
+
+    /**
+     * How long after a pause of this length TCP sends again. It doubles its wait from 0.2 s on; a connection that has
+     * been given up is dialled again within 2 s.
+     */
+    static long backOff(long pauseNanos) {
+        long next = FIRST_RETRY;
+        for (long wait = 2 * FIRST_RETRY; next < pauseNanos; wait = Math.min(2 * wait, LONGEST_RETRY)) {
+            next += wait;
+        }
+        return next - pauseNanos;
     }
 
     /** What a node sends arrives. */

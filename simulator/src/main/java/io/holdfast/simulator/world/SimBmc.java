@@ -1,5 +1,6 @@
 package io.holdfast.simulator.world;
 
+import io.holdfast.core.Event;
 import io.holdfast.core.health.PowerState;
 
 /**
@@ -8,6 +9,7 @@ import io.holdfast.core.health.PowerState;
  */
 public final class SimBmc {
     private static final long MILLI = 1_000_000;
+    private static final long BOOT = 20_000 * MILLI;
     private static final long LAG = 1500 * MILLI;
     private static final long DRIVER_TIMEOUT = 1000 * MILLI;
     /** Two single wrong answers of one BMC are at least so far apart: wrong twice in a row is a fault of its own. */
@@ -15,6 +17,9 @@ public final class SimBmc {
 
     private final World world;
     private final SimHost host;
+    private int sign = Event.PowerRead.NO_SIGN;
+    private int supplyCuts;
+    private int passingCuts;
     private int dead;
     private int lagging;
     private int lies;
@@ -78,10 +83,60 @@ public final class SimBmc {
     /** What a power-off at this host's address does. */
     boolean powerOffAtAddress() {
         behindAddress.host.lastFaultAt = world.now();
-        if (behindAddress != this) {
-            world.failures.failed(behindAddress.host, "its BMC is wired as that of " + host.id);
+        if (behindAddress != this && behindAddress.dead == 0 && behindAddress.lazy == 0) {
+            behindAddress.powerFailsForAWhile("its BMC is wired as that of " + host.id);
         }
         return behindAddress.powerOff();
+    }
+
+    /** What a power-on at this host's address does. */
+    boolean powerOnAtAddress() {
+        if (behindAddress.dead == 0 && !behindAddress.withoutSupply()) {
+            behindAddress.host.powerOn(BOOT);
+        }
+        return behindAddress.dead == 0 && !behindAddress.withoutSupply();
+    }
+
+    /** The host's supply is cut, or one of its cuts is mended. It boots when its power is back. */
+    public void cutSupply(boolean cut, String why) {
+        supplyCuts += cut ? 1 : -1;
+        if (cut) {
+            host.powerOff(why);
+        } else {
+            host.powerOn(BOOT);
+        }
+    }
+
+    public boolean withoutSupply() {
+        return supplyCuts > 0;
+    }
+
+    /** A fault that no schedule names, and that ends like any other. */
+    void powerFailsForAWhile(String why) {
+        cutSupply(true, why);
+        passingCuts++;
+        world.at(world.now() + BOOT, () -> {
+            passingCuts--;
+            cutSupply(false, why);
+        });
+    }
+
+    /** Such a fault lasts. */
+    public boolean powerComesBackSoon() {
+        return passingCuts > 0;
+    }
+
+    /** It keeps a value that the lease keeper leaves, as an IPMI BMC does. */
+    public void showsSign(boolean shows) {
+        sign = shows ? 0 : Event.PowerRead.NO_SIGN;
+    }
+
+    void leaveSign() {
+        sign += sign < 0 ? 0 : 1;
+    }
+
+    int signAtAddress() {
+        return behindAddress.sign;
     }
 
     /** The host's power has changed. */

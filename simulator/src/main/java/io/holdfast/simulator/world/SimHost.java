@@ -131,7 +131,7 @@ public final class SimHost {
 
     /** Power comes; the operating system and the agent are up after {@code bootNanos}. */
     public void powerOn(long bootNanos) {
-        if (power) {
+        if (power || bmc.withoutSupply()) {
             return;
         }
         power = true;
@@ -145,6 +145,7 @@ public final class SimHost {
         world.at(world.now() + bootNanos, () -> {
             if (power && boot == mine) {
                 booted = true;
+                world.ceph.booted(this);
                 keeper.start();
                 agent.start();
                 startWatchdog();
@@ -154,13 +155,12 @@ public final class SimHost {
 
     /** Power goes: every process is gone at once, writes that have left the machine may still land. */
     public void powerOff(String why) {
-        world.failures.failed(this, why);
-        switchOff(why);
+        stop(why, Ending.FAULT, SHORT_FLIGHT);
     }
 
     /** The same by the platform's own hand. */
     void switchOff(String why) {
-        stop(why, SHORT_FLIGHT);
+        stop(why, Ending.DECISION, SHORT_FLIGHT);
     }
 
     /**
@@ -188,7 +188,7 @@ public final class SimHost {
         // Two renewals, less the error of an observer's clock and the time to the next such look.
         if (world.now() - renewed >= 2 * world.profile().renewNanos() * 98 / 100 - LOOK) {
             lastFaultAt = world.now();
-            powerOff("it stood still while it was said to be off");
+            bmc.powerFailsForAWhile("it stood still while it was said to be off");
         }
         world.at(world.now() + LOOK, this::makeTrueWhenItStandsStill);
     }
@@ -198,13 +198,15 @@ public final class SimHost {
         return !power && world.now() - resetAt >= nanos;
     }
 
-    private void stop(String why, long flightNanos) {
+    private void stop(String why, Ending how, long flightNanos) {
         world.truth.flightsOver(this);
         if (!power) {
             return;
         }
         world.say(id.value(), "power off (" + why + ")");
-        processes.values().forEach(process -> world.truth.ends(process, this, why));
+        processes.values().forEach(process -> world.truth.ends(process, this, how));
+        world.troubles.failed(this);
+        world.ceph.off(this);
         power = false;
         resetAt = world.now();
         frozen = false;
@@ -241,12 +243,11 @@ public final class SimHost {
 
     /** Reset by a person: off, and booting at once. */
     public void reset(String why) {
-        world.failures.failed(this, "reset by " + why);
-        restart(why);
+        restart(why, Ending.FAULT);
     }
 
-    private void restart(String why) {
-        stop(why, world.profile().inFlightNanos());
+    private void restart(String why, Ending how) {
+        stop(why, how, world.profile().inFlightNanos());
         powerOn(world.dice().between(15_000 * MILLI, 40_000 * MILLI));
     }
 
@@ -258,7 +259,7 @@ public final class SimHost {
         frozen = on;
         world.say(id.value(), on ? "frozen" : "goes on after a freeze");
         if (on) {
-            world.failures.failed(this, "it hangs");
+            world.troubles.failed(this);
             agent.pause();
             keeper.pause();
         } else {
@@ -286,7 +287,7 @@ public final class SimHost {
                 return;
             }
             if (world.now() - fedAt >= timeout) {
-                restart("watchdog");
+                restart("watchdog", Ending.WATCHDOG);
             } else {
                 watch(mine);
             }
@@ -350,11 +351,7 @@ public final class SimHost {
             world.say(id.value(), "has reaped " + process.vm.id() + " run " + process.run + ", handed over");
             world.truth.writerGone(process, this, 0);
             boolean certain = agent.up() && agent.starts() == agentLife;
-            if (!certain) {
-                world.failures.failed(this, process.vm.id(), "its agent died during the hand-over");
-            } else {
-                world.failures.handedOver(this, process.vm.id());
-            }
+            world.troubles.noted(this, process.vm.id(), certain);
             if (agent.up()) {
                 EndCause cause = certain ? EndCause.MIGRATED : EndCause.CRASHED;
                 disk.ended(process.vm.id(), process.run, cause);
@@ -378,7 +375,8 @@ public final class SimHost {
             return;
         }
         if (!process.dying) {
-            world.truth.ends(process, this, cause.toString());
+            process.shutsDown = cause == EndCause.GUEST_SHUTDOWN;
+            world.truth.ends(process, this, Ending.of(cause));
             writeUnderWay(process);
         }
         process.dying = true;
@@ -541,7 +539,6 @@ public final class SimHost {
         boolean pausedForHandOver = process != null && process.migration != null && process.migration.handingOver();
         boolean shutsDown = process != null && !process.incoming && !process.parked && !pausedForHandOver;
         if (process != null && !process.dying && (shutsDown || !wished)) {
-            world.failures.failed(this, vm, "it ends by itself");
             kill(process, wished ? EndCause.GUEST_SHUTDOWN : EndCause.CRASHED, MILLI);
         }
     }

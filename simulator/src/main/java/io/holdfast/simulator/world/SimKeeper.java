@@ -88,7 +88,6 @@ public final class SimKeeper extends Actor {
             pause();
         }
         world.say(host.id.value(), "lease keeper starts");
-        world.failures.keeperStarts(host);
         receive(() -> {
             host.processes().forEach(process -> process.parking = false);
             for (int storage = 0; storage < leases.length; storage++) {
@@ -112,7 +111,7 @@ public final class SimKeeper extends Actor {
     /** Killed. The host's init brings the keeper back. */
     public void die() {
         if (up()) {
-            world.failures.failed(host, "its lease keeper is dead");
+            world.troubles.failed(host);
             end();
             world.say(host.id.value(), "lease keeper ends");
             host.restartSoon(this::start);
@@ -176,6 +175,7 @@ public final class SimKeeper extends Actor {
     }
 
     private void cycle() {
+        host.bmc.leaveSign();
         for (SimStorage storage : world.storages) {
             renew(storage);
         }
@@ -326,7 +326,7 @@ public final class SimKeeper extends Actor {
                 process.parking = true;
                 after(fenceNanos(), () -> park(process));
             } else {
-                unparkable(process);
+                kill(process);
             }
         }
     }
@@ -336,7 +336,7 @@ public final class SimKeeper extends Actor {
                 && host.agent.grants.cameInThisBoot()
                 && !process.dying
                 && !process.stuck
-                && world.rules.mayPark(host.writeUnderWay(process));
+                && world.rules.mayPark(host.writeUnderWay(process) || process.writable.stream().anyMatch(id -> world.storage(id).unboundedWrites));
     }
 
     private void park(SimProcess process) {
@@ -345,14 +345,6 @@ public final class SimKeeper extends Actor {
             host.park(process);
         }
         evaluate();
-    }
-
-    private void unparkable(SimProcess process) {
-        world.failures.failed(host, process.vm.id(), "it cannot be parked");
-        kill(process);
-        if (process.stuck || process.writesHeld > 0) {
-            world.failures.failed(host, "a run can neither be parked nor ended");
-        }
     }
 
     void killAll(SimStorage storage) {

@@ -8,7 +8,6 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.Step;
 import io.holdfast.core.health.Hello;
-import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.leadership.Leadership;
 import io.holdfast.core.leadership.LeadershipAction;
@@ -26,6 +25,7 @@ public final class SimManager extends Actor {
     private static final long WALL_START = 1_767_225_600_000L;
 
     public final int index;
+    private final PowerCommands bmcs;
     private Clock clock;
     private State state;
     private Leadership leadership;
@@ -39,6 +39,7 @@ public final class SimManager extends Actor {
     SimManager(World world, int index) {
         super(world);
         this.index = index;
+        bmcs = new PowerCommands(world, this);
         long limit = world.settings().clockErrorPpm();
         clock = new Clock(
                 world.dice().between(1_000_000_000L, 9_000_000_000_000L),
@@ -140,6 +141,9 @@ public final class SimManager extends Actor {
         }
         lead(new LeadershipEvent.Tick(localNow()));
         handle(new Event.Tick(now()));
+        if (state.leading()) {
+            bmcs.tick();
+        }
         after(TICK, tick);
     }
 
@@ -196,6 +200,7 @@ public final class SimManager extends Actor {
                 world.say(who(), "leads with epoch " + begin.epoch());
                 state = state.reload(world.rules.read(world.database.stored()));
                 handle(new Event.BecameLeader(now(), begin.epoch()));
+                state.hosts().keySet().forEach(bmcs::connected);
             }
             case LeadershipAction.EndActing end -> {
                 world.say(who(), "stops acting: " + end.reason());
@@ -230,6 +235,11 @@ public final class SimManager extends Actor {
         }
         Step step = world.rules.step(state, event);
         world.steps++;
+        if (event instanceof Event.Requested requested && step.rejected() == null) {
+            world.truth.accepted(requested.request());
+        } else if (event instanceof Event.HostConnected connected) {
+            bmcs.connected(connected.host());
+        }
         if (!world.rules.journalFirst()) {
             send(step.commands());
         }
@@ -417,34 +427,13 @@ public final class SimManager extends Actor {
                             () -> host.agent.receive(() -> host.agent.commands.handle(this, toAgent, commit)));
                 }
             }
-            case Command.ReadPower read -> readPower(read);
-            case Command.PowerOff off -> powerOff(off);
-            case Command.PowerOn ignored -> {}
+            case Command.ToBmc toBmc -> bmcs.carryOut(toBmc);
             case Command.ToStorage order -> world.storageControl.order(this, order, controlReachable());
         }
     }
 
     /** BMCs and the control side of storages are on the management network. */
-    private boolean controlReachable() {
+    boolean controlReachable() {
         return !world.network.isolated(world.hosts.size() + index);
-    }
-
-    private void readPower(Command.ReadPower read) {
-        SimBmc bmc = world.host(read.host()).bmc;
-        PowerState power = controlReachable() ? world.rules.power(bmc.readAtAddress()) : PowerState.UNREACHABLE;
-        long delay = controlReachable() ? bmc.answerNanos() : 1000 * MILLI;
-        world.at(
-                world.now() + delay,
-                () -> learn(now -> new Event.PowerRead(now, read.host(), read.operation(), power, "")));
-    }
-
-    private void powerOff(Command.PowerOff off) {
-        SimBmc bmc = world.host(off.host()).bmc;
-        long delay = controlReachable() ? bmc.answerNanos() : 1000 * MILLI;
-        boolean reachable = controlReachable();
-        world.at(world.now() + delay, () -> {
-            boolean accepted = reachable && bmc.powerOffAtAddress();
-            learn(now -> new Event.PowerOffDone(now, off.host(), off.operation(), accepted, ""));
-        });
     }
 }

@@ -25,6 +25,12 @@ public final class SimProcess {
     boolean handedOver;
     /** The only copy of a living guest's memory is in here. */
     boolean hasGuest;
+    /** It has got the whole guest by a live move, and its source can't tell that. */
+    boolean inDoubt;
+
+    /** Its guest ends in an orderly way, and leaves no write open. */
+    boolean shutsDown;
+
     /** The lease keeper is about to park it. */
     boolean parking;
     /** Frozen by the lease keeper. */
@@ -57,6 +63,14 @@ public final class SimProcess {
 
     public boolean hasGuest() {
         return hasGuest;
+    }
+
+    public boolean inDoubt() {
+        return inDoubt;
+    }
+
+    public boolean shutsDown() {
+        return shutsDown;
     }
 
     public boolean parked() {

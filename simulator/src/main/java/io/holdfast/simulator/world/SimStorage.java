@@ -42,6 +42,7 @@ public final class SimStorage {
     private final int[] unplugged;
     private final int[] repeating;
     private final int[] cuts;
+    private final long[] cutAt;
     private final int[] silent;
     private final int[] slow;
     private final List<ArrayDeque<Runnable>> hanging = new ArrayList<>();
@@ -68,6 +69,7 @@ public final class SimStorage {
         slots = new SlotContent[hosts];
         mailboxes = new Mail[hosts];
         cuts = new int[hosts];
+        cutAt = new long[hosts];
         silent = new int[hosts];
         slow = new int[hosts];
         for (int host = 0; host < hosts; host++) {
@@ -79,9 +81,10 @@ public final class SimStorage {
 
     /** The path of a host is cut, or one of its cuts is mended. */
     public void cut(int host, boolean on) {
+        cutAt[host] = cuts[host] == 0 ? world.now() : cutAt[host];
         cuts[host] += on ? 1 : -1;
         if (cuts[host] == 0) {
-            drain(hanging.get(host));
+            drain(hanging.get(host), Network.backOff(world.now() - cutAt[host]));
         }
     }
 
@@ -126,7 +129,7 @@ public final class SimStorage {
     public void silence(int host, boolean on) {
         silent[host] += on ? 1 : -1;
         if (silent[host] == 0) {
-            drain(unanswered.get(host));
+            drain(unanswered.get(host), 0);
         }
     }
 
@@ -174,11 +177,11 @@ public final class SimStorage {
         refused[host] = false;
     }
 
-    private void drain(ArrayDeque<Runnable> queue) {
+    private void drain(ArrayDeque<Runnable> queue, long afterNanos) {
         List<Runnable> all = List.copyOf(queue);
         queue.clear();
         for (Runnable each : all) {
-            world.at(world.now() + delay(0), each);
+            world.at(world.now() + afterNanos + delay(0), each);
         }
     }
 
@@ -206,7 +209,7 @@ public final class SimStorage {
         };
         long began = world.now();
         Runnable answered = () -> {
-            world.failures.renewed(host, index, began);
+            world.troubles.renewed(host, began);
             acknowledged.run();
         };
         write(host, land, answered, failed);

@@ -122,6 +122,7 @@ public final class Truth {
 
     /** Frozen: no writer any more, unless the kernel still holds a write of it. */
     void parked(SimProcess process, SimHost host) {
+        invariants.forEach(invariant -> invariant.parked(world, process, host));
         if (process.writesHeld == 0) {
             writers.getOrDefault(process.vm.id(), new ArrayList<>()).removeIf(writer -> writer.process == process);
         }
@@ -141,7 +142,7 @@ public final class Truth {
     }
 
     /** Told of every process that is about to end. One that has no guest yet, or no more, does not count. */
-    void ends(SimProcess process, SimHost host, String how) {
+    void ends(SimProcess process, SimHost host, Ending how) {
         if (process.hasGuest && !process.dying) {
             invariants.forEach(invariant -> invariant.guestEnded(world, process, host, how));
         }
@@ -211,6 +212,10 @@ public final class Truth {
 
     void attempted(Request request) {
         invariants.forEach(invariant -> invariant.attempted(world, request));
+    }
+
+    void accepted(Request request) {
+        invariants.forEach(invariant -> invariant.accepted(world, request));
     }
 
     void acknowledged(Request request) {

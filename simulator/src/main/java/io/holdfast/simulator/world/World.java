@@ -25,7 +25,7 @@ public final class World {
     public static final String NETWORK = "business";
 
     final ProductRules rules;
-    final StoredState start;
+    public final StoredState start;
 
     /** Until then a Welcome is played only for the target of a live move, whose word counts by its epoch. */
     boolean leaseChanged;
@@ -38,7 +38,8 @@ public final class World {
     public final SimDatabase database;
     public final StorageControl storageControl;
     public final Truth truth;
-    public final Failures failures;
+    public final Troubles troubles;
+    public final SimCeph ceph;
     public long steps;
     private final Settings settings;
     private final Dice dice;
@@ -79,7 +80,7 @@ public final class World {
         this.behaviour = behaviour;
         dice = new Dice(seed);
         truth = new Truth(this, invariants);
-        failures = new Failures(this);
+        troubles = new Troubles(this);
         network = new Network(this, settings.hosts() + 3);
         database = new SimDatabase(this, start);
         storageControl = new StorageControl(this, settings.datastores());
@@ -89,6 +90,7 @@ public final class World {
                     .anyMatch(each -> each.id().equals(id) && !each.expiryProves());
             storages.add(new SimStorage(this, index, settings.hosts(), waits));
         }
+        ceph = new SimCeph(this, storages.stream().filter(each -> settings.hostsServeCeph() && each.operationsWait).toList());
         for (int index = 0; index < settings.hosts(); index++) {
             hosts.add(new SimHost(this, index));
         }
@@ -180,7 +182,7 @@ public final class World {
         return storages;
     }
 
-    SimStorage storage(DatastoreId id) {
+    public SimStorage storage(DatastoreId id) {
         for (SimStorage storage : storages) {
             if (storage.id.equals(id)) {
                 return storage;
@@ -275,7 +277,6 @@ public final class World {
 
     /** No fault lasts, and the cluster has dealt with all before. */
     public void calm() {
-        failures.over();
         truth.calm();
     }
 
