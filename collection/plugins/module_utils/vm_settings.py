@@ -56,6 +56,7 @@ SETTINGS = {
     "live_migration": Setting("liveMigration", "bool"),
     "hung_action": Setting("hungAction", choices=("alarm", "reset")),
     "shutdown_grace_millis": Setting("shutdownGraceMillis", "int"),
+    "patience_millis": Setting("patienceMillis", "int"),
 }
 # A request for a new VM does not take these.
 AFTER_CREATION = ("tags", "notes", "contact")

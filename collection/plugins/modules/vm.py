@@ -45,6 +45,7 @@ options:
   live_migration: {description: It can be moved while it runs., type: bool}
   hung_action: {description: When its guest hangs., type: str, choices: [alarm, reset]}
   shutdown_grace_millis: {description: How long its guest may take to shut down., type: int}
+  patience_millis: {description: "A shorter patience than the cluster's, or 0 for the cluster's.", type: int}
   cdrom: {description: The image in its drive. An empty text takes the disc out., type: str}
   clone_of: {description: A new VM is a copy of this one., type: str}
   disks:

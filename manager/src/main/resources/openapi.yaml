@@ -4441,6 +4441,8 @@ components:
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
         startTimeoutMillis: {type: integer, minimum: 1000, maximum: 600000, description: A start without an answer is sent again after this}
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
+        patienceMillis: {type: integer, minimum: 3000, maximum: 300000, description: 'How long a host may be cut off before HA ends its guests, where nothing tells why (default 15000)'}
+        powerOnAfterFence: {type: boolean, description: 'A host that HA has switched off is switched on again, unless that happened twice in a day (default true)'}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         hostMemory: {$ref: '#/components/schemas/HostMemory'}
@@ -4465,6 +4467,8 @@ components:
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
         startTimeoutMillis: {type: integer, minimum: 1000, maximum: 600000, description: A start without an answer is sent again after this}
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
+        patienceMillis: {type: integer, minimum: 3000, maximum: 300000, description: 'How long a host may be cut off before HA ends its guests, where nothing tells why (default 15000)'}
+        powerOnAfterFence: {type: boolean, description: 'A host that HA has switched off is switched on again, unless that happened twice in a day (default true)'}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         hostMemory: {$ref: '#/components/schemas/HostMemory'}
@@ -4524,6 +4528,8 @@ components:
         startsPerHost: {type: integer, minimum: 1, maximum: 1000, description: At most this many starts under way on one host}
         startTimeoutMillis: {type: integer, minimum: 1000, maximum: 600000, description: A start without an answer is sent again after this}
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
+        patienceMillis: {type: integer, minimum: 3000, maximum: 300000, description: 'How long a host may be cut off before HA ends its guests, where nothing tells why (default 15000)'}
+        powerOnAfterFence: {type: boolean, description: 'A host that HA has switched off is switched on again, unless that happened twice in a day (default true)'}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         hostMemory: {$ref: '#/components/schemas/HostMemory'}
@@ -4912,6 +4918,8 @@ components:
             state: {type: string, enum: [none, unknown, 'on', 'off', unreachable, wrong-password], description: '`none`: no BMC configured'}
             since: {type: [string, 'null'], format: date-time}
             reason: {type: [string, 'null']}
+            signOfLife: {type: boolean, description: 'Its BMC has shown a sign of life in this boot, so HA can tell a hang from a lost network'}
+            fencedAt: {type: [string, 'null'], format: date-time, description: 'When HA last switched it off; null: never'}
         watchdog:
           type: object
           required: [armed]
@@ -5297,6 +5305,7 @@ components:
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
         shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
         mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
+        patienceMillis: {type: integer, minimum: 0, maximum: 300000, description: '0 (default): the patience of its cluster. Else from 3000 up to that. If the cluster gets a shorter one later, that counts'}
         shutdown:
           type: object
           description: Present while its guest is asked to shut down
@@ -5788,6 +5797,7 @@ components:
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
         shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
         mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
+        patienceMillis: {type: integer, minimum: 0, maximum: 300000, description: '0 (default): the patience of its cluster. Else from 3000 up to that. If the cluster gets a shorter one later, that counts'}
     VmChange:
       type: object
       description: What is left out stays. A running VM grows at once within the maxima of its tuning. Any other size is kept for its next start.
@@ -5818,6 +5828,7 @@ components:
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
         shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
         mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
+        patienceMillis: {type: integer, minimum: 0, maximum: 300000, description: '0 (default): the patience of its cluster. Else from 3000 up to that. If the cluster gets a shorter one later, that counts'}
     RequestedState:
       type: string
       description: '`disabled`: does not run and is not touched. `ignored`: neither started nor stopped nor restarted; its placement is still the authority over its disks'

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AnsibleStoriesTest {
     private static final String VM = """
             - vm: {name: db, state: started, cpu_cores: 1, memory_mib: 512, shutdown_grace_millis: 1000, tags: [b, a],
-                   disks: [{datastore: store, size_gib: 2}], nics: [{network: business}]}
+                   disks: [{datastore: store, size_gib: 2}], nics: [{network: business}], patience_millis: 5000}
             """;
 
     @TempDir

@@ -204,7 +204,9 @@ final class ClusterTrials {
                 "cluster set branch --move-network 10.0.9.0/24 --move-streams 8 --move-pause-millis 5000 --hardware-action evacuate",
                 "branch");
         trials.await("/clusters/branch", "/hardwareAction", "evacuate");
-        trials.type("cluster show branch", "+ 2 %", "10.0.9.0/24", "5000 ms");
+        trials.type("cluster set branch --patience-millis 21000 --power-on-after-fence false", "branch");
+        trials.await("/clusters/branch", "/powerOnAfterFence", "false");
+        trials.type("cluster show branch", "+ 2 %", "10.0.9.0/24", "5000 ms", "21000 ms");
         trials.type("cluster list", "default", "branch");
         trials.type("cluster show branch", "branch");
         trials.type("host add far --address 10.0.1.1 --cluster branch --network business=vmbr0:b0", "far");

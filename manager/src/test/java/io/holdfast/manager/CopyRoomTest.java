@@ -95,6 +95,19 @@ class CopyRoomTest {
     }
 
     @Test
+    void cloneKeepsAPatienceThatNobodyCouldAskForNow() {
+        manager.post("/vms", VM.formatted("web"));
+        manager.send("PATCH", "/vms/web", "{\"patienceMillis\": 12000}");
+        manager.send("PATCH", "/clusters/default", "{\"patienceMillis\": 9000}");
+        String clone = "{\"name\": \"twin\", \"copyOf\": \"web\"%s}";
+
+        assertThat(manager.post("/vms", clone.formatted(", \"patienceMillis\": 10000")).code())
+                .isEqualTo("vm-patience");
+        assertThat(manager.post("/vms", clone.formatted("")).body().path("patienceMillis").asInt())
+                .isEqualTo(12_000);
+    }
+
+    @Test
     void copyThatFailsRaisesAnAlarm() {
         manager.post("/vms", VM.formatted("web"));
         agents.refuses = Command::hasCopyVolume;

@@ -21,6 +21,7 @@ class OpenTofuStoriesTest {
               cpu_cores             = 1
               memory_mib            = 512
               shutdown_grace_millis = 1000
+              patience_millis       = 5000
               disk {
                 label     = "disk0"
                 datastore = "store"

@@ -111,6 +111,32 @@ class SettingsTest {
     }
 
     @Test
+    void aVmCanOnlyShortenThePatienceOfItsCluster() {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 1, 1);
+            String path = "/clusters/default";
+            String patience = "{\"patienceMillis\": %d}";
+            refused(manager, path, patience.formatted(2999), "reject-out-of-range", "patienceMillis");
+            refused(manager, path, patience.formatted(300_001), "reject-out-of-range", "patienceMillis");
+            for (int wrong : new int[] {-1, 2999, 15_001}) {
+                refused(manager, "/vms/vm1", patience.formatted(wrong), "vm-patience", "patienceMillis");
+            }
+            changed(manager, "/vms/vm1", patience.formatted(15_000));
+
+            JsonNode cluster = changed(manager, path, "{\"patienceMillis\": 9000, \"powerOnAfterFence\": false}");
+            assertThat(cluster.path("patienceMillis").asInt()).isEqualTo(9000);
+            assertThat(cluster.path("powerOnAfterFence").toString()).isEqualTo("false");
+            // What it has already keeps no other change away.
+            JsonNode vm = changed(manager, "/vms/vm1", "{\"patienceMillis\": 15000, \"failback\": false}");
+            assertThat(vm.path("patienceMillis").asInt()).isEqualTo(15_000);
+            vm = changed(manager, "/vms/vm1", patience.formatted(0));
+            assertThat(vm.path("patienceMillis").toString()).isEqualTo("0");
+        }
+    }
+
+    @Test
     void settingsOfAClusterAreChangedOneByOne() {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(directory, agents, new TestManager.Panel())) {

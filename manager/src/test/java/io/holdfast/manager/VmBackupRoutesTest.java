@@ -21,7 +21,8 @@ class VmBackupRoutesTest extends BackupRoutesRig {
     @Test
     void deletedVmComesBackAsItWasAlsoWhenTheManagerRestartsInTheMiddle() {
         send(201, "POST", "/vms/web/nics", "{'network': 'business'}");
-        send(200, "PATCH", "/vms/web", "{'hardware': {'bootDisks': ['disk0']}}");
+        send(200, "PATCH", "/vms/web", "{'hardware': {'bootDisks': ['disk0']}, 'patienceMillis': 12000}");
+        send(200, "PATCH", "/clusters/default", "{'patienceMillis': 9000}");
         JsonNode original = manager.get("/vms/web").body();
         String restore = NAS + "/backups/" + ended(backUp(), "done") + "/actions/restore";
         send(409, "POST", restore, "{}");
@@ -43,7 +44,7 @@ class VmBackupRoutesTest extends BackupRoutesRig {
         assertThat(manager.get("/vms/web").body().at("/firmwareVolume/volume").asText())
                 .startsWith("web-firmware-")
                 .isNotEqualTo(original.at("/firmwareVolume/volume").asText());
-        for (String field : List.of("cpuCores", "memoryBytes", "priority", "hardware", "nics", "state")) {
+        for (String field : List.of("cpuCores", "memoryBytes", "priority", "patienceMillis", "hardware", "nics", "state")) {
             assertThat(manager.get("/vms/web").body().path(field)).isEqualTo(original.get(field));
         }
     }

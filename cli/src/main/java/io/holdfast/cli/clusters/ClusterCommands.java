@@ -313,6 +313,21 @@ public final class ClusterCommands implements Runnable {
         @Nullable
         Integer storageWaitMillis;
 
+        @Option(
+                names = "--patience-millis",
+                paramLabel = "N",
+                description = "How long a host may be cut off before HA ends its guests (default 15000)")
+        @Nullable
+        Integer patienceMillis;
+
+        @Option(
+                names = "--power-on-after-fence",
+                paramLabel = "true|false",
+                arity = "1",
+                description = "A host that HA has switched off is switched on again (default true)")
+        @Nullable
+        Boolean powerOnAfterFence;
+
         @Option(names = "--cpu-overcommit", paramLabel = "RATIO", description = "Virtual cores per physical core")
         @Nullable
         Double cpuOvercommit;
@@ -365,6 +380,8 @@ public final class ClusterCommands implements Runnable {
                     .startsPerHost(startsPerHost)
                     .startTimeoutMillis(startTimeoutMillis)
                     .storageWaitMillis(storageWaitMillis)
+                    .patienceMillis(patienceMillis)
+                    .powerOnAfterFence(powerOnAfterFence)
                     .cpuOvercommit(cpuOvercommit)
                     .memoryOvercommit(memoryOvercommit)
                     .hostMemory(Given.object(hostMemory()))
@@ -412,6 +429,10 @@ public final class ClusterCommands implements Runnable {
                 .add("startsPerHost", View.text(cluster.startsPerHost()))
                 .add("startTimeout", milliseconds(View.text(cluster.startTimeoutMillis())))
                 .add("storageWait", milliseconds(View.text(cluster.storageWaitMillis())))
+                .add("patience", milliseconds(View.text(cluster.patienceMillis())))
+                .add(
+                        "powerOnAfterFence",
+                        cluster.hasPowerOnAfterFence() ? View.yesNo(session, cluster.powerOnAfterFence()) : Cell.of(""))
                 .add("cpuOvercommit", View.text(cluster.cpuOvercommit()))
                 .add("memoryOvercommit", View.text(cluster.memoryOvercommit()))
                 .add("hostMemory", HostMemoryOptions.shown(session, cluster.hostMemory()))

@@ -31,6 +31,12 @@ final class MachineDetails {
                                 : "")
                 .add("bmcCertificate", bmc.certificate())
                 .add(
+                        "signOfLife",
+                        bmc.exists() && host.power().hasSignOfLife()
+                                ? View.yesNo(session, host.power().signOfLife())
+                                : Cell.of(""))
+                .add("fencedAt", View.instant(host.power().fencedAt()))
+                .add(
                         "outlets",
                         bmc.outlets().stream().map(MachineDetails::outlet).collect(Collectors.joining(", ")))
                 .add("hardwareFaults", new Cell(faults, Style.BAD))

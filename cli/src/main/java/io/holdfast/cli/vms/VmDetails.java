@@ -12,6 +12,7 @@ import io.holdfast.cli.output.Table;
 import io.holdfast.cli.services.GuestEnd;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** How {@code holdfast vm show} and {@code vm list} print a VM. */
 final class VmDetails {
@@ -42,6 +43,13 @@ final class VmDetails {
                             Bytes.text(move.memory().totalBytes()));
         }
         return stage + (target.isEmpty() ? "" : " → " + target) + (why.isEmpty() ? "" : ": " + why);
+    }
+
+    private static String patience(Session session, OptionalLong millis) {
+        if (millis.isEmpty()) {
+            return "";
+        }
+        return millis.getAsLong() == 0 ? session.words().of("vm.clusterPatience") : millis.getAsLong() + " ms";
     }
 
     private static String nextWhen(Session session, Api.Vm vm) {
@@ -101,6 +109,7 @@ final class VmDetails {
                 .add("liveMigration", flag(session, vm.hasLiveMigration(), vm.liveMigration()))
                 .add("shutdownGraceMillis", View.text(vm.shutdownGraceMillis()))
                 .add("mayPowerOff", flag(session, vm.hasMayPowerOff(), vm.mayPowerOff()))
+                .add("patience", patience(session, vm.patienceMillis()))
                 .add("heartbeat", heartbeat(session, vm))
                 .add("recovery", recovery(session, vm))
                 .add("move", move(session, vm.move()))

@@ -86,6 +86,13 @@ final class VmSettings {
     Boolean mayPowerOff;
 
     @Option(
+            names = "--patience-millis",
+            paramLabel = "N",
+            description = "A shorter wait than the cluster's when its host is cut off (default 0: the cluster's)")
+    @Nullable
+    Integer patienceMillis;
+
+    @Option(
             names = "--nested-virtualization",
             paramLabel = "true|false",
             arity = "1",
@@ -107,6 +114,7 @@ final class VmSettings {
                 .hungAction(hungAction)
                 .shutdownGraceMillis(shutdownGraceMillis)
                 .mayPowerOff(mayPowerOff)
+                .patienceMillis(patienceMillis)
                 .nestedVirtualization(nestedVirtualization);
     }
 }

@@ -72,6 +72,9 @@ public record ClusterSettings(
     /** Outlasts LACP, rapid spanning tree and the reset of a network card. */
     public static final int DEFAULT_PATIENCE_MILLIS = 15_000;
 
+    /** Of a cluster, and of a VM. */
+    public static final int LEAST_PATIENCE_MILLIS = 3000;
+
     /** Settings under which a degraded plane is an alarm only. */
     public ClusterSettings(
             LeaseProfile lease,

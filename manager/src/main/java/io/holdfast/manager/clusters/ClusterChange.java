@@ -118,6 +118,14 @@ public record ClusterChange(
             int millis = fields.integer("storageWaitMillis");
             all.add(settings -> settings.withStorageWaitMillis(millis));
         }
+        if (fields.has("patienceMillis")) {
+            int millis = fields.integer("patienceMillis");
+            all.add(settings -> settings.withPatienceMillis(millis));
+        }
+        if (fields.has("powerOnAfterFence")) {
+            boolean on = fields.flag("powerOnAfterFence");
+            all.add(settings -> settings.withPowerOnAfterFence(on));
+        }
         if (fields.has("startTimeoutMillis")) {
             int millis = fields.integer("startTimeoutMillis");
             all.add(settings -> settings.withStartTimeoutMillis(millis));

@@ -190,6 +190,10 @@ public enum ProblemText implements ProblemKind {
             409,
             "Repository {0} is append-only. See \"holdfast help vm-backup\".",
             "备份仓库 {0} 只允许追加。详见 \"holdfast help vm-backup\"。"),
+    VM_PATIENCE(
+            422,
+            "The patience of a VM can only be shorter than its cluster's, and {0} ms is out of range. Give {1} to {2}, or 0 for the cluster's. To wait longer, raise the cluster's patienceMillis.",
+            "虚拟机的容忍时间不能长于集群的容忍时间，{0} 毫秒超出范围。请填写 {1} 至 {2}，或填 0 沿用集群的设置。如需等待更久，请调大集群的 patienceMillis。"),
     RESTORE_AT_ONCE(
             422,
             "Only a whole VM on a shared path can start at once. Name such a datastore, and no single disk.",

@@ -12,6 +12,7 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.NfsMount;
 import io.holdfast.core.health.PlaneState;
+import io.holdfast.core.health.PowerFacts;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Space;
@@ -79,6 +80,8 @@ public final class InventoryView {
                 .startsPerHost(settings.startsPerHost())
                 .startTimeoutMillis(settings.startTimeoutMillis())
                 .storageWaitMillis(settings.storageWaitMillis())
+                .patienceMillis(settings.patienceMillis())
+                .powerOnAfterFence(settings.powerOnAfterFence())
                 .cpuOvercommit(settings.cpuOvercommit())
                 .memoryOvercommit(settings.memoryOvercommit())
                 .hostMemory(new Api.HostMemory()
@@ -145,7 +148,7 @@ public final class InventoryView {
                 .maintenance(host.admin() != AdminState.ENABLED)
                 .agent(agent(id, health, facts))
                 .planes(planes(state, host, health))
-                .power(power(host))
+                .power(power(host, facts == null ? PowerFacts.NONE : facts.power()))
                 .watchdog(watchdog(health, facts))
                 .capacity(capacity(state, host, health, facts))
                 .vmCount(state.liveOn(host.id()).size())
@@ -276,13 +279,15 @@ public final class InventoryView {
         return new Api.Plane().state(word).since(since(key, word));
     }
 
-    private Api.Host.Power power(Host host) {
+    private Api.Host.Power power(Host host, PowerFacts facts) {
         PowerReading reading = sightings.power(host.id());
         String word = powerWord(host, reading);
         return new Api.Host.Power()
                 .state(word)
                 .since(since(host.id() + "/power", word))
-                .reason(reading == null || reading.detail().isEmpty() ? null : reading.detail());
+                .reason(reading == null || reading.detail().isEmpty() ? null : reading.detail())
+                .signOfLife(host.bmc() != null && facts.signShown())
+                .fencedAt(Texts.instant(facts.fencedMillis()));
     }
 
     private static Api.Host.Watchdog watchdog(HostHealth health, @Nullable HostFacts facts) {

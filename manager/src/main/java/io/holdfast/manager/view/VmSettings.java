@@ -2,11 +2,14 @@ package io.holdfast.manager.view;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
+import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.PowerSchedule;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
 import java.time.DayOfWeek;
 import java.util.List;
@@ -83,7 +86,25 @@ public final class VmSettings {
                         : present.hungAction(),
                 fields.integer("shutdownGraceMillis", present.shutdownGraceMillis()),
                 fields.flag("mayPowerOff", present.mayPowerOff()),
-                present.patienceMillis());
+                fields.integer("patienceMillis", present.patienceMillis()));
+    }
+
+    /**
+     * Refuses a patience that a body asks for, and that would not count. One that a VM has already, or brings from its
+     * original or its backup, passes: the cluster's may have been longer then. The readiness check names those.
+     */
+    public static void checkPatience(ClusterSettings cluster, HaSettings before, HaSettings asked) {
+        int millis = asked.patienceMillis();
+        if (millis != 0
+                && millis != before.patienceMillis()
+                && (millis < ClusterSettings.LEAST_PATIENCE_MILLIS || millis > cluster.patienceMillis())) {
+            throw ProblemException.about(
+                    "patienceMillis",
+                    ProblemText.VM_PATIENCE,
+                    Integer.toString(millis),
+                    Integer.toString(ClusterSettings.LEAST_PATIENCE_MILLIS),
+                    Integer.toString(cluster.patienceMillis()));
+        }
     }
 
     /** Adds the words about it, its limits, and the fields of the schedule and of HA. */
@@ -106,7 +127,8 @@ public final class VmSettings {
                 .hungAfterMillis(ha.hungAfterMillis())
                 .hungAction(Texts.code(ha.hungAction()))
                 .shutdownGraceMillis(ha.shutdownGraceMillis())
-                .mayPowerOff(ha.mayPowerOff());
+                .mayPowerOff(ha.mayPowerOff())
+                .patienceMillis(ha.patienceMillis());
         PowerSchedule schedule = vm.schedule();
         if (schedule != null) {
             view.schedule(new Api.PowerSchedule()

@@ -202,6 +202,8 @@ public final class NewVm {
                 .nestedVirtualization(
                         fields.flag("nestedVirtualization", model != null && model.nestedVirtualization()))
                 .build();
+        VmSettings.checkPatience(
+                state.cluster().settings(), model == null ? HaSettings.DEFAULT : model.ha(), result.ha());
         Vm placed = template == null ? result : template.placed(result);
         return model == null ? HardwareFields.withKnownBootDisks(placed, List.of()) : placed;
     }

@@ -262,6 +262,7 @@ public final class VmRoutes {
                 .but()
                 .limits(TuningFields.OF_REQUEST.limits(fields, present.limits()))
                 .build();
+        VmSettings.checkPatience(state.cluster().settings(), present.ha(), next.ha());
         Fields hardware = fields.object("hardware");
         return hardware == null
                 ? next

@@ -122,6 +122,9 @@ final class VmSchema {
                             .oneOf("alarm", "reset")
                             .kept()
                             .at("/hungAction"),
+                    number("patience_millis", "A shorter patience than the cluster's. 0: the cluster's.")
+                            .kept()
+                            .at("/patienceMillis"),
                     number("shutdown_grace_millis", "How long its guest may take to shut down.")
                             .kept()
                             .at("/shutdownGraceMillis"),
