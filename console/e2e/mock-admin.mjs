@@ -13,6 +13,8 @@ const settings = {
   startsPerHost: 4,
   startTimeoutMillis: 10_000,
   storageWaitMillis: 30_000,
+  patienceMillis: 15_000,
+  powerOnAfterFence: true,
   cpuOvercommit: 4,
   memoryOvercommit: 1,
   brake: { sharePercent: 33, minimumHosts: 2, windowMillis: 60_000 },
@@ -72,6 +74,7 @@ export function prepare(cluster) {
     host.hardware = { faults: [], correctedMemoryErrors: 0, hugePagePoolBytes: 0 };
   }
   Object.assign(cluster.hosts[0], firstHost);
+  Object.assign(cluster.hosts[0].power, { signOfLife: true, fencedAt: "2026-11-02T03:14:00Z" });
 }
 
 function rules(cluster) {

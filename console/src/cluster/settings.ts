@@ -42,8 +42,10 @@ export const settingGroups: Record<string, readonly Setting[]> = {
   failures: [
     { key: "profile", choices: ["fast", "standard", "array"], hasHelp: true },
     { key: "missedReports", range: [3, 100] },
+    { key: "patienceMillis", range: [3, 300], unit: "seconds", hasHelp: true },
     { key: "storageWaitMillis", range: [5, 3600], unit: "seconds" },
     { key: "startTimeoutMillis", range: [1, 600], unit: "seconds" },
+    { key: "powerOnAfterFence", isFlag: true, hasHelp: true },
     { key: "acceptWithoutWatchdog", isFlag: true, hasHelp: true },
   ],
   brake: [

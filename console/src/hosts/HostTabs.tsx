@@ -37,6 +37,12 @@ export function HostSummary({ host, raw }: Props) {
     const notes = name === "power" ? [] : detail.map(formats.text);
     return [words.fact(name), <Lit key={name} light={light} word={words.fact(word)} notes={notes} />] as const;
   });
+  const { signOfLife, fencedAt } = raw.power;
+  const sign = words.t(signOfLife ? "hostBmc.signShown" : "hostBmc.signNotShown");
+  const fencing = [
+    ...(raw.bmc && signOfLife !== undefined ? [[words.t("hostBmc.signOfLife"), sign] as const] : []),
+    ...(fencedAt ? [[words.t("hostBmc.fencedAt"), formats.dateTime(Date.parse(fencedAt))] as const] : []),
+  ];
   const accelerator = host.accelerator && words.t(`hostPage.${host.accelerator}`, { defaultValue: host.accelerator });
   return (
     <div className="panels">
@@ -44,7 +50,7 @@ export function HostSummary({ host, raw }: Props) {
         <Lines lines={planes} />
       </Panel>
       <Panel title={words.t("hostPage.control")}>
-        <Lines lines={facts} />
+        <Lines lines={[...facts, ...fencing]} />
       </Panel>
       <Panel title={words.t("hostPage.hardware")}>
         <div className="stack">

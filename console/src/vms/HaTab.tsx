@@ -111,6 +111,7 @@ function Restart({ vm, may }: Props) {
     delay: waitOf("delay") / 1000,
     wait: waitOf("guest-heartbeat") / 1000,
     hung: (vm.hungAfterMillis ?? 60_000) / 1000,
+    patience: vm.patienceMillis ? vm.patienceMillis / 1000 : null,
   };
   return (
     <SettingsForm
@@ -119,9 +120,10 @@ function Restart({ vm, may }: Props) {
       name="restart"
       title={words.t("vmHa.restart")}
       values={values}
-      change={({ delay, wait, hung, ...rest }) => ({
+      change={({ delay, wait, hung, patience, ...rest }) => ({
         ...rest,
         hungAfterMillis: millis(hung),
+        patienceMillis: millis(patience ?? 0),
         ...(rest.nextWhen === "delay" ? { delayMillis: millis(delay) } : {}),
         ...(rest.nextWhen === "guest-heartbeat" || rest.nextWhen === "probe"
           ? { heartbeatWaitMillis: millis(wait) }
@@ -143,6 +145,14 @@ function Restart({ vm, may }: Props) {
         </Form.Item>
         <Seconds name="hung" label={words.t("vmHa.hungAfter")} min={10} />
       </div>
+      <Form.Item
+        name="patience"
+        label={words.t("vmHa.patience")}
+        extra={words.t("vmHa.patienceHelp")}
+        rules={[{ type: "number", min: 3, max: 300 }]}
+      >
+        <InputNumber />
+      </Form.Item>
     </SettingsForm>
   );
 }

@@ -199,6 +199,12 @@ export async function pauseAndSettings({ person, manager }) {
   await person.fill({ "clusterSettings.streams": 2, "clusterSettings.longestPauseMillis": 1.5 });
   await person.submit("ClusterSettings PATCH /clusters/{cluster}");
   assert.deepEqual((await manager.get(cluster)).moves, { network: "", streams: 2, longestPauseMillis: 1500 });
+  await person.labelled(person.text("thing.changeOf", { what: person.text("clusterSettings.failures") })).click();
+  await person.fill({ "clusterSettings.patienceMillis": 20 });
+  await person.field("clusterSettings.powerOnAfterFence").click();
+  await person.submit("ClusterSettings PATCH /clusters/{cluster}");
+  const { patienceMillis, powerOnAfterFence } = await manager.get(cluster);
+  assert.deepEqual([patienceMillis, powerOnAfterFence], [20_000, false]);
 }
 
 export async function newCluster({ person, manager }) {

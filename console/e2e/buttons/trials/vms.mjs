@@ -100,10 +100,12 @@ async function haSettings(person, manager) {
   const save = (key) => person.press(patch, person.button("vmCard.save", section(person, key)));
   await person.tab("vmTab.ha");
   await person.choose(person.field("vmHa.priority", page), person.text("vmHa.priorities.high"));
+  await person.fill({ "vmHa.patience": 5 }, page);
   await save("vmHa.restart");
   await person.fill({ "shutdown.grace": 300 }, page);
   await save("vmHa.moves");
   await manager.until("/vms/box", (vm) => vm.priority === "high" && vm.shutdownGraceMillis === 300_000);
+  assert.equal((await manager.get("/vms/box")).patienceMillis, 5000);
 
   const row = page.locator('input[aria-label="ok-ok-fault"]');
   await person.press("VmPolicy POST /vms/{vm}/policy/preview", () => person.choose(row, person.text("policy.keep")));
