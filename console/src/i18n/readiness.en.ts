@@ -31,6 +31,7 @@ export const readinessEn = {
       bmc: "BMC",
       watchdog: "Watchdog",
       lease: "Lease",
+      patience: "Patience",
       uplinks: "Uplinks",
       room: "Room elsewhere",
       clock: "Clock",

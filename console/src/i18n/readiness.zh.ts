@@ -31,6 +31,7 @@ export const readinessZh = {
       bmc: "BMC",
       watchdog: "看门狗",
       lease: "租约",
+      patience: "容忍时间",
       uplinks: "上行链路",
       room: "其他主机余量",
       clock: "时钟",

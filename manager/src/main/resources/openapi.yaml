@@ -5686,7 +5686,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:

@@ -168,6 +168,7 @@ final class AgentRouter implements AgentListener {
         }
         hosts.clock(id, report.getWallMillis());
         hosts.oldSecureBoot(id, report.getOldSecureBootVmsList());
+        hosts.pauses(id, report);
         hosts.switches().reported(id, report);
         hosts.unsavedTpms(id, report.getUnsavedTpmsMap());
         hosts.disk(id, new DiskSpace(report.getDiskFreeBytes(), report.getDiskTotalBytes(), report.getDiskReadOnly()));

@@ -128,6 +128,7 @@ record Features(
         Supplier<Set<VmId>> beingRead =
                 () -> Stream.concat(backups.queue().beingBackedUp().stream(), exports.beingRead().stream())
                         .collect(Collectors.toSet());
+        readiness.judgePoolsBy(ceph::pauseMillis);
         ReadinessFeature.add(frame, readiness, performance, beingRead, settings.state());
         DrillsFeature.add(frame, readiness, ceph, management, leading::handOver);
         QualifyFeature.add(frame, readiness, arbiter, ceph);

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.store.Backup;
+import io.holdfast.protocol.agent.CephStatus;
+import io.holdfast.protocol.agent.LunStatus;
+import io.holdfast.protocol.agent.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +34,76 @@ class ReadinessRoutesTest {
 
     private static boolean isProtected(SmallCluster cluster) {
         return cluster.vm("vm1").path("protection").path("holds").asBoolean();
+    }
+
+    private static String patience(TestManager manager) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode check : manager.get("/readiness").body().path("checks")) {
+            if (check.path("topic").asText().equals("patience")) {
+                lines.add(check.at("/host/name").asText("") + ": "
+                        + check.at("/text/en").asText());
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    @Test
+    void whatNeedsMoreTimeThanHaGivesIsTold() {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 1);
+            manager.send("PATCH", "/clusters/default", "{\"lease\": {\"profile\": \"standard\"}}");
+            LunStatus.Builder lun = LunStatus.newBuilder().setPauseMillis(3000).setKnowsThin(true);
+            lun.addPathsBuilder().setFrom("a").setTo("x").setUp(true);
+            lun.addPathsBuilder().setFrom("b").setTo("y").setUp(true);
+            agents.lun = lun.build();
+            manager.post("/datastores", "{\"name\": \"lun\", \"san\": {\"wwid\": \"3600a0b80001\"}}");
+            manager.send("PATCH", "/vms/vm1", "{\"patienceMillis\": 15000}");
+            assertThat(patience(manager)).isEmpty();
+
+            agents.lun = lun.setPauseMillis(12_000).build();
+            await().until(() -> patience(manager).contains("host2: The host needs 12 s to leave a dead path to lun"));
+            assertThat(patience(manager)).contains("after 11 s", "cluster set default --lease-profile array");
+
+            Report.Builder slowBond = Report.newBuilder();
+            slowBond.getHardwareBuilder()
+                    .addBondsBuilder()
+                    .setName("bond0")
+                    .setOption("lacp_rate")
+                    .setPauseMillis(90_000);
+            cluster.host("host1").hardware = slowBond.build();
+            await().until(() -> patience(manager).contains("host1: Bond bond0 needs 90 s"));
+
+            manager.send("PATCH", "/clusters/default", "{\"patienceMillis\": 14000}");
+            assertThat(patience(manager)).contains("than the cluster has: vm1. They get 14 s");
+        }
+    }
+
+    @Test
+    void aSlowPoolOfALargeClusterIsTold() {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 1, 0);
+            manager.send("PATCH", "/clusters/default", "{\"lease\": {\"profile\": \"array\"}}");
+            agents.ceph = CephStatus.newBuilder()
+                    .setFsid("11111111-2222-3333-4444-555555555555")
+                    .setReplicas(3)
+                    .setMinReplicas(2)
+                    .setFailureDomain("host")
+                    .setPauseMillis(23_100)
+                    .build();
+            var added = manager.post("/datastores", """
+                    {"name": "fast", "ceph": {"monitors": ["10.0.2.1"], "pool": "vms", "username": "holdfast",
+                     "key": "AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ=="}}""");
+            assertThat(added.status()).as("%s", added.body()).isEqualTo(201);
+            for (int number = 2; number <= 17; number++) {
+                manager.post("/hosts", "{\"name\": \"far%d\", \"address\": \"192.0.2.%1$d\"}".formatted(number));
+            }
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> patience(manager).contains("Ceph pool fast may pause for 23 s"));
+        }
     }
 
     @Test

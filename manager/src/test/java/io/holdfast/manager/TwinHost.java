@@ -235,6 +235,7 @@ final class TwinHost {
                         .setAgeMillis(unmounted ? -1 : 20)
                         .setLastWriteMillis(2)
                         .setSlow(slowStorage)
+                        .setPathPauseMillis(datastore.hasSan() ? world.lun.getPauseMillis() : 0)
                         .setCapacityBytes(datastoreBytes)
                         .setFreeBytes(datastoreBytes - takenBytes)
                         .setHeld(!unmounted));

@@ -1,6 +1,7 @@
 package io.holdfast.agent.link;
 
 import io.holdfast.agent.rule.MemoryErrors;
+import io.holdfast.protocol.agent.BondPause;
 import io.holdfast.protocol.agent.HostHardware;
 import io.holdfast.protocol.agent.Report;
 import java.io.File;
@@ -11,6 +12,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The host's addresses, memory errors and huge pages. What can't be read keeps its last value. */
+/** The host's addresses, bonds, memory errors and huge pages. What can't be read keeps its last value. */
 public final class HardwareLook {
     private static final Logger LOG = LoggerFactory.getLogger(HardwareLook.class);
     private static final long PERIOD_NANOS = 5_000_000_000L;
@@ -59,7 +61,7 @@ public final class HardwareLook {
 
     private void read() {
         HostHardware.Builder now = seen.toBuilder();
-        for (Part part : List.<Part>of(HardwareLook::addresses, this::memoryErrors, this::hugePages)) {
+        for (Part part : List.<Part>of(HardwareLook::addresses, this::memoryErrors, this::hugePages, this::bonds)) {
             try {
                 part.addTo(now);
             } catch (IOException | RuntimeException e) {
@@ -117,6 +119,14 @@ public final class HardwareLook {
         if (!raised && !poolRaised.getAsBoolean()) {
             hardware.setHugePagePoolBytes(bytes);
         }
+    }
+
+    private void bonds(HostHardware.Builder hardware) throws IOException {
+        List<BondPause> all = new ArrayList<>();
+        for (Path networkInterface : new TreeSet<>(folders("class/net", ".+"))) {
+            BondTimes.of(networkInterface).ifPresent(all::add);
+        }
+        hardware.clearBonds().addAllBonds(all);
     }
 
     private List<Path> folders(String parent, String pattern) {

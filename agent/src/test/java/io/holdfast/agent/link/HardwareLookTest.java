@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,35 @@ class HardwareLookTest {
         Report.Builder report = Report.newBuilder();
         look.addTo(report);
         return report.getHardware();
+    }
+
+    /** The time and the option of bond0, after these options have changed. */
+    private String bond(HardwareLook look, String... options) throws IOException {
+        for (String option : options) {
+            String[] parts = option.split("=", 2);
+            write("class/net/bond0/bonding/" + parts[0], parts[1]);
+        }
+        return after(1, look).getBondsList().stream()
+                .map(bond -> bond.getName() + " " + bond.getPauseMillis() + " " + bond.getOption())
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void aBondTellsItsLongestTimeAndTheOptionThatTakesIt() throws IOException {
+        write("class/net/bonding_masters", "bond0");
+        write("class/net/eth0/carrier", 1);
+        HardwareLook look = look();
+        assertThat(bond(look, "slaves=eth0", "mode=active-backup 1", "lacp_rate=slow 0"))
+                .isEmpty();
+        assertThat(bond(look, "slaves=eth0 eth1", "miimon=0", "downdelay=0", "arp_interval=0"))
+                .isEqualTo("bond0 -1 miimon");
+        assertThat(bond(look, "arp_interval=1000")).isEqualTo("bond0 3000 arp_interval");
+        assertThat(bond(look, "arp_missed_max=5")).isEqualTo("bond0 6000 arp_interval");
+        assertThat(bond(look, "arp_interval=0", "miimon=100")).isEqualTo("bond0 100 miimon");
+        assertThat(bond(look, "mode=802.3ad 4")).isEqualTo("bond0 90000 lacp_rate");
+        assertThat(bond(look, "lacp_rate=fast 1")).isEqualTo("bond0 3000 ");
+        assertThat(bond(look, "downdelay=20000")).isEqualTo("bond0 20100 downdelay");
+        assertThat(bond(look, "slaves=")).isEmpty();
     }
 
     @Test

@@ -75,6 +75,9 @@ public record ClusterSettings(
     /** Of a cluster, and of a VM. */
     public static final int LEAST_PATIENCE_MILLIS = 3000;
 
+    /** Of a cluster. */
+    public static final int MOST_PATIENCE_MILLIS = 300_000;
+
     /** Settings under which a degraded plane is an alarm only. */
     public ClusterSettings(
             LeaseProfile lease,

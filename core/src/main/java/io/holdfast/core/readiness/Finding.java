@@ -144,6 +144,12 @@ public enum Finding {
     SECURE_BOOT_OLD(
             "Some virtual machines ({0} in all) lack Microsoft's Secure Boot keys of 2023, and cannot boot newer loaders: {1}. Suspend BitLocker in each, then stop and start it after \"holdfast vm set {2} --secure-boot-2023\".",
             "有 {0} 台虚拟机缺少微软 2023 年的安全启动密钥，无法启动较新的引导程序：{1}。请先在各虚拟机中暂停 BitLocker，执行 \"holdfast vm set {2} --secure-boot-2023\"，然后关机再开机。"),
+    VM_PATIENCE_CUT(
+            "Some virtual machines ask for more patience than the cluster has: {0}. They get {1} s. Raise the cluster's, or type \"holdfast vm set {2} --patience-millis 0\".",
+            "部分虚拟机的容忍时间长于集群的设置：{0}。实际只等待 {1} 秒。请调大集群的容忍时间，或执行 \"holdfast vm set {2} --patience-millis 0\"。"),
+    POOL_SLOW(
+            "Ceph pool {0} may pause for {1} s for only some hosts, and HA may end their guests sooner. Shorten osd_heartbeat_grace, or wait longer: \"{2}\".",
+            "Ceph 存储池 {0} 可能只对部分主机暂停 {1} 秒，高可用可能在此之前终止其上的虚拟机。请缩短 osd_heartbeat_grace，或延长等待：\"{2}\"。"),
     CERTIFICATE_VALID("The certificate is valid for {0} more days.", "证书还有 {0} 天到期。"),
     CERTIFICATE_UNKNOWN("Nobody knows how long the certificate is valid.", "不知道证书的有效期。"),
     MANAGER_CERTIFICATE_ENDS(
@@ -234,6 +240,27 @@ public enum Finding {
     UPLINKS_UNKNOWN(
             "A network has no uplink that is known, so nobody notices a lost cable. Name it: \"holdfast host set {0} --network\".",
             "有网络未登记上行链路，断线时无人察觉。请登记：\"holdfast host set {0} --network\"。"),
+    BOND_UNWATCHED(
+            "Bond {0} does not watch its members, so it never leaves one that has failed. Set \"bond-miimon 20\".",
+            "绑定 {0} 未监测其成员，因此不会切离故障成员。请设置 \"bond-miimon 20\"。"),
+    BOND_SLOW_LACP(
+            "Bond {0} needs {1} s to leave a silent member, and HA may end guests after {2} s. Set \"bond-lacp-rate 1\".",
+            "绑定 {0} 需要 {1} 秒才能切离无响应的成员，而高可用可能在 {2} 秒后终止虚拟机。请设置 \"bond-lacp-rate 1\"。"),
+    BOND_SLOW(
+            "Bond {0} needs {1} s to leave a failed member, and HA may end guests after {2} s. Shorten its {3}, or raise the cluster's patienceMillis.",
+            "绑定 {0} 需要 {1} 秒才能切离故障成员，而高可用可能在 {2} 秒后终止虚拟机。请缩短其 {3}，或调大集群的 patienceMillis。"),
+    BOND_FASTEST(
+            "Bond {0} needs {1} s to leave a silent member, and HA may end guests after {2} s. Raise the cluster's patienceMillis.",
+            "绑定 {0} 需要 {1} 秒才能切离无响应的成员，而高可用可能在 {2} 秒后终止虚拟机。请调大集群的 patienceMillis。"),
+    PATH_RESETS_HOST(
+            "The host needs {1} s to leave a dead path to {0}. If the same switch carries its way to the manager, the watchdog resets it after {2} s. Shorten the path's time-outs, or lengthen the lease: \"{3}\".",
+            "主机需要 {1} 秒才能切离通往 {0} 的故障路径。若同一台交换机还承载通往管理节点的链路，看门狗会在 {2} 秒后复位主机。请缩短路径的超时时间，或延长租约：\"{3}\"。"),
+    PATH_RESETS_ANY_PROFILE(
+            "The host needs {1} s to leave a dead path to {0}. If the same switch carries its way to the manager, the watchdog resets it after {2} s. Shorten the path's time-outs, or set a custom lease with a longer lossMillis.",
+            "主机需要 {1} 秒才能切离通往 {0} 的故障路径。若同一台交换机还承载通往管理节点的链路，看门狗会在 {2} 秒后复位主机。请缩短路径的超时时间，或使用 lossMillis 更长的自定义租约。"),
+    PATH_SLOW(
+            "The host needs {1} s to leave a dead path to {0}, and HA may end its guests sooner. Shorten fast_io_fail_tmo and the noop_out times (iSCSI), or the SCSI time-out and eh_deadline (Fibre Channel). Or wait longer: \"{2}\".",
+            "主机需要 {1} 秒才能切离通往 {0} 的故障路径，高可用可能在此之前终止其上的虚拟机。请缩短 fast_io_fail_tmo 和 noop_out 时间（iSCSI），或 SCSI 超时和 eh_deadline（光纤通道）；也可延长等待：\"{2}\"。"),
     ROOM_FOR_ALL(
             "If the host fails, each of its {0} virtual machines has room elsewhere.", "主机故障时，其 {0} 台虚拟机在其他主机上都有位置。"),
     ROOM_NOT_NEEDED("No virtual machine runs here that would need room elsewhere.", "此处没有需要在其他主机上预留位置的虚拟机。"),

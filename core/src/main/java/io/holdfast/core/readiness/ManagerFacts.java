@@ -2,6 +2,7 @@ package io.holdfast.core.readiness;
 
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.HostId;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +44,23 @@ public record ManagerFacts(
             @Nullable PowerAnswer power,
             @Nullable Long clockAheadMillis,
             @Nullable Long certificateDays,
-            @Nullable DiskSpace disk) {
+            @Nullable DiskSpace disk,
+            List<Pause> pauses) {
         /** Nothing is known. */
         public static final OfHost NOTHING = new OfHost(null, null, null, null);
+
+        public OfHost {
+            pauses = List.copyOf(pauses);
+        }
+
+        /** Of a host without bonds and without a SAN. */
+        public OfHost(
+                @Nullable PowerAnswer power,
+                @Nullable Long clockAheadMillis,
+                @Nullable Long certificateDays,
+                @Nullable DiskSpace disk) {
+            this(power, clockAheadMillis, certificateDays, disk, List.of());
+        }
     }
 
     /** What a BMC said when it was last asked. */

@@ -16,6 +16,7 @@ public enum Topic {
     // Of the manager or of a host
     DISK,
     CERTIFICATE,
+    PATIENCE,
     // Of a host
     AGENT,
     HARDWARE,

@@ -189,6 +189,13 @@ public final class CephWatch {
                 .toList();
     }
 
+    /** The estimate of the pool's longest pause; 0: none is known. */
+    public long pauseMillis(DatastoreId id) {
+        return sights.get(id) instanceof Sight sight && sight.status() instanceof CephStatus status
+                ? status.getPauseMillis()
+                : 0;
+    }
+
     /** Adds the CephStatus of openapi.yaml to the view of a datastore, if one is known. */
     public void addStatus(DatastoreId id, ObjectNode view) {
         Sight sight = sights.get(id);

@@ -1,10 +1,17 @@
 package io.holdfast.manager.readiness;
 
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.DiskSpace;
+import io.holdfast.core.readiness.Pause;
 import io.holdfast.manager.network.SwitchSights;
+import io.holdfast.protocol.agent.BondPause;
+import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.Report;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +26,8 @@ public final class HostSights {
     private final Map<HostId, Long> certificateEnds = new ConcurrentHashMap<>();
     private final Map<HostId, Map<String, String>> unsavedTpms = new ConcurrentHashMap<>();
     private final Map<HostId, Set<VmId>> oldSecureBoot = new ConcurrentHashMap<>();
+    private final Map<HostId, List<BondPause>> bonds = new ConcurrentHashMap<>();
+    private final Map<HostId, Map<String, Long>> pathPauses = new ConcurrentHashMap<>();
     private final SwitchSights switches = new SwitchSights();
     private final LongSupplier wallMillis;
 
@@ -67,6 +76,30 @@ public final class HostSights {
 
     Set<VmId> oldSecureBoot(HostId host) {
         return oldSecureBoot.getOrDefault(host, Set.of());
+    }
+
+    /** Notes how long its bonds and its paths to SANs need to get over a fault. */
+    public void pauses(HostId host, Report report) {
+        bonds.put(host, report.getHardware().getBondsList());
+        pathPauses.put(
+                host,
+                report.getLeasesList().stream()
+                        .filter(lease -> lease.getPathPauseMillis() > 0)
+                        .collect(Collectors.toMap(
+                                LeaseStatus::getDatastoreId, LeaseStatus::getPathPauseMillis, Math::max)));
+    }
+
+    List<Pause> pauses(HostId host, Collection<Datastore> datastores) {
+        List<Pause> all = new ArrayList<>();
+        for (BondPause bond : bonds.getOrDefault(host, List.of())) {
+            all.add(new Pause.Bond(bond.getName(), bond.getOption(), bond.getPauseMillis()));
+        }
+        for (Datastore datastore : datastores) {
+            if (pathPauses.getOrDefault(host, Map.of()).get(datastore.id().value()) instanceof Long millis) {
+                all.add(new Pause.SanPath(datastore.name(), millis));
+            }
+        }
+        return all;
     }
 
     /** How far the host's clock is ahead of this one; the way of a report makes it seem a little behind. */

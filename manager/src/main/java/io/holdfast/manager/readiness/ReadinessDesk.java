@@ -11,12 +11,15 @@ import io.holdfast.core.decision.readiness.SecureBootCheck;
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Outlook;
+import io.holdfast.core.readiness.PatienceCheck;
 import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.readiness.Readiness;
 import io.holdfast.core.text.Sentence;
@@ -42,6 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +74,7 @@ public final class ReadinessDesk {
     private final RecoveryWatch recoveryTimes;
     private final Map<ClusterId, Readiness> latest = new ConcurrentHashMap<>();
     private volatile Function<State, List<Check>> backups = state -> List.of();
+    private volatile ToLongFunction<DatastoreId> poolPauseMillis = datastore -> 0;
 
     /**
      * Where the facts come from.
@@ -109,6 +114,11 @@ public final class ReadinessDesk {
     /** Names the source of the lines about the backups of VMs. */
     public void judgeBackupsBy(Function<State, List<Check>> lines) {
         backups = lines;
+    }
+
+    /** Names the source of the longest pause of each Ceph pool; 0: it is none, or has not told. */
+    public void judgePoolsBy(ToLongFunction<DatastoreId> pauseMillis) {
+        poolPauseMillis = pauseMillis;
     }
 
     /** Begins to judge. */
@@ -173,6 +183,11 @@ public final class ReadinessDesk {
         List<Check> checks = new ArrayList<>(judged.checks());
         int ofCluster =
                 (int) checks.stream().takeWhile(check -> check.host() == null).count();
+        for (Datastore datastore : state.datastores().values()) {
+            long millis = poolPauseMillis.applyAsLong(datastore.id());
+            PatienceCheck.ofPool(state.cluster(), state.hosts().values(), datastore.name(), millis)
+                    .ifPresent(line -> checks.add(ofCluster, line));
+        }
         checks.addAll(ofCluster, CpuModelCheck.of(state));
         SecureBootCheck.of(state, parts.hosts()::oldSecureBoot).ifPresent(line -> checks.add(ofCluster, line));
         checks.addAll(ofCluster, backups.apply(state));
@@ -217,7 +232,8 @@ public final class ReadinessDesk {
                             power(host),
                             parts.hosts().aheadMillis(host),
                             days(wall, parts.hosts().certificateEnds(host)),
-                            parts.hosts().disk(host)));
+                            parts.hosts().disk(host),
+                            parts.hosts().pauses(host, state.datastores().values())));
         }
         return new ManagerFacts(
                 parts.version(),

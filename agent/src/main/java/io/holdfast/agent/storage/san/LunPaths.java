@@ -32,21 +32,33 @@ final class LunPaths {
     private final Map<String, LunPath> sessions = new HashMap<>();
 
     private volatile List<LunPath> last = List.of();
+    private volatile long pauseMillis;
 
     /** As of the last {@link #see}. */
     List<LunPath> last() {
         return last;
     }
 
+    /** How long I/O may stand still when a path falls silent; 0: unknown. */
+    long pauseMillis() {
+        return pauseMillis;
+    }
+
     /** Takes in the paths in a device's status. {@code sys} is /sys. */
     void see(String status, Path sys) {
         List<LunPath> now = new ArrayList<>();
+        long longest = 0;
         for (Map.Entry<Path, Boolean> device : devices(status, sys).entrySet()) {
             LunStatus.Builder one = LunStatus.newBuilder();
             add(one, device.getKey(), device.getValue(), sys.resolve("class"));
             LunPath path = one.getPaths(0);
             Matcher iscsi = ISCSI.matcher(device.getKey().toString());
             now.add(iscsi.find() ? ofSession(iscsi.group(2), path) : path);
+            // A dead session does not tell its times.
+            longest = Math.max(longest, path.getUp() ? one.getPauseMillis() : 0);
+        }
+        if (longest > 0) {
+            pauseMillis = longest;
         }
         see(now);
     }

@@ -100,6 +100,7 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
     @Override
     public void addTo(LeaseStatus.Builder status) {
         status.setMetadataPercent(groups.metadataPercent(datastore.getDatastoreId()));
+        status.setPathPauseMillis(groups.pathPauseMillis(datastore.getDatastoreId()));
     }
 
     @Override

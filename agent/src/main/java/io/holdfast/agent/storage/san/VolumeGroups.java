@@ -139,6 +139,12 @@ public final class VolumeGroups {
         return seen == null ? List.of() : seen.last();
     }
 
+    /** See {@link LunPaths#pauseMillis}. */
+    long pathPauseMillis(String datastoreId) {
+        LunPaths seen = paths.get(datastoreId);
+        return seen == null ? 0 : seen.pauseMillis();
+    }
+
     /** See {@link MetadataArea#percent}. */
     int metadataPercent(String datastoreId) {
         VolumeGroup group = groups.get(datastoreId);

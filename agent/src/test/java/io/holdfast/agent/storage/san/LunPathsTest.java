@@ -49,6 +49,20 @@ class LunPathsTest {
     }
 
     @Test
+    void thePauseIsThatOfTheSlowestPathAndStaysKnownWhileNoneWorks(@TempDir Path sys) throws IOException {
+        port(sys, 1, "8:16", "20");
+        port(sys, 2, "8:32", "5");
+        LunPaths paths = new LunPaths();
+        paths.see("8:16 A 0 8:32 A 0", sys);
+        assertThat(paths.pauseMillis()).isEqualTo(20_000);
+        paths.see("8:16 F 0 8:32 F 0", sys);
+        assertThat(paths.pauseMillis()).isEqualTo(20_000);
+        Files.writeString(sys.resolve("class/fc_remote_ports/rport-1:0-0/fast_io_fail_tmo"), "1\n");
+        paths.see("8:16 A 0 8:32 A 0", sys);
+        assertThat(paths.pauseMillis()).isEqualTo(5000);
+    }
+
+    @Test
     void aRedirectedLoginEndsWhereTheArrayHasSentItAndStaysOnePath(@TempDir Path sys) throws IOException {
         session(sys, 1, "10.0.0.11");
         session(sys, 2, "10.0.0.12");

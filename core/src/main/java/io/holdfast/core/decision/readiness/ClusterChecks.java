@@ -7,6 +7,7 @@ import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Mark;
+import io.holdfast.core.readiness.PatienceCheck;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.settings.HaMode;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ final class ClusterChecks {
         result.add(backup(turn.wall(), facts.backupWallMillis()));
         result.add(disk(null, facts.disk()));
         result.add(certificate(facts.certificateDays()));
+        PatienceCheck.ofVms(turn.cluster(), turn.vms().values()).ifPresent(result::add);
         return result;
     }
 

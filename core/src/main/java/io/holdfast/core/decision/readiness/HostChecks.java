@@ -28,6 +28,7 @@ import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Mark;
+import io.holdfast.core.readiness.PatienceCheck;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.settings.LeaseProfile;
@@ -82,6 +83,7 @@ final class HostChecks {
             report.leases().forEach(this::storage);
             uplinks(report.uplinks());
             moveNetwork(health);
+            lines.addAll(PatienceCheck.ofHost(turn.cluster(), host.id(), facts.of(host.id()).pauses()));
         }
         room();
         if (report != null) {
