@@ -123,6 +123,25 @@ class ReadinessTest {
     }
 
     @Test
+    void withoutABmcAFailoverWaitsForTheLeaseAndForThePatience() {
+        Host host = Objects.requireNonNull(world.state.hosts().get(World.host(1)));
+        world.request(new Request.ChangeHost(new Host(
+                host.id(),
+                host.name(),
+                host.managementAddress(),
+                host.cpuCores(),
+                host.memoryBytes(),
+                null,
+                host.leaseSlot(),
+                host.datastores(),
+                host.networks(),
+                host.admin())));
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(40_000)));
+        assertThat(line(look(), host.id(), Topic.BMC).arguments()).startsWith("40");
+    }
+
+    @Test
     void anOldAnswerOfABmcSaysNothingOfNow() {
         known.put(World.host(1), power(PowerState.ON, 200_000));
         is(World.host(1), Topic.BMC, Mark.UNKNOWN, Finding.BMC_UNASKED);

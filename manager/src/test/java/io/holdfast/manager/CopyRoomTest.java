@@ -101,9 +101,13 @@ class CopyRoomTest {
         manager.send("PATCH", "/clusters/default", "{\"patienceMillis\": 9000}");
         String clone = "{\"name\": \"twin\", \"copyOf\": \"web\"%s}";
 
-        assertThat(manager.post("/vms", clone.formatted(", \"patienceMillis\": 10000")).code())
+        assertThat(manager.post("/vms", clone.formatted(", \"patienceMillis\": 10000"))
+                        .code())
                 .isEqualTo("vm-patience");
-        assertThat(manager.post("/vms", clone.formatted("")).body().path("patienceMillis").asInt())
+        assertThat(manager.post("/vms", clone.formatted(""))
+                        .body()
+                        .path("patienceMillis")
+                        .asInt())
                 .isEqualTo(12_000);
     }
 

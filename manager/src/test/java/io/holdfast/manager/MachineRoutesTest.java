@@ -8,11 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.Event;
+import io.holdfast.core.Now;
+import io.holdfast.core.State;
+import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HardwareFault;
+import io.holdfast.core.health.PowerFacts;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.power.BmcAccess;
+import io.holdfast.manager.view.InventoryView;
+import io.holdfast.manager.view.Sightings;
 import io.holdfast.protocol.agent.HostHardware;
 import io.holdfast.protocol.agent.Report;
 import java.nio.file.Path;
@@ -103,6 +109,22 @@ class MachineRoutesTest {
                 host,
                 OUTLET.replace("apc_snmp", "virsh").formatted("p", "1", ""));
         refused("reject-outlet", manager, "PATCH", host, OUTLET.formatted("p", "", ""));
+    }
+
+    @Test
+    void hostShowsItsSignOfLifeAndItsLastFence() {
+        HostId id = new HostId(cluster.host("host1").id());
+        JsonNode never = promised("Host", manager.get("/hosts/host1").body()).path("power");
+        assertThat(never.path("signOfLife") + " " + never.path("fencedAt")).isEqualTo("false null");
+
+        State state = manager.manager.clusters().of(id).orElseThrow().state();
+        StepDraft draft = new StepDraft(state, new Now(1, 1));
+        draft.put(Objects.requireNonNull(state.facts().get(id))
+                .withPower(PowerFacts.NONE.withBmc(false, true).fenced(86_400_000)));
+        JsonNode host = new InventoryView(new Sightings(() -> 1))
+                .host(draft.done().state(), Objects.requireNonNull(state.hosts().get(id)));
+        assertThat(promised("Host", host).at("/power/signOfLife").asBoolean()).isTrue();
+        assertThat(host.at("/power/fencedAt").asText()).startsWith("1970-01-02T00:00:00");
     }
 
     @Test

@@ -44,7 +44,8 @@ class VmBackupRoutesTest extends BackupRoutesRig {
         assertThat(manager.get("/vms/web").body().at("/firmwareVolume/volume").asText())
                 .startsWith("web-firmware-")
                 .isNotEqualTo(original.at("/firmwareVolume/volume").asText());
-        for (String field : List.of("cpuCores", "memoryBytes", "priority", "patienceMillis", "hardware", "nics", "state")) {
+        for (String field :
+                List.of("cpuCores", "memoryBytes", "priority", "patienceMillis", "hardware", "nics", "state")) {
             assertThat(manager.get("/vms/web").body().path(field)).isEqualTo(original.get(field));
         }
     }

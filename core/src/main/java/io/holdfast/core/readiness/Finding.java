@@ -186,8 +186,8 @@ public enum Finding {
             "BMC 不可用：{0}。请修复 BMC，或更正其地址、用户名和密码。"),
     BMC_UNASKED("The BMC has not been asked yet. Look again in a minute.", "尚未查询 BMC。请一分钟后再看。"),
     BMC_MISSING(
-            "No BMC is known, so a failover waits {0} s for the lease. Name the server's BMC: \"holdfast host set {1} --bmc-address\".",
-            "未登记 BMC，故障切换需等待租约过期（{0} 秒）。请登记服务器的 BMC：\"holdfast host set {1} --bmc-address\"。"),
+            "No BMC is known, so a failover waits {0} s for the lease and the patience. Name the server's BMC: \"holdfast host set {1} --bmc-address\".",
+            "未登记 BMC，故障切换需等待租约过期且容忍时间结束（{0} 秒）。请登记服务器的 BMC：\"holdfast host set {1} --bmc-address\"。"),
     WATCHDOG_ARMED("The watchdog is armed. It resets the host after {0} s.", "看门狗已启用，{0} 秒后复位主机。"),
     WATCHDOG_SOFT(
             "The kernel's own watchdog (softdog) is armed. It resets the host after {0} s, unless the kernel itself hangs.",

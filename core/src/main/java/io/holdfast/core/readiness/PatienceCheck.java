@@ -46,11 +46,12 @@ public final class PatienceCheck {
         }
         String seconds = seconds(bond.millis());
         String patience = seconds(cluster.settings().patienceMillis());
-        return Optional.of(switch (bond.option()) {
-            case "" -> line(host, Finding.BOND_FASTEST, bond.name(), seconds, patience);
-            case "lacp_rate" -> line(host, Finding.BOND_SLOW_LACP, bond.name(), seconds, patience);
-            default -> line(host, Finding.BOND_SLOW, bond.name(), seconds, patience, bond.option());
-        });
+        return Optional.of(
+                switch (bond.option()) {
+                    case "" -> line(host, Finding.BOND_FASTEST, bond.name(), seconds, patience);
+                    case "lacp_rate" -> line(host, Finding.BOND_SLOW_LACP, bond.name(), seconds, patience);
+                    default -> line(host, Finding.BOND_SLOW, bond.name(), seconds, patience, bond.option());
+                });
     }
 
     private static List<Check> path(Cluster cluster, HostId host, Pause.SanPath path) {
@@ -91,7 +92,9 @@ public final class PatienceCheck {
         return millis < resetMillis(LeaseProfile.ARRAY) ? "array" : null;
     }
 
-    /** The line about a Ceph pool. Hosts whose leases share one object pause together, and HA ends no guest for that. */
+    /**
+     * The line about a Ceph pool. Hosts whose leases share one object pause together, and HA ends no guest for that.
+     */
     public static Optional<Check> ofPool(Cluster cluster, Collection<Host> hosts, String datastore, long millis) {
         return hosts.stream().anyMatch(host -> host.leaseSlot() >= LEASES_PER_CEPH_OBJECT)
                 ? longerWaits(cluster, millis)
@@ -127,9 +130,8 @@ public final class PatienceCheck {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        String some = names.size() > NAMES
-                ? String.join(", ", names.subList(0, NAMES)) + ", …"
-                : String.join(", ", names);
+        String some =
+                names.size() > NAMES ? String.join(", ", names.subList(0, NAMES)) + ", …" : String.join(", ", names);
         return Optional.of(line(null, Finding.VM_PATIENCE_CUT, some, seconds(patience), names.getFirst()));
     }
 

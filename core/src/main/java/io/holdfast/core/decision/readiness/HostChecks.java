@@ -83,7 +83,8 @@ final class HostChecks {
             report.leases().forEach(this::storage);
             uplinks(report.uplinks());
             moveNetwork(health);
-            lines.addAll(PatienceCheck.ofHost(turn.cluster(), host.id(), facts.of(host.id()).pauses()));
+            lines.addAll(PatienceCheck.ofHost(
+                    turn.cluster(), host.id(), facts.of(host.id()).pauses()));
         }
         room();
         if (report != null) {
@@ -122,7 +123,8 @@ final class HostChecks {
         Mark without = failure.byLease(host.datastores()) ? Mark.WARNING : Mark.PROBLEM;
         ManagerFacts.PowerAnswer power = facts.of(host.id()).power();
         if (host.bmc() == null) {
-            String seconds = seconds(LeaseInForce.of(turn, host.id()).expiryMillis());
+            int expiry = LeaseInForce.of(turn, host.id()).expiryMillis();
+            String seconds = seconds(Math.max(expiry, turn.settings().patienceMillis()));
             add(Topic.BMC, without, Finding.BMC_MISSING, seconds, host.name());
         } else if (power == null || !failure.isFresh(power)) {
             add(Topic.BMC, Mark.UNKNOWN, Finding.BMC_UNASKED);
