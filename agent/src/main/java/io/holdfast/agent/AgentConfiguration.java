@@ -1,5 +1,6 @@
 package io.holdfast.agent;
 
+import io.holdfast.agent.system.OwnBmc;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ public record AgentConfiguration(
         String watchdogPath,
         String watchdogIdentity,
         int watchdogTimeoutMillis,
+        String bmcPath,
         Path stateDirectory,
         Path runDirectory,
         Path bootIdFile,
@@ -43,6 +45,7 @@ public record AgentConfiguration(
     static final String WATCHDOG_PATH = "watchdog.path";
     static final String WATCHDOG_IDENTITY = "watchdog.identity";
     static final String WATCHDOG_TIMEOUT = "watchdog.timeout.millis";
+    static final String BMC_PATH = "bmc.path";
     static final String STATE_DIRECTORY = "state.dir";
     static final String RUN_DIRECTORY = "run.dir";
     static final String BOOT_ID_FILE = "boot.id.file";
@@ -78,6 +81,7 @@ public record AgentConfiguration(
                 keys.fileOrNone(WATCHDOG_PATH, "/dev/watchdog"),
                 keys.take(WATCHDOG_IDENTITY, ""),
                 keys.number(WATCHDOG_TIMEOUT, 0),
+                keys.fileOrNone(BMC_PATH, OwnBmc.FIRST),
                 keys.file(STATE_DIRECTORY, "/var/lib/holdfast"),
                 keys.file(RUN_DIRECTORY, "/run/holdfast"),
                 keys.file(BOOT_ID_FILE, "/proc/sys/kernel/random/boot_id"),
@@ -106,6 +110,10 @@ public record AgentConfiguration(
             properties.setProperty(WATCHDOG_IDENTITY, watchdogIdentity);
         }
         properties.setProperty(WATCHDOG_TIMEOUT, Integer.toString(watchdogTimeoutMillis));
+        if (!bmcPath.equals(OwnBmc.FIRST)) {
+            // An older agent refuses this key, too.
+            properties.setProperty(BMC_PATH, bmcPath);
+        }
         properties.setProperty(STATE_DIRECTORY, stateDirectory.toString());
         properties.setProperty(RUN_DIRECTORY, runDirectory.toString());
         properties.setProperty(BOOT_ID_FILE, bootIdFile.toString());

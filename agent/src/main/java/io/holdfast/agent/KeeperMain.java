@@ -71,7 +71,8 @@ public final class KeeperMain {
                 host,
                 Drivers.leaseAreas(settings.hostId()),
                 new WatchdogDevice(
-                        settings.watchdogPath(), settings.watchdogIdentity(), settings.watchdogTimeoutMillis()));
+                        settings.watchdogPath(), settings.watchdogIdentity(), settings.watchdogTimeoutMillis()),
+                settings.bmcPath());
         keeper.start();
         return keeper;
     }

@@ -48,6 +48,7 @@ final class TrainingRun {
         properties.setProperty("migration.address", "");
         properties.setProperty("libvirt.uri", "test:///default");
         properties.setProperty("watchdog.path", "");
+        properties.setProperty("bmc.path", "");
         properties.setProperty("state.dir", state.toString());
         properties.setProperty("run.dir", directory.resolve("run").toString());
         AgentConfiguration settings =

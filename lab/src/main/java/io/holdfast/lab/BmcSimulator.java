@@ -1,9 +1,15 @@
 package io.holdfast.lab;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -15,6 +21,12 @@ final class BmcSimulator {
     static final String USER = "admin";
     static final String PASSWORD = "secret";
     static final String READY = "listening";
+    /** The socket in its folder by which its own host asks it. */
+    static final String IN_BAND = "in-band";
+    /** Set Watchdog Timer in the simulator's codec "VM": stopped, without an action, at 0. */
+    private static final String CLEAR_TIMER = "0118248400000000003fa0";
+
+    private static final int END_OF_MESSAGE = 0xa0;
     private static final long START_LIMIT_MILLIS = 60_000;
     private static final int FIRST_ADDRESS = 110;
 
@@ -68,6 +80,25 @@ final class BmcSimulator {
     private static boolean says(Path log, String words) {
         try {
             return Files.readString(log).contains(words);
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /** Wipes the sign of life. The socket serves one client at a time, so no write of a keeper comes after this. */
+    static void clearTimer(Path socket) {
+        Waiting.until(() -> cleared(socket), 100, START_LIMIT_MILLIS, () -> "no BMC answers at " + socket);
+    }
+
+    private static boolean cleared(Path socket) {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            channel.write(ByteBuffer.wrap(HexFormat.of().parseHex(CLEAR_TIMER)));
+            InputStream in = Channels.newInputStream(channel);
+            int value = in.read();
+            while (value >= 0 && value != END_OF_MESSAGE) {
+                value = in.read();
+            }
+            return value == END_OF_MESSAGE;
         } catch (IOException notYet) {
             return false;
         }

@@ -106,6 +106,9 @@ public final class Lab {
         work.add(storage::start);
         bmcs.forEach(bmc -> work.add(() -> bmc.start(options.redfish())));
         Parallel.run(work);
+        if (options.bmc()) {
+            hosts.forEach(host -> host.signOfLife(true));
+        }
         bootHosts();
     }
 

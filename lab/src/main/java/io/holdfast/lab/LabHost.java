@@ -76,6 +76,21 @@ public final class LabHost {
         return watchdog;
     }
 
+    /**
+     * Lets its keeper reach the BMC, or not, in this boot and later ones. A keeper begins within a second. Off: when
+     * this returns, the BMC shows no sign of life at all, not even a stopped one.
+     */
+    void signOfLife(boolean on) {
+        Path link = folder().resolve("ipmi");
+        Path socket = paths.bmc(name()).resolve(BmcSimulator.IN_BAND);
+        delete(link);
+        if (on) {
+            Shell.run("ln", "-s", socket.toString(), link.toString());
+        } else if (Files.exists(socket)) {
+            BmcSimulator.clearTimer(socket);
+        }
+    }
+
     /** True while it has power. */
     public synchronized boolean poweredOn() {
         return machine.filter(Machine::alive).isPresent();

@@ -215,7 +215,7 @@ public final class Manager implements AutoCloseable {
         PowerRelay relay = new PowerRelay();
         HostCalls calls = new HostCalls(link, PROBE_LIMIT, world.clock());
         runner = new CommandRunner(link, signer, world.power(), new CephRequests(calls), ledger, world.clock(), relay);
-        PowerMonitor monitor = new PowerMonitor(clusters, world.power(), runner::access, sightings, live, workers);
+        PowerMonitor monitor = new PowerMonitor(clusters, world.power(), runner::access, runner.signs(), sightings, live, workers);
         relay.to(monitor);
         DatabaseWatch database = new DatabaseWatch(
                 ledger, clusters, live, this::wallMillis, () -> world.end().accept(End.DATABASE_REFUSES));
@@ -347,6 +347,7 @@ public final class Manager implements AutoCloseable {
         ticks = leading.startTicks(Duration.ofMillis(TICK_MILLIS));
         workers.every("database-watch", Duration.ofMillis(TICK_MILLIS), database::look);
         workers.every("power-monitor", Duration.ofSeconds(1), monitor::pause, monitor::round);
+        workers.every("sign-of-life", Duration.ofSeconds(1), monitor::seekSigns);
         performance.start(workers);
         readiness.start(workers);
         LOG.info(

@@ -57,6 +57,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final SelfFence fence;
     private final WatchdogFeeder feeder;
     private final WatchdogTrial trial;
+    private final SignOfLife sign;
     private final List<Thread> threads = new ArrayList<>();
     private volatile Welcome welcome;
     private volatile boolean started;
@@ -64,8 +65,11 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private long orphansNanos;
     private ProcessId killedAgent = ProcessId.getDefaultInstance();
 
-    /** @throws IOException when another keeper runs, or the host's files can't be read */
-    public LeaseKeeper(KeptLeases.Host host, LeaseAreas areas, WatchdogDevice watchdog) throws IOException {
+    /**
+     * @param bmcPath the device of the host's BMC; empty: no sign of life is given
+     * @throws IOException when another keeper runs, or the host's files can't be read
+     */
+    public LeaseKeeper(KeptLeases.Host host, LeaseAreas areas, WatchdogDevice watchdog, String bmcPath) throws IOException {
         this.host = host;
         this.watchdog = watchdog;
         board = new StatusBoard(host.runDirectory(), host.hostId(), host.bootId());
@@ -85,6 +89,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                 () -> watchdog.path().isEmpty() ? 0 : welcome.getLease().getWatchdogMillis(),
                 host.bootNanos());
         trial = new WatchdogTrial(host, watchdog, feeder, () -> runs.all().isEmpty(), this::changed);
+        // Either loop will do: to park hundreds of VMs may keep the first one busy for seconds.
+        sign = new SignOfLife(SignOfLife.at(bmcPath), () -> fence.passes() + feeder.passes(), host.bootNanos());
     }
 
     /** Returns when everything runs. */
@@ -100,6 +106,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         changed();
         daemon("self-fence", fence);
         daemon("watchdog", feeder);
+        daemon("sign-of-life", sign);
         daemon("vm-search", runs);
         daemon("former-trial", trial::disownFormer);
         daemon("agent", () -> {
@@ -184,6 +191,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         } else {
             LOG.warn("stopping while VMs run; they are lost unless a lease keeper starts within seconds");
         }
+        sign.stop();
         trial.awaitEnd();
         leases.close();
         watch.stop();

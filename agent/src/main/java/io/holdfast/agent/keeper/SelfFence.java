@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -36,6 +37,7 @@ final class SelfFence implements Runnable {
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<RunId, VirtualMachine> killed = new ConcurrentHashMap<>();
+    private final AtomicLong passes = new AtomicLong();
 
     /** {@code post} tells the agent of {@link #killed}. */
     SelfFence(KeptLeases leases, LivingRuns runs, Parking parking, Runnable post, LongSupplier bootNanos) {
@@ -56,8 +58,14 @@ final class SelfFence implements Runnable {
             } catch (RuntimeException e) {
                 LOG.error("self-fence failed; it's tried again", e);
             }
+            passes.incrementAndGet();
             LockSupport.parkNanos(Math.min(pause, next - bootNanos.getAsLong()));
         }
+    }
+
+    /** How often its loop has gone round. */
+    long passes() {
+        return passes.get();
     }
 
     /** True when a VM is uncovered. */

@@ -1,6 +1,7 @@
 package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.system.WatchdogDevice;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -23,6 +24,7 @@ public final class WatchdogFeeder implements Runnable {
     private final BooleanSupplier allCovered;
     private final IntSupplier timeoutMillis;
     private final LongSupplier bootNanos;
+    private final AtomicLong passes = new AtomicLong();
     private volatile boolean stopped;
     private boolean withheld;
     private long fedNanos;
@@ -41,12 +43,18 @@ public final class WatchdogFeeder implements Runnable {
     public void run() {
         while (!stopped) {
             feed();
+            passes.incrementAndGet();
             int timeout = timeoutMillis.getAsInt();
             LockSupport.parkNanos(
                     timeout == 0
                             ? LONGEST_PERIOD_NANOS / 2
                             : Math.min(LONGEST_PERIOD_NANOS, timeout * 1_000_000L / FEEDS_PER_TIMEOUT));
         }
+    }
+
+    /** How often its loop has gone round. */
+    long passes() {
+        return passes.get();
     }
 
     /** Feeds once, if that is allowed. */

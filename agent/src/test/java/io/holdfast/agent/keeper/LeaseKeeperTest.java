@@ -79,7 +79,8 @@ class LeaseKeeperTest {
                     areas.add(new MemoryLeaseArea(disk));
                     return areas.getLast();
                 },
-                new WatchdogDevice(watchdog.toString(), 0));
+                new WatchdogDevice(watchdog.toString(), 0),
+                directory.resolve("bmc").toString());
         keeper.start();
         await().atMost(SOON).until(() -> view.held("d1"));
     }

@@ -39,6 +39,7 @@ public final class AgentProcess implements AutoCloseable {
         properties.put("run.dir", directory.resolve("run").toString());
         properties.put("boot.id.file", directory.resolve("boot-id").toString());
         properties.put("watchdog.path", "");
+        properties.put("bmc.path", "");
     }
 
     public AgentProcess with(String key, String value) {

@@ -25,9 +25,12 @@ set_working_mc 0x20
     allowed_auths_admin md5
     guid a123456789abcdefa123456789abcd$(printf %02x "$n")
   endlan
+  serial kcs 127.0.0.1 9002 codec VM
   chassis_control "/run/lab/bin/chassis.sh $n"
   user 2 true "admin" "secret" admin 10 md5
 X
 printf 'mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nsel_enable 0x20 1000 0x0a\nmc_enable 0x20\n' >"$B/emu"
 printf 'mc_set_guid 0x20 a123456789abcdefa123456789abcd%02x\n' "$n" >>"$B/emu"
+# The way of its own host, which needs no cable. The simulator takes one client, so a hung one is dropped.
+socat -T 3 "UNIX-LISTEN:$B/in-band,unlink-early,fork,max-children=1" TCP:127.0.0.1:9002,nodelay &
 exec ipmi_sim -n -c "$B/lan.conf" -f "$B/emu" -s "$B/state"

@@ -44,6 +44,7 @@ ln -s /proc/self/fd "$dev/fd"
 ln -s pts/ptmx "$dev/ptmx"
 : >"$dev/watchdog"
 mount --bind "$H/watchdog" "$dev/watchdog"
+ln -s "$H/ipmi" "$dev/ipmi0"
 mount -t devpts -o newinstance,ptmxmode=0666 devpts "$dev/pts"
 mount -t tmpfs tmpfs "$dev/shm"
 mount -n --move "$dev" /dev

@@ -17,6 +17,7 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.SanRequests;
 import io.holdfast.manager.link.SpareGenerations;
 import io.holdfast.manager.power.BmcAccess;
+import io.holdfast.manager.power.HostSigns;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
 import io.holdfast.manager.store.Ledger;
@@ -44,6 +45,7 @@ public final class CommandRunner {
     private final AgentLink link;
     private final CommandSigner signer;
     private final PowerControl power;
+    private final HostSigns signs = new HostSigns();
     private final Ledger ledger;
     private final CephRequests ceph;
     private final ManagerClock clock;
@@ -79,6 +81,11 @@ public final class CommandRunner {
         starts = how;
     }
 
+    /** The core compares signs of life, so all reads must count them alike. */
+    public HostSigns signs() {
+        return signs;
+    }
+
     /** Never blocks. */
     public void carryOut(ClusterLoop loop, Command command) {
         switch (command) {
@@ -89,8 +96,9 @@ public final class CommandRunner {
                 start("power-read", () -> {
                     PowerReading reading = power.read(access(read.bmc()));
                     readings.accept(read.host(), reading);
-                    loop.learn(now ->
-                            new Event.PowerRead(now, read.host(), read.operation(), reading.state(), reading.detail()));
+                    int sign = signs.of(loop.state(), read.host(), reading);
+                    loop.learn(now -> new Event.PowerRead(
+                            now, read.host(), read.operation(), reading.state(), reading.detail(), sign));
                 });
             case Command.ToStorage toStorage -> {
                 // The state of now, so that the request bears the epoch in which it was decided.

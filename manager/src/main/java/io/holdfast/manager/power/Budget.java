@@ -16,6 +16,10 @@ final class Budget {
         this.whole = whole;
     }
 
+    long nowNanos() {
+        return nanos.getAsLong();
+    }
+
     Duration spent() {
         return Duration.ofNanos(nanos.getAsLong() - startNanos);
     }

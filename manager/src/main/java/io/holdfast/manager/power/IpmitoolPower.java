@@ -26,6 +26,10 @@ final class IpmitoolPower implements Controller {
     /** A question is 11 round trips. A dead BMC is given up after two such waits. */
     private static final int PACKETS_IN_LIMIT = 10;
 
+    /** Each unanswered question for the timer holds a read up for a second or more. So such a BMC is seldom asked. */
+    private static final int MUTE_IN_A_ROW = 3;
+
+    private static final int ASK_MUTE_EVERY = 30;
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Login FIRST = new Login(17, "OPERATOR");
 
@@ -37,6 +41,15 @@ final class IpmitoolPower implements Controller {
 
     /** @param failure null: the command was carried out */
     private record Answer(String text, @Nullable PowerReading failure) {}
+
+    /** One session's work. */
+    private interface Question {
+        /** @param login the program with the arguments that open the session */
+        ToolRun run(List<String> login, Map<String, String> environment) throws IOException, TimeoutException;
+    }
+
+    /** Reads since a BMC has begun to leave the question for its timer unanswered. */
+    private final Map<String, Integer> mute = new ConcurrentHashMap<>();
 
     /** What has worked last, by user, address and port. */
     private final Map<String, Login> logins = new ConcurrentHashMap<>();
@@ -50,17 +63,30 @@ final class IpmitoolPower implements Controller {
 
     @Override
     public PowerReading read(BmcAccess bmc, Budget budget) {
-        return power(bmc, budget, "status");
+        IpmiReading dialogue = new IpmiReading(budget, !isMute(bmc));
+        Answer answer = ask(bmc, budget, dialogue::run);
+        // What the BMC has said of the power holds, whatever became of the session afterwards.
+        PowerReading reading = dialogue.reading().orElseGet(() -> power(answer, budget));
+        if (dialogue.timerWasMute() || (reading.state() == PowerState.ON && reading.timer() == null && isMute(bmc))) {
+            mute.merge(bmc.toString(), 1, (count, _) -> (count + 1) % ASK_MUTE_EVERY);
+        } else if (reading.timer() != null) {
+            mute.remove(bmc.toString());
+        }
+        return reading;
+    }
+
+    private boolean isMute(BmcAccess bmc) {
+        return mute.getOrDefault(bmc.toString(), 0) >= MUTE_IN_A_ROW;
     }
 
     @Override
     public PowerReading powerOff(BmcAccess bmc, Budget budget) {
-        return power(bmc, budget, "off");
+        return power(ask(bmc, budget, "chassis", "power", "off"), budget);
     }
 
     @Override
     public PowerReading powerOn(BmcAccess bmc, Budget budget) {
-        return power(bmc, budget, "on");
+        return power(ask(bmc, budget, "chassis", "power", "on"), budget);
     }
 
     /** Get System GUID (IPMI 2.0, section 22.14), raw: ipmitool's own command guesses at the order of the bytes. */
@@ -78,24 +104,31 @@ final class IpmitoolPower implements Controller {
         return IpmiSensors.faults(ask(bmc, budget, "sdr", "elist").text());
     }
 
-    private PowerReading power(BmcAccess bmc, Budget budget, String verb) {
-        Answer answer = ask(bmc, budget, "chassis", "power", verb);
+    private static PowerReading power(Answer answer, Budget budget) {
         if (answer.failure() != null) {
             return answer.failure();
         }
         ToolRun said = new ToolRun(0, answer.text());
-        if (said.saysAny("chassis power is on", "chassis power control: up/on")) {
+        if (said.saysAny("chassis power control: up/on")) {
             return budget.reading(PowerState.ON, "");
         }
-        if (said.saysAny("chassis power is off", "chassis power control: down/off")) {
+        if (said.saysAny("chassis power control: down/off")) {
             return budget.reading(PowerState.OFF, "");
         }
         return budget.reading(PowerState.ERROR, cause(said));
     }
 
     private Answer ask(BmcAccess bmc, Budget budget, String... command) {
+        return ask(bmc, budget, (login, environment) -> {
+            List<String> line = new ArrayList<>(login);
+            line.addAll(List.of(command));
+            return ToolRun.of(line, environment, "", budget);
+        });
+    }
+
+    private Answer ask(BmcAccess bmc, Budget budget, Question command) {
         try {
-            ToolRun run = negotiate(bmc, budget, List.of(command));
+            ToolRun run = negotiate(bmc, budget, command);
             return run.status() == 0 ? new Answer(run.text(), null) : new Answer("", failure(run, budget));
         } catch (IOException missing) {
             String detail = program + " could not be run (" + missing.getMessage() + "): install the package ipmitool";
@@ -106,7 +139,7 @@ final class IpmitoolPower implements Controller {
     }
 
     /** The first refusal is told, unless a later try has come further. */
-    private ToolRun negotiate(BmcAccess bmc, Budget budget, List<String> command) throws IOException, TimeoutException {
+    private ToolRun negotiate(BmcAccess bmc, Budget budget, Question command) throws IOException, TimeoutException {
         Login known = logins.get(bmc.toString());
         Login login = known == null ? FIRST : known;
         ToolRun run = patiently(bmc, login, budget, command);
@@ -129,16 +162,15 @@ final class IpmitoolPower implements Controller {
         return run;
     }
 
-    private ToolRun patiently(BmcAccess bmc, Login login, Budget budget, List<String> command)
+    private ToolRun patiently(BmcAccess bmc, Login login, Budget budget, Question command)
             throws IOException, TimeoutException {
         List<String> line = new ArrayList<>(List.of(program, "-v", "-I", "lanplus", "-E", "-R", "1"));
         long packetSeconds = Math.max(1, bmc.timeLimit().toSeconds() / PACKETS_IN_LIMIT);
         line.addAll(List.of("-N", Long.toString(packetSeconds), "-C", Integer.toString(login.suite())));
         line.addAll(List.of("-L", login.role(), "-U", bmc.username()));
         line.addAll(List.of("-H", bmc.address(), "-p", Integer.toString(bmc.port())));
-        line.addAll(command);
         for (Duration pause = FIRST_PAUSE; ; pause = pause.multipliedBy(2)) {
-            ToolRun run = ToolRun.of(line, Map.of("IPMITOOL_PASSWORD", bmc.password()), "", budget);
+            ToolRun run = command.run(line, Map.of("IPMITOOL_PASSWORD", bmc.password()));
             if (!busy(run) || !budget.pause(pause)) {
                 return run;
             }

@@ -250,7 +250,7 @@ public final class PowerDrivers implements PowerControl {
             return contradicted(PowerState.ON, budget);
         }
         if (bmc.known()) {
-            return new PowerReading(bmc.state(), trouble, bmc.millis());
+            return new PowerReading(bmc.state(), trouble, bmc.millis(), bmc.timer());
         }
         if (fed.state() == PowerState.OFF && bmc.state() == PowerState.UNREACHABLE) {
             return its.outletsContradicted ? contradicted(PowerState.ERROR, budget) : fed;

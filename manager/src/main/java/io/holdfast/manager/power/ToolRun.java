@@ -19,12 +19,23 @@ import java.util.concurrent.TimeoutException;
  * @param status of its exit
  */
 record ToolRun(int status, String text) {
-    private static final int MOST_BYTES = 2 << 20;
+    static final int MOST_BYTES = 2 << 20;
     /** Enough to send one packet. */
     private static final long FAREWELL_MILLIS = 500;
 
+    /** Writes to a program and reads from it, until it has ended. */
+    interface Dialogue {
+        ToolRun with(Process process) throws IOException, InterruptedException;
+    }
+
     /** @throws TimeoutException the budget is spent, or this thread was interrupted; the program is gone */
     static ToolRun of(List<String> command, Map<String, String> environment, String input, Budget budget)
+            throws IOException, TimeoutException {
+        return of(command, environment, process -> talk(process, input), budget);
+    }
+
+    /** The same, where what is written depends on what was read. */
+    static ToolRun of(List<String> command, Map<String, String> environment, Dialogue dialogue, Budget budget)
             throws IOException, TimeoutException {
         if (budget.over()) {
             throw new TimeoutException();
@@ -36,7 +47,7 @@ record ToolRun(int status, String text) {
         boolean interrupted = false;
         try {
             // On a thread of its own: a program that hangs with its pipe open must not take the caller with it.
-            return Deadline.within("power-tool", budget.left(), () -> talk(process, input));
+            return Deadline.within("power-tool", budget.left(), () -> dialogue.with(process));
         } catch (ExecutionException failure) {
             throw new IOException("its output could not be read", failure.getCause());
         } catch (InterruptedException stop) {

@@ -3,6 +3,8 @@ package io.holdfast.manager.view;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.Event;
 import io.holdfast.core.State;
+import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Host;
@@ -13,6 +15,7 @@ import io.holdfast.core.text.Phrase;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.power.BmcAccess;
+import io.holdfast.manager.power.HostSigns;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
 import io.holdfast.manager.work.Workers;
@@ -57,9 +60,16 @@ public final class PowerMonitor {
 
     private static final int HEALTH_SIDE_BY_SIDE = 4;
 
+    /** A keeper may begin a moment after its agent has reported. Later, the regular reads find its sign. */
+    private static final int SIGN_READS = 5;
+
+    /** The reads that were made to see a sign of life move in this boot. */
+    private record Sought(Bmc bmc, String bootId, int reads) {}
+
     private record Identified(Bmc bmc, Optional<String> guid, long nanos) {}
 
     private final Map<HostId, Identified> identified = new ConcurrentHashMap<>();
+    private final Map<HostId, Sought> sought = new ConcurrentHashMap<>();
     /** Instants before which a host is not asked again. */
     private final Map<HostId, Long> readAgain = new ConcurrentHashMap<>();
 
@@ -72,6 +82,7 @@ public final class PowerMonitor {
     private final Clusters clusters;
     private final PowerControl power;
     private final Function<Bmc, BmcAccess> access;
+    private final HostSigns signs;
     private final Sightings sightings;
     private final LiveView live;
     private final Workers workers;
@@ -83,12 +94,14 @@ public final class PowerMonitor {
             Clusters clusters,
             PowerControl power,
             Function<Bmc, BmcAccess> access,
+            HostSigns signs,
             Sightings sightings,
             LiveView live,
             Workers workers) {
         this.clusters = clusters;
         this.power = power;
         this.access = access;
+        this.signs = signs;
         this.sightings = sightings;
         this.live = live;
         this.workers = workers;
@@ -116,8 +129,47 @@ public final class PowerMonitor {
                 }
             }
         }
-        Stream.of(alarms.keySet(), identified.keySet(), readAgain.keySet(), healthAgain.keySet(), lame)
+        Stream.of(alarms.keySet(), identified.keySet(), readAgain.keySet(), healthAgain.keySet(), sought.keySet(), lame)
                 .forEach(hosts -> hosts.removeIf(host -> clusters.of(host).isEmpty()));
+        signs.forget(host -> clusters.of(host).isEmpty());
+    }
+
+    /**
+     * Asks the IPMI BMCs whose sign of life the core has not seen moving since the host booted or the BMC was set. It is
+     * called each second, and returns at once.
+     */
+    public void seekSigns() {
+        long turn = 0;
+        for (State state : clusters.states()) {
+            for (Host host : state.hosts().values()) {
+                Sought next = state.leading() && !clusters.busy() ? nextRead(state, host) : null;
+                if (next != null && turn * APART_MILLIS < 1000 && asking.add(host.id())) {
+                    sought.put(host.id(), next);
+                    long waitMillis = APART_MILLIS * turn++;
+                    workers.once("power-reading", () -> read(host.id(), waitMillis));
+                }
+            }
+        }
+    }
+
+    /** Null: none is needed, or none would help. */
+    private @Nullable Sought nextRead(State state, Host host) {
+        if (!(host.bmc() instanceof Bmc bmc && bmc.kind() == Bmc.Kind.IPMI)
+                || !(state.facts().get(host.id()) instanceof HostFacts facts)
+                || facts.power().signShown()
+                || !(state.health().get(host.id()) instanceof HostHealth health && health.reporting())) {
+            return null;
+        }
+        int reads = sought.get(host.id()) instanceof Sought before
+                        && before.bmc().equals(bmc)
+                        && before.bootId().equals(facts.bootId())
+                ? before.reads()
+                : 0;
+        PowerReading last = sightings.power(host.id());
+        // Wrong passwords in a row would lock the BMC's user out.
+        boolean hopeless = last != null
+                && (last.state() == PowerState.WRONG_PASSWORD || (reads > 0 && last.timer() == null));
+        return hopeless || reads >= SIGN_READS ? null : new Sought(bmc, facts.bootId(), reads + 1);
     }
 
     private boolean due(Map<HostId, Long> instants, HostId host) {
@@ -207,10 +259,12 @@ public final class PowerMonitor {
      */
     private void tellCore(HostId id, @Nullable PowerReading before, PowerReading reading) {
         boolean again = before != null && before.state() == reading.state();
-        if (reading.state() == PowerState.ON || (reading.state() == PowerState.OFF && again)) {
-            clusters.of(id)
-                    .ifPresent(loop ->
-                            loop.learn(now -> new Event.PowerRead(now, id, OperationId.NOBODY, reading.state(), "")));
+        if (reading.state() != PowerState.OFF || again) {
+            clusters.of(id).ifPresent(loop -> {
+                int sign = signs.of(loop.state(), id, reading);
+                loop.learn(now ->
+                        new Event.PowerRead(now, id, OperationId.NOBODY, reading.state(), reading.detail(), sign));
+            });
         }
     }
 
@@ -259,6 +313,7 @@ public final class PowerMonitor {
     public void forget(HostId id) {
         sightings.forgetPower(id);
         identified.remove(id);
+        sought.remove(id);
         readAgain.remove(id);
         healthAgain.remove(id);
         lame.remove(id);

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.IvParameterSpec;
@@ -57,6 +58,9 @@ final class PlayedIpmi implements AutoCloseable {
     volatile BooleanSupplier fed = () -> true;
     /** Commands, with their network function in the high byte, that are never answered. */
     volatile Predicate<Integer> ignored = _ -> false;
+
+    /** The answer to Get Watchdog Timer, with its completion code. */
+    volatile Supplier<byte[]> timer = () -> bytes(0xc1);
 
     volatile int neededRole = 3;
     final AtomicInteger refusedSessions = new AtomicInteger();
@@ -189,6 +193,7 @@ final class PlayedIpmi implements AutoCloseable {
                 yield bytes(0);
             }
             case 0x0601 -> bytes(0, 0x20, 1, 1, 0, 2, 0xbf, 0, 0, 0, 0, 0);
+            case 0x0625 -> timer.get();
             case 0x0001 -> bytes(0, on ? 1 : 0, 0, 0);
             case 0x0002 -> {
                 if (session.role < neededRole) {
@@ -252,7 +257,7 @@ final class PlayedIpmi implements AutoCloseable {
         return Arrays.copyOfRange(all, from, from + length);
     }
 
-    private static byte[] bytes(int... values) {
+    static byte[] bytes(int... values) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         Arrays.stream(values).forEach(all::write);
         return all.toByteArray();
