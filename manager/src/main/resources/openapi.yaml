@@ -5023,7 +5023,7 @@ components:
       type: object
       required: [kind, title, result, finding]
       properties:
-        kind: {type: string, examples: [lease-writes, bmc, move, preemption, watchdog, power-off]}
+        kind: {type: string, examples: [lease-writes, bmc, sign-of-life, move, preemption, watchdog, power-off]}
         title: {$ref: '#/components/schemas/Text'}
         result: {type: string, enum: [running, passed, failed, skipped]}
         finding: {$ref: '#/components/schemas/Text'}

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.manager.power.BmcAccess;
+import io.holdfast.manager.power.PowerReading;
+import io.holdfast.protocol.lease.BmcTimer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,7 +84,7 @@ class QualifyRoutesTest {
 
             assertThat(report.path("steps").findValuesAsText("result"))
                     .as("%s", report)
-                    .containsExactly("passed", "passed", "passed", "failed", "failed");
+                    .containsExactly("passed", "passed", "skipped", "passed", "failed", "failed");
             assertThat(powerOffs).hasValue(0);
             JsonNode stored = manager.get("/hosts/host2").body().path("qualification");
             assertThat(stored.at("/leaseWrites/0/worstMicros").asInt()).isEqualTo(2500);
@@ -120,6 +123,32 @@ class QualifyRoutesTest {
                     .as("the manual's next command, at once")
                     .isEqualTo(200);
         }
+    }
+
+    @Test
+    void theReportSaysWhetherTheSignOfLifeMovesAndWhyNot() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 2, 0);
+            manager.post(MAINTENANCE, "{\"enabled\": true}");
+            awaitLeases(manager);
+            AtomicInteger seconds = new AtomicInteger();
+
+            assertThat(signStep(manager, () -> BmcTimer.sign(seconds.incrementAndGet() * 1_000_000_000L)))
+                    .contains("\"passed\"", "qualify-sign-moves");
+            assertThat(signStep(manager, () -> BmcTimer.sign(0))).contains("\"failed\"", "qualify-sign-stands");
+            assertThat(signStep(manager, BmcTimer::noSign)).contains("\"skipped\"", "qualify-sign-not-left");
+            assertThat(signStep(manager, () -> new BmcTimer(4, true, true, 900_000, 850_000)))
+                    .contains("\"skipped\"", "qualify-sign-timer-taken");
+        }
+    }
+
+    private String signStep(RestClient manager, Supplier<BmcTimer> timer) {
+        panel.timer = () -> new PowerReading.Timer(timer.get(), 0, 0);
+        begin(manager, "{}");
+        JsonNode step = ended(manager).at("/steps/2");
+        assertThat(step.path("kind").asText()).isEqualTo("sign-of-life");
+        return step.toString();
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ final class TestManager extends RestClient {
     /** A BMC panel: what each address answers. */
     static final class Panel implements PowerControl, PowerPanel {
         volatile Runnable afterPowerOff = () -> {};
+        volatile Supplier<PowerReading.@Nullable Timer> timer = () -> null;
         final Map<String, String> guids = new ConcurrentHashMap<>();
         private final Map<String, PowerState> states = new ConcurrentHashMap<>();
 
@@ -63,7 +65,8 @@ final class TestManager extends RestClient {
                     state == PowerState.UNREACHABLE
                             ? "no answer"
                             : state == PowerState.WRONG_PASSWORD ? "the BMC refuses the password" : "",
-                    1);
+                    1,
+                    state == PowerState.ON ? timer.get() : null);
         }
 
         @Override

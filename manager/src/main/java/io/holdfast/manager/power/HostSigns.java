@@ -34,7 +34,7 @@ public final class HostSigns {
     }
 
     /** As the host last reported it to this manager. */
-    public static Watchdog watchdog(State state, HostId host) {
+    private static Watchdog watchdog(State state, HostId host) {
         return state.health().get(host) instanceof HostHealth health && health.report() instanceof Report report
                 ? report.watchdog()
                 : Watchdog.NONE;
@@ -66,7 +66,7 @@ public final class HostSigns {
      * The keeper feeds this timer. Another program may feed one only every few seconds, which would look like a hang.
      * Linux' ipmi_watchdog has no identity, and a keeper that systemd does not back reports twice its time.
      */
-    public static boolean isWatchdog(BmcTimer timer, Watchdog watchdog) {
+    private static boolean isWatchdog(BmcTimer timer, Watchdog watchdog) {
         return timer.guardsSystem()
                 && watchdog.armed()
                 && watchdog.identity().isEmpty()

@@ -54,7 +54,7 @@ final class QualifyRun {
     /** Intel's timer ticks in 0.6 s. */
     private static final int WATCHDOG_SLACK_MILLIS = 1000;
 
-    private record Finding(Result result, Words words) {
+    record Finding(Result result, Words words) {
         static Finding of(boolean passed, Words words) {
             return new Finding(passed ? Result.PASSED : Result.FAILED, words);
         }
@@ -88,6 +88,7 @@ final class QualifyRun {
                 .toList();
         datastores.forEach(each -> step(QualifyText.LEASE_WRITES, each.name(), () -> leaseWrites(each.id())));
         step(QualifyText.BMC, "", this::bmc);
+        step(QualifyText.SIGN_OF_LIFE, "", () -> new SignTrial(candidate, guard).run());
         step(QualifyText.MOVE, "", this::move);
         datastores.stream()
                 .filter(Datastore::reserved)
