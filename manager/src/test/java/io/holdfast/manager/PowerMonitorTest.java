@@ -4,18 +4,25 @@ import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.HardwareFault;
+import io.holdfast.core.health.PowerFacts;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
+import io.holdfast.protocol.lease.BmcTimer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a BMC and outlets tell reaches people. */
 class PowerMonitorTest {
+    private static final String BMC =
+            "{\"bmc\": {\"address\": \"127.0.0.1\", \"username\": \"admin\", \"password\": \"secret\"}}";
+
     @TempDir
     private Path directory = Path.of("");
 
@@ -48,12 +55,41 @@ class PowerMonitorTest {
     }
 
     @Test
+    void aNewBmcShowsItsSignWithinSecondsAndTheCoreHearsWhenItFails() {
+        TestManager.Panel panel = new TestManager.Panel();
+        List<Long> reads = new CopyOnWriteArrayList<>();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, (_, _) -> {}, 1, 0);
+            panel.set("127.0.0.1", PowerState.ON);
+            panel.timer = () -> {
+                reads.add(agents.clock.wallMillis());
+                return new PowerReading.Timer(BmcTimer.sign(reads.size() * 1_000_000_000L), 0, 0);
+            };
+            assertThat(manager.send("PATCH", "/hosts/host1", BMC).status()).isEqualTo(200);
+
+            await().until(() -> facts(manager).signShown());
+            assertThat(reads.getLast() - reads.getFirst()).isLessThan(5000);
+
+            panel.set("127.0.0.1", PowerState.UNREACHABLE);
+            await().atMost(Duration.ofSeconds(90)).until(() -> facts(manager).bmcFailed());
+        }
+    }
+
+    private static PowerFacts facts(TestManager manager) {
+        return manager.manager.clusters().states().stream()
+                .flatMap(state -> state.facts().values().stream())
+                .findFirst()
+                .orElseThrow()
+                .power();
+    }
+
+    @Test
     void aFailedFanAndASilentOutletAreAlarmsWhileThePowerIsKnown() {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(directory, agents, new Ailing(), ledger -> ledger, () -> {})) {
             SmallCluster.build(manager, agents, (_, _) -> {}, 1, 0);
-            String bmc = "{\"bmc\": {\"address\": \"127.0.0.1\", \"username\": \"admin\", \"password\": \"secret\"}}";
-            assertThat(manager.send("PATCH", "/hosts/host1", bmc).status()).isEqualTo(200);
+            assertThat(manager.send("PATCH", "/hosts/host1", BMC).status()).isEqualTo(200);
 
             await().untilAsserted(() -> assertThat(manager.get("/alarms").body().toString())
                     .contains("alarm-hardware", "FAN2", "alarm-bmc", "outlet pdu1/7"));

@@ -1,0 +1,47 @@
+package io.holdfast.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A real keeper writes to ipmi_sim, and ipmitool reads that over the management network. */
+@ExtendWith(SharedLab.class)
+class SignOfLifeTest {
+    private static final long LIMIT_MILLIS = 10_000;
+
+    private final Lab lab = SharedLab.lab();
+    private final LabHost host = lab.hosts().getLast();
+
+    private String timer() {
+        String login = " -U " + BmcSimulator.USER + " -P " + BmcSimulator.PASSWORD;
+        String address = lab.bmc(host).address();
+        return Shell.run(("ipmitool -I lanplus -C 3 -H " + address + login + " raw 6 0x25").split(" "))
+                .strip();
+    }
+
+    private void awaitMoving() {
+        Set<String> seen = new HashSet<>();
+        Waiting.until(() -> seen.add(timer()) && seen.size() == 4, 100, LIMIT_MILLIS, () -> "only " + seen);
+    }
+
+    @Test
+    void itCanBeSwitchedOffNeedsNoCableAndStopsInAHang() {
+        awaitMoving();
+        host.signOfLife(false);
+        Waiting.pause(600);
+        assertThat(timer()).endsWith("84 00 00 00 00 00");
+        host.signOfLife(true);
+        awaitMoving();
+
+        host.pull(Network.values());
+        awaitMoving();
+        host.hang();
+        Waiting.pause(200);
+        String last = timer();
+        Waiting.pause(800);
+        assertThat(timer()).isEqualTo(last).doesNotEndWith("00 00");
+    }
+}
