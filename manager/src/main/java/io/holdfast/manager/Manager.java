@@ -215,7 +215,8 @@ public final class Manager implements AutoCloseable {
         PowerRelay relay = new PowerRelay();
         HostCalls calls = new HostCalls(link, PROBE_LIMIT, world.clock());
         runner = new CommandRunner(link, signer, world.power(), new CephRequests(calls), ledger, world.clock(), relay);
-        PowerMonitor monitor = new PowerMonitor(clusters, world.power(), runner::access, runner.signs(), sightings, live, workers);
+        PowerMonitor monitor =
+                new PowerMonitor(clusters, world.power(), runner::access, runner.signs(), sightings, live, workers);
         relay.to(monitor);
         DatabaseWatch database = new DatabaseWatch(
                 ledger, clusters, live, this::wallMillis, () -> world.end().accept(End.DATABASE_REFUSES));

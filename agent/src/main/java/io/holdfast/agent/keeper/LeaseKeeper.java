@@ -69,7 +69,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
      * @param bmcPath the device of the host's BMC; empty: no sign of life is given
      * @throws IOException when another keeper runs, or the host's files can't be read
      */
-    public LeaseKeeper(KeptLeases.Host host, LeaseAreas areas, WatchdogDevice watchdog, String bmcPath) throws IOException {
+    public LeaseKeeper(KeptLeases.Host host, LeaseAreas areas, WatchdogDevice watchdog, String bmcPath)
+            throws IOException {
         this.host = host;
         this.watchdog = watchdog;
         board = new StatusBoard(host.runDirectory(), host.hostId(), host.bootId());

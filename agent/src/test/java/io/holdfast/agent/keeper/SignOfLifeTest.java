@@ -94,7 +94,8 @@ class SignOfLifeTest {
     @Test
     void aTimerThatRunsOrThatAProgramHasSetUpIsLeftAlone() {
         for (byte[] head : List.of(
-                new byte[] {0x44, 1}, new byte[] {0x43, 1}, new byte[] {0x44, 0}, new byte[] {4, 3}, new byte[] {5, 0x20})) {
+                new byte[] {0x44, 1}, new byte[] {0x43, 1}, new byte[] {0x44, 0}, new byte[] {4, 3}, new byte[] {5, 0x20
+                })) {
             bmc.timer = new byte[] {head[0], head[1], 0, 0, 60, 0};
             rounds(3);
         }

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param millis how long the question took
  * @param timer of an IPMI BMC that says ON; null: it was not told
  */
-public record PowerReading(PowerState state, String detail, long millis, @Nullable Timer timer) {
+public record PowerReading(
+        PowerState state,
+        String detail,
+        long millis,
+        @Nullable Timer timer) {
     private static final int LONGEST_DETAIL = 400;
 
     /** The BMC's watchdog timer, as it was at some instant between these two. */

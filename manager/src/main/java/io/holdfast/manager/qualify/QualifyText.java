@@ -24,7 +24,8 @@ enum QualifyText {
             "It does not say that the host is on: {0}. Check its address and login.", "BMC 未报告主机已通电：{0}。请检查其地址和登录信息。"),
     BMC_PARTLY("A part does not answer: {0}. Check its address and login.", "有部分设备未应答：{0}。请检查其地址和登录信息。"),
     NO_BMC("The host has no BMC.", "该主机没有 BMC。"),
-    SIGN_MOVES("It moves: the lease keeper changes it in the BMC's watchdog timer.", "存活迹象在变化：租约守护进程在 BMC 的看门狗计时器中持续更新它。"),
+    SIGN_MOVES(
+            "It moves: the lease keeper changes it in the BMC's watchdog timer.", "存活迹象在变化：租约守护进程在 BMC 的看门狗计时器中持续更新它。"),
     SIGN_FED("It moves: the BMC's timer is the host's watchdog, and it is fed.", "存活迹象在变化：BMC 的计时器就是主机的看门狗，且正在被喂狗。"),
     SIGN_STANDS(
             "It stands still while the host works, so failovers wait for the patience. See on the host: journalctl -u holdfast-keeper",

@@ -33,7 +33,8 @@ record SignTrial(Candidate candidate, QualifyGuard guard) {
                 return Finding.of(false, QualifyText.SIGN_STANDS.of());
             }
             if (read == READS) {
-                return Finding.of(true, (told.timer().showsSign() ? QualifyText.SIGN_MOVES : QualifyText.SIGN_FED).of());
+                return Finding.of(
+                        true, (told.timer().showsSign() ? QualifyText.SIGN_MOVES : QualifyText.SIGN_FED).of());
             }
             before = sign;
             candidate.pause(APART);

@@ -135,8 +135,8 @@ public final class PowerMonitor {
     }
 
     /**
-     * Asks the IPMI BMCs whose sign of life the core has not seen moving since the host booted or the BMC was set. It is
-     * called each second, and returns at once.
+     * Asks the IPMI BMCs whose sign of life the core has not seen moving since the host booted or the BMC was set. It
+     * is called each second, and returns at once.
      */
     public void seekSigns() {
         long turn = 0;
@@ -167,8 +167,8 @@ public final class PowerMonitor {
                 : 0;
         PowerReading last = sightings.power(host.id());
         // Wrong passwords in a row would lock the BMC's user out.
-        boolean hopeless = last != null
-                && (last.state() == PowerState.WRONG_PASSWORD || (reads > 0 && last.timer() == null));
+        boolean hopeless =
+                last != null && (last.state() == PowerState.WRONG_PASSWORD || (reads > 0 && last.timer() == null));
         return hopeless || reads >= SIGN_READS ? null : new Sought(bmc, facts.bootId(), reads + 1);
     }
 
