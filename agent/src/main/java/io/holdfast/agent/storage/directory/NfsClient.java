@@ -124,7 +124,10 @@ record NfsClient(Machine machine) {
         }
     }
 
-    /** Version 3 comes first. Only there can locks stay on the host, so that a dead one holds no start up. */
+    /**
+     * Version 3 comes first. Only there can locks stay on the host, so that a dead one holds no start up. Only a
+     * refusal leads to version 4: a server that is silent may be booting.
+     */
     private void negotiate(NfsExport export, Path point, String protocol) throws IOException {
         boolean denied = false;
         try {
@@ -132,11 +135,14 @@ record NfsClient(Machine machine) {
             attempt(export, point, protocol, "3");
             return;
         } catch (InterruptedIOException e) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw e;
+            throw Thread.currentThread().isInterrupted() ? e : NfsTrouble.SILENT_3.of(source(export));
+        } catch (NfsTrouble.Failure e) {
+            if (e.trouble() == NfsTrouble.SILENT) {
+                throw NfsTrouble.SILENT_3.of(source(export));
             }
-        } catch (IOException e) {
-            denied = e instanceof NfsTrouble.Failure failure && failure.trouble() == NfsTrouble.DENIED;
+            denied = e.trouble() == NfsTrouble.DENIED;
+        } catch (IOException refused) {
+            // Such as a server without a port mapper.
         }
         try {
             attempt(export, point, protocol, "4");

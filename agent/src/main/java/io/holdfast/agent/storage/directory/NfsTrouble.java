@@ -8,6 +8,8 @@ enum NfsTrouble {
     MISSING("this host can't mount %s without mount.nfs; type `apt-get install nfs-common` there"),
     NAME("this host does not know the server of %s; correct its name, or give its IP address"),
     SILENT("the server of %s does not answer this host; check the server, the storage network and TCP port 2049"),
+    SILENT_3("the server of %s does not answer this host for NFS 3; let it reach TCP port 111 and the server's mountd,"
+            + " or name a version of NFS 4"),
     DENIED("%s is not exported to this host; check the path, and let the host's address in on the server"),
     NO_EXPORT("the server shows this host no %s; check the path, and let the host's address in on the server"),
     VERSION("the server of %s does not offer that version of NFS over TCP; name another version, or none"),

@@ -42,6 +42,7 @@ class NfsMountsTest {
         final Set<Integer> ports = new HashSet<>(Set.of(111, 2049));
         final CompletableFuture<Void> slowServer = new CompletableFuture<>();
         boolean installed = true;
+        boolean portMapper = true;
         boolean busy;
 
         @Override
@@ -57,6 +58,8 @@ class NfsMountsTest {
                 slowServer.join();
             } else if (server.equals("unknown")) {
                 throw new UnknownHostException(server);
+            } else if (port == 111 && !portMapper) {
+                throw new java.net.ConnectException("Connection refused");
             } else if (!ports.contains(port)) {
                 throw new java.net.SocketTimeoutException();
             }
@@ -145,11 +148,25 @@ class NfsMountsTest {
     }
 
     @Test
+    void aServerThatIsSilentForVersion3GetsNoVersion4() throws IOException {
+        machine.ports.remove(111);
+        assertThatThrownBy(() -> mounts.reach(export("nas"))).hasMessageStartingWith("nfs-silent-3: ");
+        machine.ports.add(111);
+        machine.refusals.put("3", "Connection timed out");
+        assertThatThrownBy(() -> mounts.reach(export("nas"))).hasMessageContaining("or name a version of NFS 4");
+        assertThat(machine.mounted).isEmpty();
+
+        machine.refusals.clear();
+        mounts.reach(export("nas"));
+        assertThat(options()).contains("vers=3");
+    }
+
+    @Test
     void eachRefusalSaysWhatToDoAndLeavesNoDirectory() {
         machine.refusals.put("3", "access denied by server while mounting nas:/vms");
         machine.refusals.put("4", "mounting nas:/vms failed, reason given by server: No such file or directory");
         assertThatThrownBy(() -> mounts.reach(export("nas"))).hasMessageStartingWith("nfs-denied: nas:/vms is not");
-        machine.ports.remove(111);
+        machine.portMapper = false;
         assertThatThrownBy(() -> mounts.reach(export("nas"))).hasMessageStartingWith("nfs-no-export: ");
         assertThatThrownBy(() -> mounts.reach(export("unknown"))).hasMessageStartingWith("nfs-name: ");
         machine.installed = false;
