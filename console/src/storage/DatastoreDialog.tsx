@@ -68,7 +68,8 @@ async function save(store: Datastore | undefined, typed: Typed) {
   if (!store)
     return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, ...place(typed) } }));
   const params = { path: { datastore: store.id } };
-  const body = { inFlightMillis, ...login(typed) };
+  const nfs = typed.version && typed.version !== store.nfs?.version ? { nfs: { version: typed.version } } : {};
+  const body = { inFlightMillis, ...login(typed), ...nfs };
   return unwrap("datastore", await client.PATCH("/datastores/{datastore}", { params, body }));
 }
 
@@ -79,6 +80,7 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
   const [form] = Form.useForm<Typed>();
   const kind = Form.useWatch("kind", form) ?? "nfs";
   const iscsi = store ? store.iscsi !== undefined : kind === "iscsi";
+  const version = store?.nfs?.version || undefined;
   const saving = useMutation({
     mutationFn: (typed: Typed) => save(store, typed),
     onSuccess: ({ name }) => {
@@ -101,7 +103,7 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
       <Form
         form={form}
         layout="vertical"
-        initialValues={{ kind: "nfs", thin: true, inFlightMillis: store?.inFlightMillis }}
+        initialValues={{ kind: "nfs", thin: true, inFlightMillis: store?.inFlightMillis, version }}
         onFinish={(typed) => saving.mutate(typed)}
       >
         {store ? (
@@ -116,6 +118,11 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
         ) : (
           <Location kind={kind} />
         )}
+        {store?.nfs ? (
+          <Form.Item name="version" label={words.t("datastores.version")} extra={words.t("datastores.versionHelp")}>
+            <Select placeholder={words.t("datastores.anyVersion")} options={nfsVersions.map((value) => ({ value }))} />
+          </Form.Item>
+        ) : null}
         {iscsi ? <ChapLogin help={store ? words.t("datastores.chapKept") : null} /> : null}
       </Form>
     </Modal>

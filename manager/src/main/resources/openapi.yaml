@@ -1239,7 +1239,7 @@ paths:
       operationId: changeDatastore
       x-role: administrator
       x-scope: cluster
-      summary: Change the login, Ceph's monitors, or the wait for writes in flight
+      summary: Change the login, Ceph's monitors, the version of NFS, or the wait for writes in flight
       description: Every host tries a new login first. Running VMs keep the login with which they were started.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -5109,7 +5109,7 @@ components:
                 required: [version, flaw, lockMillis]
                 properties:
                   version: {type: string}
-                  flaw: {type: string, enum: [none, soft, lasting-locks], description: "`soft`: a write may be given up, and land later. `lasting-locks`: a dead host's locks stay until it boots"}
+                  flaw: {type: string, enum: [none, soft, lasting-locks, lost-locks], description: "`soft`: a write may be given up, and land later. `lasting-locks`: a dead host's locks stay until it boots. `lost-locks`: guests stay paused after the server has dropped their locks"}
                   lockMillis: {type: integer, description: "The server keeps a dead host's locks for so long; 0: no lock holds a start up"}
               paths:
                 type: array
@@ -5150,6 +5150,11 @@ components:
     DatastoreChange:
       type: object
       properties:
+        nfs:
+          type: object
+          description: Every connected host tries the version first. A host takes it when it next mounts the export
+          required: [version]
+          properties: {version: {type: string, enum: ['3', '4.0', '4.1', '4.2']}}
         ceph:
           type: object
           description: Other monitors of the same Ceph cluster, or another username with its key
@@ -5215,7 +5220,7 @@ components:
           properties:
             server: {type: string}
             export: {type: string}
-            version: {type: string, enum: ['', '3', '4.0', '4.1', '4.2'], description: 'Default: 3 if the server has it, else the newest of version 4'}
+            version: {type: string, enum: ['', '3', '4.0', '4.1', '4.2'], description: 'Default: 3 if the server has it, else the newest of version 4. It is stored once all hosts have taken the same'}
     Disk:
       type: object
       required: [id, datastore, volume, sizeBytes, readOnly, format]

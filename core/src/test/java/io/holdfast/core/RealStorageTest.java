@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.NfsMount;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Datastore.Location.SharedPath;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.Finding;
@@ -41,12 +42,34 @@ class RealStorageTest {
         assertThat(Told.findings(world)).contains(Finding.MOUNT_LOCKS);
         Prediction prediction = new WhatIf(world.state, world.now(), Told.facts(world))
                 .play(new Outage(List.of(World.host(1)), Outage.Plane.POWER, "", true, false));
-        assertThat(prediction.vms().getFirst().downMillis()).isBetween(89_000L, 93_000L);
+        assertThat(prediction.vms().getFirst().downMillis()).isBetween(92_000L, 96_000L);
         VmId vm = world.on(1).getFirst();
         world.at(1).powerOff();
         world.run(30_000);
         assertThat(world.state.recoveries().get(vm).waiting().reason()).isEqualTo(Waiting.Reason.FILE_LOCKS);
-        assertThat(world.until(65_000, () -> world.runningOn(vm) != null)).isGreaterThan(59_000);
+        assertThat(world.until(68_000, () -> world.runningOn(vm) != null)).isGreaterThan(62_200);
+    }
+
+    @Test
+    void versionIsStoredOnceAllHostsHaveTakenTheSame() {
+        Datastore.Nfs export = new Datastore.Nfs("nas1", "/vms", "");
+        World nas = World.withDefaults(3, 3, SharedPath.mounted(FakeHost.STORE, export));
+        NfsMount three = new NfsMount(NfsMount.Flaw.NONE, "3", 0);
+        NfsMount four = new NfsMount(NfsMount.Flaw.LOST_LOCKS, "4.2", 90_000);
+        nas.told = (host, report) -> Told.storage(report, host.equals(World.host(2)) ? four : three, 0);
+        nas.run(2000);
+        assertThat(nas.state.datastores().get(FakeHost.STORE).location())
+                .isEqualTo(SharedPath.mounted(FakeHost.STORE, export));
+        assertThat(Told.alarms(nas)).containsExactly(Message.ALARM_NFS_UNSAFE);
+
+        for (NfsMount mount : List.of(three, four)) {
+            nas.told = (host, report) -> Told.storage(report, mount, 0);
+            nas.run(2000);
+            assertThat(nas.state.datastores().get(FakeHost.STORE).location())
+                    .isEqualTo(SharedPath.mounted(FakeHost.STORE, export.withVersion("3")));
+        }
+        assertThat(Told.findings(nas)).contains(Finding.MOUNT_UNSAFE);
+        assertThat(nas.firstRunsGoOn()).isTrue();
     }
 
     @Test

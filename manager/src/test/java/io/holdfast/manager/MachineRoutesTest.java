@@ -168,6 +168,10 @@ class MachineRoutesTest {
         assertThat(host.path("qualification").has("powerOffMillis")).isFalse();
     }
 
+    private static String nfsVersion() {
+        return manager.get("/datastores/nas").body().at("/nfs/version").asText();
+    }
+
     @Test
     void exportIsMountedUnderItsDatastoresIdAlsoAfterAnImport() {
         String nas = "{'name': 'nas', 'nfs': {'server': 'nas1', 'export': '/vms'}%s}";
@@ -189,6 +193,20 @@ class MachineRoutesTest {
                 nas.formatted("").replace("'nas'", "'twice'"));
         assertThat(promised("Datastore", manager.get("/datastores/nas").body()).findValuesAsText("lockMillis"))
                 .contains("90000");
+        // The twins do not say that they recover locks, like an older agent.
+        assertThat(manager.get("/datastores/nas").body().findValuesAsText("flaw"))
+                .containsOnly("lost-locks");
+
+        OnTheClock.await().until(() -> nfsVersion().equals("4.2"));
+        AGENTS.mountFailure = "datastore x: nfs-silent-3: nas1 is silent.";
+        refused("nfs-version-refused", manager, "PATCH", "/datastores/nas", "{'nfs': {'version': '3'}}");
+        AGENTS.mountFailure = "";
+        refused("nfs-version-unknown", manager, "PATCH", "/datastores/nas", "{'nfs': {'version': '5'}}");
+        refused("version-needs-nfs", manager, "PATCH", "/datastores/shared", "{'nfs': {'version': '3'}}");
+        assertThat(nfsVersion()).isEqualTo("4.2");
+        JsonNode changed = done(manager, "PATCH", "/datastores/nas", "{'nfs': {'version': '3'}}");
+        assertThat(changed.path("sharedPath")).isEqualTo(added.path("sharedPath"));
+        assertThat(nfsVersion()).isEqualTo("3");
 
         done(manager, "DELETE", "/datastores/nas", "");
         JsonNode imported = done(manager, "POST", "/datastore-imports", nas.formatted(", 'formerHostsOff': true"));

@@ -231,6 +231,8 @@ final class VmTrials {
         trials.type("datastore add nas --nfs nas1:/vms --nfs-version 4.2", "nas");
         trials.await("/datastores/nas", "/hosts/0/mount/version", "4.2");
         trials.type("datastore show nas", "nfs nas1:/vms", "/var/lib/holdfast-mounts/", "1 m 30 s");
+        trials.type("datastore set nas --nfs-version 3", "nas");
+        trials.await("/datastores/nas", "/nfs/version", "3");
         trials.type("datastore remove nas", "nas");
         trials.type("datastore import nas --nfs nas1:/vms --former-hosts-off", "nas");
         trials.type("datastore remove nas", "nas");

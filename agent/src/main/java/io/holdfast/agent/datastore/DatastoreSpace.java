@@ -79,7 +79,7 @@ public final class DatastoreSpace {
             if (directory != null) {
                 for (Mount mount : Mount.of(directory).stream().toList()) {
                     mounts.put(datastore.getDatastoreId(), mount);
-                    NfsMount described = NfsChecks.describe(mount).orElse(null);
+                    NfsMount described = NfsChecks.prepare(mount).orElse(null);
                     nfs.compute(datastore.getDatastoreId(), (_, _) -> described);
                 }
             }

@@ -153,7 +153,9 @@ public final class DatastoreCommands implements Runnable {
         return asked.run(root);
     }
 
-    @Command(name = "set", description = "Changes the login, or how long a restart waits for writes in flight")
+    @Command(
+            name = "set",
+            description = "Changes the login, the NFS version, or how long a restart waits for writes in flight")
     int set(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Option(names = "--chap-username", paramLabel = "NAME", description = DatastorePlace.CHAP_HELP) @Nullable
@@ -167,6 +169,12 @@ public final class DatastoreCommands implements Runnable {
                     String monitors,
             @Option(names = "--ceph-username", paramLabel = "NAME", description = DatastorePlace.CEPH_HELP) @Nullable
                     String cephUser,
+            @Option(
+                            names = "--nfs-version",
+                            paramLabel = "3|4.0|4.1|4.2",
+                            description = "A host takes it when it next mounts the export")
+                    @Nullable
+                    String nfsVersion,
             @Option(
                             names = "--in-flight-millis",
                             paramLabel = "N",
@@ -185,10 +193,13 @@ public final class DatastoreCommands implements Runnable {
         if (monitors != null || cephUser != null) {
             body.ceph(DatastorePlace.cephAccess(root, monitors, cephUser));
         }
+        if (nfsVersion != null) {
+            body.nfs(new Api.DatastoreChange.Nfs().version(nfsVersion));
+        }
         body.inFlightMillis(inFlight);
         if (body.json().isEmpty()) {
             throw root.wrong(
-                    "say what to change: --chap-username, --no-chap, --ceph-monitors, --ceph-username or --in-flight-millis");
+                    "say what to change: --chap-username, --no-chap, --ceph-monitors, --ceph-username, --nfs-version or --in-flight-millis");
         }
         Session session = root.session();
         String answer = session.api().patch(ApiClient.path("datastores", name), body.json());

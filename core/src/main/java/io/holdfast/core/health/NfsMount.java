@@ -15,7 +15,9 @@ public record NfsMount(Flaw flaw, String version, int lockMillis) {
         /** A write may be given up, and land later all the same. */
         SOFT,
         /** NFS 3 keeps the locks of a dead host until that host boots again. */
-        LASTING_LOCKS
+        LASTING_LOCKS,
+        /** All I/O of a guest fails once a server of NFS 4 has dropped its locks. */
+        LOST_LOCKS
     }
 
     /** What is unsafe and what to do, as an argument of a message; null: it is safe. */
@@ -24,6 +26,7 @@ public record NfsMount(Flaw flaw, String version, int lockMillis) {
             case NONE -> null;
             case SOFT -> Phrase.MOUNT_SOFT.asArgument();
             case LASTING_LOCKS -> Phrase.MOUNT_LASTING_LOCKS.asArgument();
+            case LOST_LOCKS -> Phrase.MOUNT_LOST_LOCKS.asArgument();
         };
     }
 }

@@ -87,6 +87,11 @@ public record Datastore(
         /** Empty: 3 if the server has it, else the newest of version 4. */
         public static final List<String> VERSIONS = List.of("", "3", "4.0", "4.1", "4.2");
 
+        /** The same export by another version. */
+        public Nfs withVersion(String other) {
+            return new Nfs(server, export, other);
+        }
+
         /** As mount writes it. */
         public String source() {
             return (server.contains(":") ? "[" + server + "]" : server) + ":" + export;
@@ -157,6 +162,11 @@ public record Datastore(
                 monitors = List.copyOf(monitors);
             }
         }
+    }
+
+    /** This datastore, reached in another way. */
+    public Datastore withLocation(Location other) {
+        return new Datastore(id, name, other, lockOutDriver, expiryProves, inFlightMillis);
     }
 
     /** This datastore under another name. */

@@ -32,6 +32,9 @@ public enum Phrase implements Wording {
     MOUNT_LASTING_LOCKS(
             "the locks of a dead host would stop a failover. Mount it with \"nolock\", or use NFS 4",
             "宕机主机的文件锁会阻止故障切换。请使用 \"nolock\" 选项挂载，或改用 NFS 4"),
+    MOUNT_LOST_LOCKS(
+            "its guests would stay paused after the NFS server has dropped their locks. Update the host's agent, which must be able to set the kernel's \"nfs.recover_lost_locks\"",
+            "NFS 服务器丢弃文件锁后，其虚拟机将一直处于暂停状态。请升级该主机的代理，并确保它能设置内核参数 \"nfs.recover_lost_locks\""),
 
     // Of services
     SERVICE_VM_AWAY("{0} is down, boots, or has not been asked", "{0} 已停机、正在启动或尚未探测"),

@@ -234,10 +234,13 @@ public final class DatastoreRoutes {
         Datastore.Chap chap = chap(fields.object("chap"));
         Fields pool = fields.object("ceph");
         Datastore.Location next = pool == null ? null : CephFields.changed(seen, pool, box);
+        String version = NfsFields.version(fields.object("nfs"));
         fields.end();
+        State now = found.loop().state();
+        Datastore.Location mounted = version == null ? null : NfsFields.triedVersion(now, seen, version, calls);
         Datastore.Location location = chapNamed
-                ? triedLogin(found.loop().state(), seen, chap)
-                : next == null ? null : CephFields.tried(found.loop().state(), seen, next, calls);
+                ? triedLogin(now, seen, chap)
+                : next == null ? mounted : CephFields.tried(now, seen, next, calls);
         writes.submit(
                 context,
                 found.loop(),

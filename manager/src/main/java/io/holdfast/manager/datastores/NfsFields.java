@@ -1,22 +1,31 @@
 package io.holdfast.manager.datastores;
 
+import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.manager.link.DatastoreProbe;
+import io.holdfast.manager.link.HostCalls;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.Fields;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** An NFS export as fields of a body, and why a host can't use it. */
 final class NfsFields {
     /** How an agent's sentence about a mount begins. */
-    private static final Pattern TAG = Pattern.compile("(?:datastore \\S+: )?\\bnfs-([a-z-]+): ");
+    private static final Pattern TAG = Pattern.compile("(?:datastore \\S+: )?\\bnfs-([a-z3-]+): ");
 
     private static final Map<String, String> CHINESE = Map.ofEntries(
             Map.entry("missing", "该主机没有 NFS 客户端，请安装 nfs-common"),
             Map.entry("name", "无法解析服务器的名称，请检查名称或改用 IP 地址"),
             Map.entry("silent", "NFS 服务器没有应答，请检查地址、网络和防火墙"),
+            Map.entry("silent-3", "服务器没有应答 NFS 3 请求，请放行 TCP 111 端口和 mountd 的端口，或指定 NFS 4 的某个版本"),
             Map.entry("denied", "服务器未向该主机导出此目录，请将所有主机加入导出列表"),
             Map.entry("no-export", "服务器上没有此导出目录，请检查路径"),
             Map.entry("version", "服务器不支持此 NFS 版本，请选择其他版本"),
@@ -41,6 +50,43 @@ final class NfsFields {
         return location instanceof Datastore.Location.SharedPath shared && shared.nfs() instanceof Datastore.Nfs nfs
                 ? Datastore.Location.SharedPath.mounted(id, nfs)
                 : location;
+    }
+
+    /** All that can be changed of an export. */
+    static @Nullable String version(@Nullable Fields nfs) {
+        if (nfs == null) {
+            return null;
+        }
+        String version = nfs.text("version");
+        nfs.end();
+        return version;
+    }
+
+    /** Hosts keep the mount that they have. So they try the new version at another mount point. */
+    static Datastore.Location triedVersion(State state, Datastore datastore, String version, HostCalls calls) {
+        if (!(datastore.location() instanceof Datastore.Location.SharedPath shared
+                && shared.nfs() instanceof Datastore.Nfs nfs)) {
+            throw ProblemException.about("nfs", ProblemText.VERSION_NEEDS_NFS, datastore.name());
+        }
+        if (version.isEmpty() || !Datastore.Nfs.VERSIONS.contains(version)) {
+            throw ProblemException.about("nfs.version", ProblemText.NFS_VERSION_UNKNOWN, version);
+        }
+        Datastore.Nfs next = nfs.withVersion(version);
+        DatastoreId trial = new DatastoreId(UUID.randomUUID().toString());
+        List<String> unreached = new DatastoreProbe(calls)
+                .unreachedByConnected(
+                        state,
+                        new Datastore(trial, datastore.name(), Datastore.Location.SharedPath.mounted(trial, next)));
+        if (!unreached.isEmpty()) {
+            throw ProblemException.about(
+                    "nfs.version",
+                    ProblemText.NFS_VERSION_REFUSED,
+                    datastore.name(),
+                    version,
+                    Words.joined(unreached.stream().map(NfsFields::reason).toList())
+                            .asArgument());
+        }
+        return new Datastore.Location.SharedPath(shared.path(), next);
     }
 
     /** What a host has said of any storage. Of a mount there are Chinese words, too. */

@@ -202,7 +202,10 @@ public final class AgentReports {
         NfsMount.Flaw flaw = switch (mount.getFlaw()) {
             case SOFT -> NfsMount.Flaw.SOFT;
             case LASTING_LOCKS -> NfsMount.Flaw.LASTING_LOCKS;
-            case SAFE, UNRECOGNIZED -> NfsMount.Flaw.NONE;
+            case SAFE, UNRECOGNIZED ->
+                mount.getVersion().startsWith("4") && !mount.getRecoversLocks()
+                        ? NfsMount.Flaw.LOST_LOCKS
+                        : NfsMount.Flaw.NONE;
         };
         return new NfsMount(flaw, mount.getVersion(), Math.clamp(mount.getLockMillis(), 0, 3_600_000));
     }

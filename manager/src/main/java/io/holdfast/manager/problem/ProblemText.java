@@ -121,6 +121,16 @@ public enum ProblemText implements ProblemKind {
             422,
             "Not every host reaches datastore {0} with this login: {1}. Set the login on the array first, and have all hosts connected. Nothing was changed.",
             "部分主机无法用该凭据访问数据存储 {0}：{1}。请先在阵列上设置凭据，并确保所有主机在线。未做任何更改。"),
+    VERSION_NEEDS_NFS(
+            422,
+            "Datastore {0} is no NFS export that Holdfast mounts. Leave the version out.",
+            "数据存储 {0} 不是由 Holdfast 挂载的 NFS 导出目录。请勿指定版本。"),
+    NFS_VERSION_UNKNOWN(
+            422, "NFS has no version \"{0}\". Choose 3, 4.0, 4.1 or 4.2.", "NFS 没有“{0}”版本。请选择 3、4.0、4.1 或 4.2。"),
+    NFS_VERSION_REFUSED(
+            422,
+            "Not every host reaches datastore {0} with NFS {1}: {2}. Nothing was changed.",
+            "部分主机无法通过 NFS {1} 访问数据存储 {0}：{2}。未做任何更改。"),
     DATASTORE_NO_HOST(
             409,
             "Datastore {0} can't be proven to be shared: no host of cluster {1} is connected. Start the agents first, then add it.",

@@ -26,9 +26,18 @@ public final class NfsChecks {
 
     private NfsChecks() {}
 
-    /** Empty: it is no NFS. */
-    public static Optional<NfsMount> describe(Mount mount) throws IOException {
-        return describe(mount, mount.type().equals("nfs4") ? Mount.table("mountstats") : "");
+    /** Sets the kernel up for guests on this mount, whoever has made it, and describes it. Empty: it is no NFS. */
+    public static Optional<NfsMount> prepare(Mount mount) throws IOException {
+        return prepare(mount, LostLocks.PARAMETER);
+    }
+
+    static Optional<NfsMount> prepare(Mount mount, Path lostLocks) throws IOException {
+        if (!mount.type().equals("nfs4")) {
+            return describe(mount, "");
+        }
+        boolean recovers = LostLocks.recover(lostLocks);
+        return describe(mount, Mount.table("mountstats"))
+                .map(nfs -> nfs.toBuilder().setRecoversLocks(recovers).build());
     }
 
     static Optional<NfsMount> describe(Mount mount, String mountstats) {

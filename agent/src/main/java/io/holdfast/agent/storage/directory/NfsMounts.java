@@ -138,7 +138,7 @@ public final class NfsMounts {
         // The next look may hang for as long as the server is away, and must not leave an old reason standing.
         if (place.mount.isEmpty()) {
             place.complaint = "";
-            place.mount = NfsChecks.describe(client.at(point).orElseThrow());
+            place.mount = NfsChecks.prepare(client.at(point).orElseThrow());
         }
         try {
             NfsChecks.requireWritable(point, source);

@@ -71,6 +71,21 @@ class NfsChecksTest {
     }
 
     @Test
+    void onlyVersion4SwitchesTheRecoveryOfLocksOnAndAFailureIsTold(@TempDir Path folder) throws IOException {
+        Path parameter = folder.resolve("recover_lost_locks");
+        Mount four = mount("nfs4", "vers=4.1,hard");
+        assertThat(NfsChecks.prepare(four, parameter).orElseThrow().getRecoversLocks())
+                .isFalse();
+
+        Files.writeString(parameter, "N\n");
+        NfsChecks.prepare(mount("nfs", "vers=3,hard,nolock"), parameter);
+        assertThat(parameter).hasContent("N");
+        assertThat(NfsChecks.prepare(four, parameter).orElseThrow().getRecoversLocks())
+                .isTrue();
+        assertThat(parameter).hasContent("Y");
+    }
+
+    @Test
     void aDirectoryThatQemuCannotEnterIsRefusedAndKeepsNoFile(@TempDir Path folder) throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         assertThatThrownBy(() -> NfsChecks.requireUsable(folder, "nas:/vms", QEMU))

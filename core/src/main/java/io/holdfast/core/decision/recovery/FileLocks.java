@@ -14,6 +14,9 @@ import io.holdfast.core.placement.Placement;
  * the restart waits, and uses up no tries. Safety does not rest on this: a new leader just tries.
  */
 final class FileLocks {
+    /** Linux' server counts in whole seconds, and was measured to let go up to 2.2 s after its lease. */
+    private static final long LATE_MILLIS = 3000;
+
     private FileLocks() {}
 
     /** This run has ended, and its agent has not said so. */
@@ -29,8 +32,8 @@ final class FileLocks {
                 longest = Math.max(longest, mount.lockMillis());
             }
         }
-        long until = host.heardNanos() + 1_000_000L * longest;
-        if (until > turn.nanos()) {
+        long until = host.heardNanos() + 1_000_000L * (longest + LATE_MILLIS);
+        if (longest > 0 && until > turn.nanos()) {
             turn.inFlightUntil = turn.inFlightUntil.plus(key(vm.id()), until);
         }
     }
