@@ -38,6 +38,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,7 @@ final class World {
     /** Changes a report on its way. */
     BiFunction<HostId, Report, Report> told = (host, report) -> report;
 
+    Consumer<Event> overheard = event -> {};
     UnaryOperator<Hello> greeted = hello -> hello;
     long bmcMillis = 250;
     Predicate<VmId> startFails = vm -> false;
@@ -279,6 +281,7 @@ final class World {
 
     /** One step, its commit, its commands, and the invariants. */
     Step feed(Event event) {
+        overheard.accept(event);
         State before = state;
         Step step = Core.step(state, event);
         Invariants.check(before, step);
@@ -406,7 +409,7 @@ final class World {
         return host.power && host.agent && host.connected && !host.managementCut;
     }
 
-    private void carryOut(Command command) {
+    void carryOut(Command command) {
         FakeHost host = Objects.requireNonNull(hosts.get(command.host()));
         if (command instanceof Command.ToAgent toAgent && !(command instanceof Command.Grant)) {
             long commit = state.stored().commit();
