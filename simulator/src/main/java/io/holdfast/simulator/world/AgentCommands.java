@@ -73,7 +73,7 @@ final class AgentCommands {
             case Command.ProbePeer probe -> probe(manager, probe);
             case Command.AcknowledgeEnded ended -> {
                 AgentDisk.End end = host.disk.unacknowledged.get(ended.vm());
-                if (end != null && end.run() <= ended.run()) {
+                if (end != null && end.run() == ended.run()) {
                     host.disk.unacknowledged.remove(ended.vm());
                 }
                 result(manager, command, Outcome.DONE, "", false);
@@ -161,7 +161,7 @@ final class AgentCommands {
     private void stop(SimManager manager, Command.StopVm stop) {
         VmId vm = stop.vm();
         SimProcess process = host.process(vm);
-        boolean here = process != null && process.run <= stop.run();
+        boolean here = process != null && process.run == stop.run();
         if (here || host.disk.accepts(vm, stop.run())) {
             stop(vm, stop.run(), stop.force() ? 0 : Math.min(stop.graceMillis(), 2000) * MILLI);
             whenEnded(manager, stop, PATIENCE_TO_KILL);
@@ -173,7 +173,7 @@ final class AgentCommands {
 
     private void whenEnded(SimManager manager, Command.StopVm stop, int looks) {
         SimProcess process = host.process(stop.vm());
-        if (process == null || process.run > stop.run()) {
+        if (process == null || process.run != stop.run()) {
             result(manager, stop, Outcome.DONE, "", true);
         } else if (looks == 0) {
             result(manager, stop, Outcome.FAILED, "its process cannot be killed", false);
@@ -184,7 +184,7 @@ final class AgentCommands {
 
     private void stop(VmId vm, long run, long graceNanos) {
         SimProcess process = host.process(vm);
-        if (process != null && process.run <= run) {
+        if (process != null && process.run == run) {
             if (!process.dying && !world.stopFails(vm)) {
                 host.kill(
                         process,

@@ -42,10 +42,10 @@ final class AgentDisk {
     record End(long run, EndCause cause) {}
 
     void ended(VmId vm, long run, EndCause cause) {
-        started.remove(vm, run);
+        boolean wasHere = started.remove(vm, run) || accepts(vm, run);
         forgetIncoming(vm, run);
-        if (endedRuns.getOrDefault(vm, 0L) < run) {
-            endedRuns.put(vm, run);
+        if (wasHere || endedRuns.getOrDefault(vm, 0L) < run) {
+            endedRuns.merge(vm, run, Math::max);
             unacknowledged.put(vm, new End(run, cause));
         }
     }

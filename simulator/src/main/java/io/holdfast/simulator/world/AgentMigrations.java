@@ -212,7 +212,8 @@ final class AgentMigrations {
         boolean here = process != null && process.run == resume.run() && !process.dying;
         if (process == null || !here) {
             boolean nothing = process == null || process.run != resume.run();
-            result(manager, resume, Outcome.REFUSED, "the run is not here", nothing);
+            boolean awaited = host.disk.accepts(resume.vm(), resume.run());
+            result(manager, resume, Outcome.REFUSED, "the run is not here", nothing && !awaited);
             return;
         }
         if (process.incoming) {
