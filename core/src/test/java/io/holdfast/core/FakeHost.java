@@ -182,8 +182,8 @@ final class FakeHost {
     /** The ownership records on the storage. */
     private final Map<VmId, Owner> owners;
 
-    /** Who may run a VM, as its record says. */
-    record Owner(long run, HostId host) {}
+    /** Who may run a VM, as its record says, and its last run that was started afresh. */
+    record Owner(long run, HostId host, long started) {}
 
     FakeHost(HostId id, Map<VmId, Owner> owners) {
         this.id = id;
@@ -253,6 +253,9 @@ final class FakeHost {
     }
 
     void granted(Command.Grant grant, long nanos) {
+        if (grant.epoch() < highestEpoch) {
+            return;
+        }
         grantEpoch = grant.epoch();
         guard(nanos);
         if (held
@@ -263,12 +266,20 @@ final class FakeHost {
         }
     }
 
-    void wake(Command.WakeVm wake) {
-        if (held
-                && wake.generations().stream().allMatch(named -> named.generation() == generation)
-                && running.getOrDefault(wake.vm(), -1L) == wake.run()) {
-            parked.remove(wake.vm());
+    void wake(Command.WakeVm wake, long nanos) {
+        if (holds(wake.generations(), nanos)
+                && running.getOrDefault(wake.vm(), -1L) == wake.run()
+                && parked.remove(wake.vm())
+                && lastStarted(wake.vm()) > wake.run()) {
+            end(wake.vm(), EndCause.SELF_FENCED);
         }
+    }
+
+    /** A lease that only grants carry lets nothing begin. */
+    private boolean holds(List<LeaseGeneration> generations, long nanos) {
+        return held
+                && nanos - renewedNanos < lease.lossMillis() * World.MILLI
+                && generations.stream().allMatch(named -> named.generation() == generation);
     }
 
     /** Reading of the others' leases, every r/2. */
@@ -494,12 +505,16 @@ final class FakeHost {
     /** Accepts a run from another host as it would accept a start. */
     Event.CommandResult prepare(Now now, Command.PrepareIncoming command) {
         boolean already = command.run() == running.getOrDefault(command.vm().id(), -1L);
+        long started = lastStarted(command.vm().id());
         Event.CommandResult result = start(
                 now,
                 new Command.StartVm(
                         command.operation(), command.epoch(), id, command.vm(), command.run(), command.generations()));
         if (result.outcome() == Event.Outcome.DONE && !already) {
             incoming.add(command.vm().id());
+            owners.put(command.vm().id(), new Owner(command.run(), id, started));
+        } else if (result.nothingRunning()) {
+            highestEnded.merge(command.vm().id(), command.run(), Math::max);
         }
         return result;
     }
@@ -512,13 +527,10 @@ final class FakeHost {
                     now, id, before.operation(), before.outcome(), before.message(), before.nothingRunning());
         }
         VmId vm = command.vm();
-        boolean refused = command.epoch() < highestEpoch
-                || !held
-                || command.generations().stream().anyMatch(lease -> lease.generation() != generation)
+        boolean refused = !holds(command.generations(), now.monotonicNanos())
                 || running.getOrDefault(vm, -1L) != command.run()
                 || incoming.contains(vm)
                 || command.targetRun() <= cancelledTargets.getOrDefault(vm, 0L);
-        highestEpoch = Math.max(highestEpoch, command.epoch());
         if (refused) {
             return new Event.CommandResult(now, id, command.operation(), Event.Outcome.REFUSED, "refused", false);
         }
@@ -530,13 +542,10 @@ final class FakeHost {
     Event.CommandResult resume(Now now, Command.ResumeVm command) {
         VmId vm = command.vm();
         boolean here = running.getOrDefault(vm, -1L) == command.run();
-        boolean refused = command.epoch() < highestEpoch
-                || !held
+        boolean refused = !holds(command.generations(), now.monotonicNanos())
                 || (twoLegs && storageCut)
-                || command.generations().stream().anyMatch(lease -> lease.generation() != generation)
                 || !here
                 || (incoming.contains(vm) && !complete.contains(vm));
-        highestEpoch = Math.max(highestEpoch, command.epoch());
         if (!refused) {
             incoming.remove(vm);
             complete.remove(vm);
@@ -552,44 +561,33 @@ final class FakeHost {
 
     /** Obeys a start as the contract says; the answer to the same operation is the same. */
     Event.CommandResult start(Now now, Command.StartVm command) {
-        String key = command.operation().toString();
-        Event.CommandResult before = answered.get(key);
-        if (before != null) {
-            return new Event.CommandResult(
-                    now, id, before.operation(), before.outcome(), before.message(), before.nothingRunning());
-        }
-        Event.CommandResult result = decide(now, command);
-        answered.put(key, result);
-        return result;
+        Event.CommandResult first = answered.computeIfAbsent(command.operation().toString(), _ -> decide(now, command));
+        return new Event.CommandResult(
+                now, id, first.operation(), first.outcome(), first.message(), first.nothingRunning());
     }
 
     private Event.CommandResult decide(Now now, Command.StartVm command) {
         VmId vm = command.vm().id();
-        boolean already = command.run() == running.getOrDefault(vm, -1L);
-        if (already) {
+        if (command.run() == running.getOrDefault(vm, -1L)) {
             return new Event.CommandResult(now, id, command.operation(), Event.Outcome.DONE, "", false);
         }
-        if (command.epoch() < highestEpoch) {
-            return new Event.CommandResult(
-                    now, id, command.operation(), Event.Outcome.REFUSED, "a later manager leads", false);
-        }
-        boolean refused = !held
-                || command.generations().stream().anyMatch(lease -> lease.generation() != generation)
+        boolean refused = !holds(command.generations(), now.monotonicNanos())
                 || highestEnded.getOrDefault(vm, 0L) >= command.run()
                 || running.containsKey(vm)
                 || ownedByAnother(vm, command.run());
-        highestEpoch = Math.max(highestEpoch, command.epoch());
         if (refused) {
-            highestEnded.merge(vm, command.run(), Math::max);
-            return new Event.CommandResult(
-                    now, id, command.operation(), Event.Outcome.REFUSED, "refused", !running.containsKey(vm));
+            return new Event.CommandResult(now, id, command.operation(), Event.Outcome.REFUSED, "refused", true);
         }
-        owners.put(vm, new Owner(command.run(), id));
+        owners.put(vm, new Owner(command.run(), id, command.run()));
         running.put(vm, command.run());
         if (!command.work().isEmpty()) {
             working.add(vm);
         }
         return new Event.CommandResult(now, id, command.operation(), Event.Outcome.DONE, "", false);
+    }
+
+    private long lastStarted(VmId vm) {
+        return owners.get(vm) instanceof Owner owner ? owner.started() : 0;
     }
 
     private boolean ownedByAnother(VmId vm, long run) {

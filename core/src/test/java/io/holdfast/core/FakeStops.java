@@ -3,7 +3,7 @@ package io.holdfast.core;
 import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.health.EndCause;
 
-/** What a played agent does when it is told to stop a run. */
+/** What a played agent does when it is told to stop a run, or hears a deposed leader. */
 final class FakeStops {
     private FakeStops() {}
 
@@ -14,11 +14,18 @@ final class FakeStops {
             return;
         }
         if (here) {
-            host.end(stop.vm(), host.incoming.contains(stop.vm()) ? EndCause.START_FAILED : EndCause.COMMANDED);
-        } else if (!host.running.containsKey(stop.vm())) {
+            host.end(stop.vm(), EndCause.COMMANDED);
+        } else {
             host.highestEnded.merge(stop.vm(), stop.run(), Math::max);
         }
         world.feed(new Event.CommandResult(world.now(), host.id, stop.operation(), Event.Outcome.DONE, "", true));
+    }
+
+    static void refuseOldEpoch(World world, FakeHost host, Command.ToAgent command) {
+        if (world.reaches(host)) {
+            world.feed(new Event.CommandResult(
+                    world.now(), host.id, command.operation(), Event.Outcome.REFUSED, "a later manager leads", false));
+        }
     }
 
     private static void ignore(World world, FakeHost host, Command.StopVm stop) {

@@ -1,6 +1,7 @@
 package io.holdfast.core;
 
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.VmId;
 import java.util.Objects;
 
@@ -13,6 +14,12 @@ final class Migration {
 
     static void begin(World world, FakeHost source, Command.MigrateVm command) {
         if (!world.reaches(source)) {
+            return;
+        }
+        VmStatus end = source.ended.get(command.vm());
+        if (end != null && end.run() == command.run()) {
+            Event.Outcome outcome = end.endCause() == EndCause.MIGRATED ? Event.Outcome.DONE : Event.Outcome.REFUSED;
+            answer(world, source, command, outcome, "the run has ended", true);
             return;
         }
         boolean underWay = source.migrating.containsKey(command.vm());
@@ -89,6 +96,7 @@ final class Migration {
     private static void fail(World world, FakeHost source, Command.MigrateVm command) {
         source.migrating.remove(command.vm());
         source.pausedForHandOver.remove(command.vm());
+        source.cancelledTargets.merge(command.vm(), command.targetRun(), Math::max);
         answer(world, source, command, Event.Outcome.FAILED, "connection to the target lost", false);
     }
 

@@ -412,6 +412,10 @@ final class World {
     void carryOut(Command command) {
         FakeHost host = Objects.requireNonNull(hosts.get(command.host()));
         if (command instanceof Command.ToAgent toAgent && !(command instanceof Command.Grant)) {
+            if (toAgent.epoch() < host.highestEpoch) {
+                after(10, () -> FakeStops.refuseOldEpoch(this, host, toAgent));
+                return;
+            }
             long commit = state.stored().commit();
             after(10, () -> {
                 if (reaches(host)) {
@@ -443,7 +447,7 @@ final class World {
             case Command.WakeVm wake ->
                 after(20, () -> {
                     if (reaches(host)) {
-                        host.wake(wake);
+                        host.wake(wake, nanos);
                     }
                 });
             case Command.CancelMigration cancel ->
