@@ -68,7 +68,8 @@ class RealHostContractTest implements Hosts {
         startHost(0, authority, "agent");
         startHost(1, authority, Order.hostId(1));
         for (FakeManager manager : managers) {
-            manager.awaitReport("linked", SOON, report -> report.getLeasesCount() == 1 && report.getInventoryComplete());
+            manager.awaitReport(
+                    "linked", SOON, report -> report.getLeasesCount() == 1 && report.getInventoryComplete());
             done(
                     manager,
                     Command.newBuilder()
