@@ -7,7 +7,9 @@ import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,8 @@ final class AgentCommands {
     private final AgentMigrations migrations;
     private final AgentWakes wakes;
     private final Set<OperationId> underWay = new HashSet<>();
+    /** Why starts were refused. As in the real agent, this is only in memory, and does not end the run. */
+    private final Map<OperationId, String> refused = new HashMap<>();
 
     AgentCommands(World world, SimAgent agent, AgentAcceptance acceptance, AgentMigrations migrations) {
         this.world = world;
@@ -39,6 +43,7 @@ final class AgentCommands {
 
     void restart() {
         underWay.clear();
+        refused.clear();
         for (SimProcess process : host.processes.values()) {
             if (!process.incoming && !process.running) {
                 // Adopted: it was being started when the agent died, and has got there without it.
@@ -104,12 +109,16 @@ final class AgentCommands {
             }
             return;
         }
-        String refusal = acceptance.refusal(start.vm(), start.run(), start.generations());
-        if (refusal != null) {
-            refuse(manager, start, refusal);
+        if (underWay.contains(start.operation())) {
             return;
         }
-        if (underWay.add(start.operation())) {
+        String refusal = refused.containsKey(start.operation())
+                ? refused.get(start.operation())
+                : acceptance.refusal(start.vm(), start.run(), start.generations());
+        if (refusal != null) {
+            refuse(manager, start, refusal);
+        } else {
+            underWay.add(start.operation());
             acceptance.claim(start.vm(), start.run(), true, why -> spawn(manager, start, why));
         }
     }
@@ -118,9 +127,7 @@ final class AgentCommands {
         VmId vm = start.vm().id();
         SimProcess present = host.process(vm);
         boolean nothing = present == null || present.run != start.run();
-        if (nothing) {
-            host.disk.never(vm, start.run());
-        }
+        refused.put(start.operation(), refusal);
         world.say(host.id.value(), "refuses to start " + vm + " run " + start.run() + ": " + refusal);
         result(manager, start, Outcome.REFUSED, refusal, nothing);
     }
