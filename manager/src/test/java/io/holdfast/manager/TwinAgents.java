@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -80,6 +81,9 @@ final class TwinAgents implements AutoCloseable {
     /** What cloud-init would read, by file. */
     final Map<String, String> seeds = new ConcurrentHashMap<>();
 
+    /** The ownership records, by datastore and VM. */
+    final Map<String, TwinRuns.Owner> owners = new LinkedHashMap<>();
+
     private final List<String> starts = new ArrayList<>();
     private final Map<String, byte[]> probeSectors = new LinkedHashMap<>();
     private final ExecutorService network = Executors.newSingleThreadExecutor(
@@ -109,6 +113,10 @@ final class TwinAgents implements AutoCloseable {
         TwinHost host = new TwinHost(this, hostId);
         hosts.put(hostId, host);
         return host;
+    }
+
+    synchronized TwinHost host(String hostId) {
+        return Objects.requireNonNull(hosts.get(hostId));
     }
 
     /** The link for a new manager; the former one hears and is heard no more. */

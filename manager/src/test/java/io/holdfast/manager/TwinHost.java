@@ -27,10 +27,8 @@ import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class TwinHost {
     private final TwinAgents world;
     private final String id;
-    private final Map<String, Long> running = new HashMap<>();
-    private final Map<String, VirtualMachine> ended = new HashMap<>();
-    private final Map<String, Long> highestRun = new HashMap<>();
+    final TwinRuns runs;
     private final Set<String> leased = new HashSet<>();
     private final Set<String> blindTo = new HashSet<>();
     private @Nullable Welcome welcome;
@@ -71,6 +67,7 @@ final class TwinHost {
     TwinHost(TwinAgents world, String id) {
         this.world = world;
         this.id = id;
+        runs = new TwinRuns(world, generation -> generation == boot && !unmounted);
     }
 
     String id() {
@@ -92,8 +89,7 @@ final class TwinHost {
         synchronized (world) {
             powered = false;
             connected.clear();
-            running.clear();
-            ended.clear();
+            runs.powerOff();
             offSinceNanos = world.clock.nanos();
         }
     }
@@ -132,7 +128,7 @@ final class TwinHost {
     }
 
     boolean runs(String vm) {
-        return running.containsKey(vm);
+        return runs.running.containsKey(vm);
     }
 
     void connectionLost() {
@@ -184,7 +180,7 @@ final class TwinHost {
             Welcome.Builder next = answer.toBuilder();
             for (Datastore old : welcome == null ? List.<Datastore>of() : welcome.getDatastoresList()) {
                 String id = old.getDatastoreId();
-                if (running.keySet().stream().anyMatch(vm -> leased.contains(vm + "/" + id))
+                if (runs.running.keySet().stream().anyMatch(vm -> leased.contains(vm + "/" + id))
                         && answer.getDatastoresList().stream()
                                 .noneMatch(named -> named.getDatastoreId().equals(id))) {
                     next.addDatastores(old);
@@ -250,7 +246,7 @@ final class TwinHost {
                         .forEach(other -> report.addObservations(observe(other, datastore.getDatastoreId())));
             }
         }
-        running.forEach((vm, run) -> report.addVms(VirtualMachine.newBuilder()
+        runs.running.forEach((vm, run) -> report.addVms(VirtualMachine.newBuilder()
                 .setVmId(vm)
                 .setRun(run)
                 .setState(VmState.VM_RUNNING)
@@ -259,7 +255,7 @@ final class TwinHost {
             report.getVmsBuilderList().forEach(vm -> vm.setLayout(seen));
         }
         switches.addTo(report);
-        ended.values().forEach(report::addVms);
+        runs.addTo(report);
         return report.build();
     }
 
@@ -332,39 +328,38 @@ final class TwinHost {
             case START_VM -> {
                 var vm = command.getStartVm();
                 vm.getGenerationsList().forEach(lease -> leased.add(vm.getVmId() + "/" + lease.getDatastoreId()));
-                start(command, result);
-            }
-            case STOP_VM -> {
-                String vm = command.getStopVm().getVmId();
-                Long run = running.get(vm);
-                if (run != null && run == command.getStopVm().getRun()) {
-                    end(vm, EndCause.END_CAUSE_COMMANDED);
+                if (runs.start(vm, result)) {
+                    world.repository.served = vm.getServedList();
+                    world.started(id, vm.getVmId(), vm.getRun());
                 }
             }
+            case STOP_VM ->
+                runs.stop(command.getStopVm().getVmId(), command.getStopVm().getRun(), result);
             case SHUT_DOWN_VM -> {
-                String vm = command.getShutDownVm().getVmId();
-                if (world.guestsShutDown
-                        && running.getOrDefault(vm, 0L)
-                                == command.getShutDownVm().getRun()) {
-                    end(vm, EndCause.END_CAUSE_COMMANDED);
+                var asked = command.getShutDownVm();
+                if (!runs.runs(asked.getVmId(), asked.getRun())) {
+                    runs.stop(asked.getVmId(), asked.getRun(), result);
+                } else if (world.guestsShutDown) {
+                    runs.end(asked.getVmId(), asked.getRun(), EndCause.END_CAUSE_COMMANDED, "");
                 }
             }
-            case MIGRATE_VM -> {
-                if (world.movesEnd) {
-                    end(command.getMigrateVm().getVmId(), EndCause.END_CAUSE_MIGRATED);
-                    result.setNothingRunning(true);
-                }
-            }
-            case RESUME_VM ->
-                running.put(
-                        command.getResumeVm().getVmId(), command.getResumeVm().getRun());
-            case ACKNOWLEDGE_ENDED -> ended.remove(command.getAcknowledgeEnded().getVmId());
+            case PREPARE_INCOMING -> runs.prepare(command.getPrepareIncoming().getVm(), result);
+            case MIGRATE_VM -> runs.migrate(command.getMigrateVm(), result);
+            case CANCEL_MIGRATION ->
+                runs.spend(
+                        command.getCancelMigration().getVmId(),
+                        command.getCancelMigration().getTargetRun());
+            case RESUME_VM -> runs.resume(command.getResumeVm(), result);
+            case ACKNOWLEDGE_ENDED ->
+                runs.acknowledge(
+                        command.getAcknowledgeEnded().getVmId(),
+                        command.getAcknowledgeEnded().getRun());
             case PROBE_PEER -> result.setPeerAnswer(PeerAnswer.PEER_SILENT);
             case ASK_GUEST -> result.getGuestBuilder().setHostName("twin").addAddresses("192.0.2.7");
             case MEASURE_USAGE -> {
                 Usage busy = Usage.newBuilder().setCpuCores(0.75).build();
                 result.getUsageBuilder().setHost(busy);
-                running.keySet().forEach(vm -> result.getUsageBuilder().putVms(vm, busy));
+                runs.running.keySet().forEach(vm -> result.getUsageBuilder().putVms(vm, busy));
             }
             case MEASURE -> measures.accept(command.getMeasure(), result);
             case SUPPORT_REPORT -> result.setToken(world.supportReport);
@@ -417,17 +412,16 @@ final class TwinHost {
             }
             case WORK_ON_DISKS -> {
                 var vm = command.getWorkOnDisks().getVm();
+                if (!runs.start(vm, result) && result.getOutcome() == Outcome.REFUSED) {
+                    return;
+                }
                 command.getWorkOnDisks().getWorkList().forEach(work -> world.snapshot(work));
-                highestRun.put(vm.getVmId(), vm.getRun());
-                running.put(vm.getVmId(), vm.getRun());
                 if (world.findings.diskWorkLasts) {
                     return;
                 }
                 String failure = world.findings.diskWorkFailure;
-                end(vm.getVmId(), failure.isEmpty() ? EndCause.END_CAUSE_DISKS_DONE : EndCause.END_CAUSE_DISKS_FAILED);
-                ended.computeIfPresent(
-                        vm.getVmId(),
-                        (_, end) -> end.toBuilder().setDetail(failure).build());
+                EndCause cause = failure.isEmpty() ? EndCause.END_CAUSE_DISKS_DONE : EndCause.END_CAUSE_DISKS_FAILED;
+                runs.end(vm.getVmId(), vm.getRun(), cause, failure);
             }
             case DELETE_VOLUME -> world.files.remove(command.getDeleteVolume().getFile());
             case READ_VM_COPY ->
@@ -506,38 +500,5 @@ final class TwinHost {
             content.setFormat("qcow2").setSizeBytes(1 << 20);
         }
         result.setDiskContent(content.setDataBytes(volume.startsWith("crammed") ? 900L << 20 : 1 << 20));
-    }
-
-    private void start(Command command, CommandResult.Builder result) {
-        String vm = command.getStartVm().getVmId();
-        long run = command.getStartVm().getRun();
-        Long present = running.get(vm);
-        if (present != null && present == run) {
-            return;
-        }
-        if (present != null || run <= highestRun.getOrDefault(vm, 0L)) {
-            result.setOutcome(Outcome.REFUSED)
-                    .setMessage("this run or a later one has been here")
-                    .setNothingRunning(present == null);
-            return;
-        }
-        highestRun.put(vm, run);
-        running.put(vm, run);
-        world.repository.served = command.getStartVm().getServedList();
-        world.started(id, vm, run);
-    }
-
-    private void end(String vm, EndCause cause) {
-        Long run = running.remove(vm);
-        if (run != null) {
-            ended.put(
-                    vm,
-                    VirtualMachine.newBuilder()
-                            .setVmId(vm)
-                            .setRun(run)
-                            .setState(VmState.VM_ENDED)
-                            .setEndCause(cause)
-                            .build());
-        }
     }
 }
