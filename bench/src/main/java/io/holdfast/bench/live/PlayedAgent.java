@@ -22,6 +22,7 @@ import io.holdfast.protocol.agent.PeerAnswer;
 import io.holdfast.protocol.agent.PlaneState;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.SlotVm;
+import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.Usage;
 import io.holdfast.protocol.agent.UsageSample;
 import io.holdfast.protocol.agent.VirtualMachine;
@@ -35,8 +36,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,7 +58,37 @@ final class PlayedAgent implements AutoCloseable {
         /** In the order of their slots. */
         final List<PlayedAgent> hosts = new CopyOnWriteArrayList<>();
 
+        /** The run in each VM's ownership record. */
+        private final Map<String, Long> owned = new HashMap<>();
+
         volatile ByteString token = ByteString.EMPTY;
+
+        /** False: the record shows this run or a higher one. */
+        synchronized boolean take(String vm, long run) {
+            boolean free = owned.getOrDefault(vm, 0L) < run;
+            owned.merge(vm, run, Math::max);
+            return free;
+        }
+    }
+
+    /** The way to the manager. */
+    interface Line {
+        StreamObserver<AgentMessage> open(StreamObserver<ManagerMessage> incoming);
+
+        void close();
+    }
+
+    private record TlsLine(ManagedChannel channel) implements Line {
+        @Override
+        public StreamObserver<AgentMessage> open(StreamObserver<ManagerMessage> incoming) {
+            channel.resetConnectBackoff();
+            return AgentLinkGrpc.newStub(channel).open(incoming);
+        }
+
+        @Override
+        public void close() {
+            channel.shutdownNow();
+        }
     }
 
     final String name;
@@ -69,9 +103,11 @@ final class PlayedAgent implements AutoCloseable {
 
     private final int slot;
     private final Storage storage;
-    private final ManagedChannel channel;
+    private final Line line;
     private final WitnessRule rule = new WitnessRule();
     private volatile LeaseObservation written = LeaseObservation.getDefaultInstance();
+    private final Set<String> refusedStarts = new HashSet<>();
+    private long highestEpoch;
     private long renewals;
     private volatile long renewedNanos;
     private volatile boolean powered = true;
@@ -80,11 +116,24 @@ final class PlayedAgent implements AutoCloseable {
     private RepeatedVms toldVms = new RepeatedVms();
 
     PlayedAgent(JsonNode enrolment, int slot, int port, Storage storage) throws IOException {
-        name = enrolment.path("hostName").asText();
-        id = enrolment.path("hostId").asText();
+        this(
+                enrolment.path("hostName").asText(),
+                enrolment.path("hostId").asText(),
+                slot,
+                storage,
+                new TlsLine(channel(enrolment, port)));
+    }
+
+    PlayedAgent(String name, String id, int slot, Storage storage, Line line) {
+        this.name = name;
+        this.id = id;
         this.slot = slot;
         this.storage = storage;
-        channel = Grpc.newChannelBuilderForAddress(
+        this.line = line;
+    }
+
+    private static ManagedChannel channel(JsonNode enrolment, int port) throws IOException {
+        return Grpc.newChannelBuilderForAddress(
                         "127.0.0.1",
                         port,
                         TlsChannelCredentials.newBuilder()
@@ -140,10 +189,9 @@ final class PlayedAgent implements AutoCloseable {
     }
 
     private void dial() {
-        channel.resetConnectBackoff();
         toldVms = new RepeatedVms();
         Incoming incoming = new Incoming();
-        StreamObserver<AgentMessage> opened = AgentLinkGrpc.newStub(channel).open(incoming);
+        StreamObserver<AgentMessage> opened = line.open(incoming);
         stream = incoming.ended ? null : opened;
         send(AgentMessage.newBuilder()
                 .setHello(Hello.newBuilder()
@@ -252,6 +300,7 @@ final class PlayedAgent implements AutoCloseable {
     private synchronized void receive(ManagerMessage message) {
         if (message.hasWelcome()) {
             welcome = message.getWelcome().toBuilder().clearPeers().build();
+            highestEpoch = Math.max(highestEpoch, message.getWelcome().getEpoch());
         } else if (message.hasCommand() && powered) {
             obey(message.getCommand());
         }
@@ -261,11 +310,13 @@ final class PlayedAgent implements AutoCloseable {
         CommandResult.Builder result = CommandResult.newBuilder()
                 .setOperationId(command.getOperationId())
                 .setOutcome(Outcome.DONE);
+        if (command.getEpoch() < highestEpoch) {
+            answer(result.setOutcome(Outcome.REFUSED).setMessage("a later manager leads"));
+            return;
+        }
+        highestEpoch = command.getEpoch();
         switch (command.getKindCase()) {
-            case START_VM -> {
-                startedWallMillis = System.currentTimeMillis();
-                runs.put(command.getStartVm().getVmId(), command.getStartVm().getRun());
-            }
+            case START_VM -> start(command.getStartVm(), result);
             case PROBE_PEER -> {
                 String suspect = command.getProbePeer().getHostId();
                 rule.suspected(suspect, System.nanoTime());
@@ -287,13 +338,32 @@ final class PlayedAgent implements AutoCloseable {
         answer(result);
     }
 
+    private void start(StartVm start, CommandResult.Builder result) {
+        String vm = start.getVmId();
+        if (runs.getOrDefault(vm, 0L) == start.getRun()) {
+            return;
+        }
+        if (refusedStarts.contains(result.getOperationId())
+                || runs.containsKey(vm)
+                || start.getGenerationsList().stream().anyMatch(named -> named.getGeneration() != 1)
+                || !storage.take(vm, start.getRun())) {
+            refusedStarts.add(result.getOperationId());
+            result.setOutcome(Outcome.REFUSED)
+                    .setMessage("the run may not start here")
+                    .setNothingRunning(true);
+            return;
+        }
+        startedWallMillis = System.currentTimeMillis();
+        runs.put(vm, start.getRun());
+    }
+
     private synchronized void answer(CommandResult.Builder result) {
         send(AgentMessage.newBuilder().setResult(result));
     }
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        line.close();
     }
 
     private final class Incoming implements StreamObserver<ManagerMessage> {
