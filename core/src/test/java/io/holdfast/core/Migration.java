@@ -22,6 +22,9 @@ final class Migration {
             answer(world, source, command, outcome, "the run has ended", true);
             return;
         }
+        if (goesOn(source, command)) {
+            return; // An operation that is under way is not judged again.
+        }
         boolean underWay = source.migrating.containsKey(command.vm());
         Event.CommandResult refused = source.migrate(world.now(), command);
         if (refused != null) {
