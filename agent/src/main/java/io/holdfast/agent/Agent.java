@@ -291,7 +291,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 new WatchdogTrialFiles(configuration.stateDirectory(), configuration.runDirectory()),
                 migrations);
         copies = new VmCopies(configuration.runDirectory().resolve("vms"), localRuns);
-        mailbox = new Mailbox(epochs, welcomes, this::memory, vms, mailWorkers, this::changed);
+        mailbox = new Mailbox(epochs, welcomes, this::memory, vms, waking, mailWorkers, this::changed);
         datastores = new DatastoreCommands(configuration.hostId(), leases, areas, drivers, welcomes::last);
         ceph = new CephCommands(
                 configuration.hostId(),
@@ -479,7 +479,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case MEASURE_USAGE -> new CommandDesk.Work(diskWorkers, liveUsage::live);
             case MEASURE -> new CommandDesk.Work(probeWorkers, measurements::carryOut);
             case PROBE_PEER -> new CommandDesk.Work(probeWorkers, PeerProbe::ask);
-            case WRITE_MAILBOX -> new CommandDesk.Work(mailWorkers, datastores::writeMailbox);
+            case WRITE_MAILBOX, WRITE_WAKE_LETTER -> new CommandDesk.Work(mailWorkers, datastores::writeMailbox);
             case PROBE_DATASTORE -> new CommandDesk.Work(storageWorkers, datastores::probe);
             case STORAGE -> new CommandDesk.Work(diskWorkers, datastores::storage);
             case INSPECT_LUN -> new CommandDesk.Work(storageWorkers, DatastoreCommands::inspectLun);
@@ -502,7 +502,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case TUNE_VM -> new CommandDesk.Work(diskWorkers, tuning::carryOut);
             case PROBE_GUEST -> new CommandDesk.Work(guestWorkers, probes::carryOut);
             case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
-            case PLUG_DEVICE, UNPLUG_DEVICE, RESET_VM, ASK_GUEST ->
+            case PLUG_DEVICE, UNPLUG_DEVICE, RELEASE_LEASES, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
             case OPEN_SCREEN,
                     RECEIVE_VOLUME,

@@ -23,6 +23,7 @@ import io.holdfast.protocol.agent.MirrorStatus;
 import io.holdfast.protocol.agent.MirrorStatus.Found;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.ProbeDatastore;
+import io.holdfast.protocol.agent.ReleaseLeases;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.StartVm;
@@ -197,14 +198,67 @@ class DiskMirrorTest {
         agent.kill();
         byte[] later =
                 new HostSlot("host-1", generation + 5, 1, PlaneView.OK, PlaneView.OK, 0, true, List.of()).encode();
-        try (RandomAccessFile leases = new RandomAccessFile(
-                directory.resolve(target.getDatastoreId() + "/.holdfast-leases").toFile(), "rwd")) {
+        try (RandomAccessFile leases = leaseArea(target)) {
             await("the keeper kills the guest").atMost(SOON).until(() -> {
                 leases.seek(LeaseAreaLayout.slotOffset(SLOT));
                 leases.write(later);
                 return host.qemu().isEmpty();
             });
         }
+    }
+
+    @Test
+    @Order(0)
+    void aRunThatHasGivenItsFormerDatastoreBackOutlivesThatLeaseAlsoUnderAnotherAgent() throws Exception {
+        guestRuns();
+        long beforeTheMove = usable().getSentNanos();
+        reach(Step.COPY, Found.CAUGHT_UP);
+        assertThat(release(disk, reportOfNow())).as("while the disk is copied").isEqualTo("lease-needed");
+        reach(Step.SWITCH, Found.SWITCHED);
+        reach(Step.RESUME, Found.OVER);
+        assertThat(release(disk, reportOfNow())).as("by an old record").isEqualTo("lease-needed");
+        assertThat(release(target, beforeTheMove)).as("late").isEqualTo("lease-needed");
+
+        assertThat(release(target, reportOfNow())).isEmpty();
+        restartAgent();
+        long former = generation(disk);
+        byte[] later = new HostSlot("host-1", former + 5, 1, PlaneView.OK, PlaneView.OK, 0, true, List.of()).encode();
+        try (RandomAccessFile leases = leaseArea(disk)) {
+            await("the lease is lost").atMost(SOON).until(() -> {
+                leases.seek(LeaseAreaLayout.slotOffset(SLOT));
+                leases.write(later);
+                return manager.awaitReport("any", SOON, any -> true).getLeasesList().stream()
+                        .anyMatch(lease -> lease.getDatastoreId().equals(disk.getDatastoreId())
+                                && (!lease.getHeld() || lease.getGeneration() > former));
+            });
+        }
+
+        assertThat(generation(disk)).isGreaterThan(former);
+        awaitWrites(target);
+        assertThat(usable().getVms(0).getLeasedDatastoresList()).containsExactly(target.getDatastoreId());
+        stopGuest();
+    }
+
+    private long reportOfNow() {
+        manager.forgetReport();
+        long underWay = usable().getSentNanos();
+        return manager.awaitReport("the next", SOON, report -> report.getSentNanos() > underWay)
+                .getSentNanos();
+    }
+
+    /** Gives the code of the refusal. */
+    private String release(Disk only, long reportSentNanos) {
+        ReleaseLeases.Builder release = ReleaseLeases.newBuilder()
+                .setVmId(VM)
+                .setRun(run)
+                .addDisks(only)
+                .setReportSentNanos(reportSentNanos);
+        return manager.ask(Command.newBuilder().setReleaseLeases(release), SOON).getReasonCode();
+    }
+
+    private static RandomAccessFile leaseArea(Disk on) throws Exception {
+        return new RandomAccessFile(
+                directory.resolve(on.getDatastoreId() + "/.holdfast-leases").toFile(), "rwd");
     }
 
     /** Commands that come late. */

@@ -28,7 +28,10 @@ import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.WakeVm;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
+import io.holdfast.protocol.lease.MailboxCommand;
+import io.holdfast.protocol.lease.MailboxRecord;
 import io.holdfast.protocol.lease.OwnershipRecord;
+import io.holdfast.protocol.lease.ParkedMarks;
 import io.holdfast.protocol.lease.SlotRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -247,7 +250,7 @@ class ParkingTest {
         regainBothLegs();
 
         await().during(Duration.ofSeconds(2)).atMost(SOON).until(() -> host.guestCount() == count);
-        assertThat(host.slotRuns(SLOT)).containsExactly(new SlotRun(VM, run, false));
+        assertThat(host.slotRuns(SLOT)).isEqualTo(parkedInSlot());
     }
 
     @Test
@@ -268,6 +271,33 @@ class ParkingTest {
 
     @Test
     @Order(4)
+    void aLetterInTheMailboxIsJudgedLikeAWakeAndTheSlotShowsThatItWorked() throws Exception {
+        loseBothLegs();
+        regainBothLegs();
+        await("marked").atMost(SOON).until(() -> host.slotRuns(SLOT).equals(parkedInSlot()));
+        int count = host.guestCount();
+
+        mailWake(1, generation - 1);
+        await().during(Duration.ofSeconds(1)).atMost(SOON).until(() -> host.guestCount() == count);
+        mailWake(2, generation);
+
+        await("no mark").atMost(SOON).until(() -> host.slotRuns(SLOT).equals(List.of(new SlotRun(VM, run, false))));
+        host.awaitGuestWrites(SOON);
+        assertThat(host.qemu()).isEqualTo(qemu);
+    }
+
+    private List<SlotRun> parkedInSlot() {
+        return List.of(new SlotRun(VM, ParkedMarks.of(VM, run).getRun(), true), new SlotRun(VM, run, false));
+    }
+
+    private void mailWake(long id, long ofGeneration) throws Exception {
+        MailboxCommand letter =
+                new MailboxCommand.WakeVms(List.of(wake(ofGeneration).getWakeVm()));
+        host.writeLeases(LeaseAreaLayout.mailboxOffset(SLOT), new MailboxRecord(1, id, letter).encode());
+    }
+
+    @Test
+    @Order(5)
     void aGuestIsParkedAlsoAfterItsQemuHasGivenAConnectionUp() throws Exception {
         String first = host.run("ss", "-Htn", "state", "established", "dport", "3260", "-p")
                 .lines()
@@ -293,7 +323,7 @@ class ParkingTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aParkedRunThatWasStartedElsewhereIsKilledAndNeverWoken() throws Exception {
         loseBothLegs();
         int count = host.guestCount();
@@ -320,7 +350,7 @@ class ParkingTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void aShutdownOfAParkedRunKillsItAtOnce() throws Exception {
         startRun();
         loseBothLegs();

@@ -3,13 +3,16 @@ package io.holdfast.core;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.movement.MoveWay;
 import io.holdfast.core.placement.LeaseGeneration;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.Snapshot;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +128,19 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * Only the leases that these writable disks need shall guard a run. The placement has no others by then.
+     *
+     * @param reportSentNanos of the report that showed more leases. The host keeps one that the run has got since
+     */
+    record ReleaseLeases(
+            OperationId operation, long epoch, HostId host, VmId vm, long run, List<Disk> disks, long reportSentNanos)
+            implements ToAgent {
+        public ReleaseLeases {
+            disks = List.copyOf(disks);
+        }
+    }
+
     /** Stop one run of a VM: at once if forced, else by asking the guest and killing it after the grace. */
     record StopVm(OperationId operation, long epoch, HostId host, VmId vm, long run, boolean force, int graceMillis)
             implements ToAgent {
@@ -231,6 +247,35 @@ public sealed interface Command {
 
     /** What is written into a mailbox. */
     sealed interface Mail {
+        /**
+         * Let these parked runs go on, each as by a {@link WakeVm}. Their placements name these generations by then.
+         */
+        record WakeVms(List<Run> runs) implements Mail {
+            /** So many leases fit into a letter, whichever runs they belong to. */
+            private static final int MOST_LEASES = 32;
+
+            /** One run, and the generations under which it goes on. */
+            public record Run(VmId vm, long run, List<LeaseGeneration> generations) {}
+
+            public WakeVms {
+                runs = List.copyOf(runs);
+            }
+
+            /** As many of these as fit. Each round begins elsewhere, so that no run holds the others up. */
+            public static WakeVms of(List<Placement> due, long round) {
+                List<Run> runs = new ArrayList<>();
+                int leases = 0;
+                for (int at = 0; at < due.size(); at++) {
+                    Placement run = due.get(Math.floorMod(round + at, due.size()));
+                    leases += run.generations().size();
+                    if (leases <= MOST_LEASES || runs.isEmpty()) {
+                        runs.add(new Run(run.vm(), run.run(), run.generations()));
+                    }
+                }
+                return new WakeVms(runs);
+            }
+        }
+
         /** Stop that run at once. */
         record StopVm(VmId vm, long run) implements Mail {}
     }

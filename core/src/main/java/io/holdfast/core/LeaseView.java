@@ -6,6 +6,7 @@ import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
@@ -226,6 +227,36 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
             }
         }
         return 0;
+    }
+
+    /** The generation that the host is seen to renew on a datastore; 0: none. */
+    public long renewed(DatastoreId datastore, int lossMillis) {
+        Seen seen = longestUnchanged(datastore, generation(datastore));
+        return seen != null && seen.observation.unchangedMillis() < lossMillis ? seen.observation.generation() : 0;
+    }
+
+    /** The observations on one datastore. */
+    public List<Seen> on(DatastoreId datastore) {
+        return newest.stream()
+                .filter(seen -> seen.observation.datastore().equals(datastore))
+                .toList();
+    }
+
+    /** A slot of one of its datastores marks this run as parked. */
+    public boolean marksParked(Placement run) {
+        return newest.stream()
+                .map(Seen::observation)
+                .anyMatch(slot -> run.generationOn(slot.datastore()) != 0
+                        && slot.vms().contains(new SlotVm(run.vm(), run.run(), false, false, true)));
+    }
+
+    /** So an older agent shows a parked run. */
+    public boolean listsUnderLaterGeneration(Placement run) {
+        return newest.stream()
+                .map(Seen::observation)
+                .anyMatch(slot -> run.generationOn(slot.datastore()) != 0
+                        && run.generationOn(slot.datastore()) < slot.generation()
+                        && slot.vms().contains(new SlotVm(run.vm(), run.run(), false)));
     }
 
     /** The slot itself says that the host's business plane is at fault. */

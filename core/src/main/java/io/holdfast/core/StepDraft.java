@@ -324,7 +324,7 @@ public final class StepDraft {
         write(before, before.guardedBy(lease));
     }
 
-    /** A parked run is to go on under later generations. From now on every proof against it must speak of those. */
+    /** A run is to go on under later generations, or fewer leases. Every proof against it must speak of those. */
     public Placement renew(VmId vm, List<LeaseGeneration> later) {
         Placement before = Objects.requireNonNull(placements().get(vm));
         if (!before.live() || before.migrating()) {

@@ -4,22 +4,18 @@ import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.LeaderInstant;
-import io.holdfast.core.health.LeaseLegs;
-import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
 import io.holdfast.core.health.LunPath;
 import io.holdfast.core.health.MemoryCopy;
-import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.Space;
-import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
-import io.holdfast.core.health.Watchdog;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
@@ -59,7 +55,7 @@ final class FakeHost {
     /** Its keeper tells of no pause on {@link #SECOND}. */
     boolean secondNeverPauses;
 
-    private boolean secondHeld = true;
+    boolean secondHeld = true;
     /** Cores busy besides one for each VM. */
     double otherLoad;
 
@@ -73,6 +69,14 @@ final class FakeHost {
     /** Its keeper is an older one all the same. */
     boolean olderKeeper;
 
+    /** Its slot marks parked runs, and it takes their wakes from its mailbox. */
+    boolean wakesByMail;
+
+    /** It tells by which leases it guards a run, and gives them back. */
+    boolean releasesLeases;
+
+    final Map<VmId, List<DatastoreId>> leased = new HashMap<>();
+
     boolean neverRenewed;
     List<LeaseStatus> otherLeases = List.of();
     boolean full;
@@ -85,9 +89,10 @@ final class FakeHost {
     final TreeSet<VmId> parked = new TreeSet<>();
     int watchdogMillis = 6000;
     private long grantedNanos;
-    private long grantEpoch;
-    private long lookedNanos;
-    private long pauseEndedNanos;
+    long grantEpoch;
+    long clockNanos;
+    long lookedNanos;
+    long pauseEndedNanos;
 
     boolean storageSlow;
     boolean noCarrier;
@@ -132,7 +137,7 @@ final class FakeHost {
     long reportSequence;
     long bootedNanos;
     long highestEpoch;
-    private long highestCommit;
+    long highestCommit;
     /** Its agent is of a version that knows no numbers of commits. */
     boolean forgetsCommits;
 
@@ -167,7 +172,7 @@ final class FakeHost {
     final Map<VmId, Long> highestEnded = new HashMap<>();
     final Map<String, Event.CommandResult> answered = new HashMap<>();
     final TreeMap<HostId, Seen> seen = new TreeMap<>();
-    private final TreeMap<HostId, Seen> seenOnSecond = new TreeMap<>();
+    final TreeMap<HostId, Seen> seenOnSecond = new TreeMap<>();
 
     /** What it saw in another host's slot at its latest read. It goes on reporting that when it can't read any more. */
     record Seen(
@@ -256,7 +261,10 @@ final class FakeHost {
         if (grant.epoch() < highestEpoch) {
             return;
         }
-        grantEpoch = grant.epoch();
+        if (grant.givenNanos() != LeaderInstant.NO_CLOCK) {
+            grantEpoch = grant.epoch();
+            clockNanos = nanos;
+        }
         guard(nanos);
         if (held
                 && grant.bootId().equals(bootId())
@@ -267,11 +275,36 @@ final class FakeHost {
     }
 
     void wake(Command.WakeVm wake, long nanos) {
-        if (holds(wake.generations(), nanos)
-                && running.getOrDefault(wake.vm(), -1L) == wake.run()
-                && parked.remove(wake.vm())
-                && lastStarted(wake.vm()) > wake.run()) {
-            end(wake.vm(), EndCause.SELF_FENCED);
+        wake(wake.vm(), wake.run(), wake.generations(), nanos);
+    }
+
+    private void wake(VmId vm, long run, List<LeaseGeneration> generations, long nanos) {
+        if (holds(generations, nanos)
+                && running.getOrDefault(vm, -1L) == run
+                && hasItsLeases(vm)
+                && parked.remove(vm)
+                && lastStarted(vm) > run) {
+            end(vm, EndCause.SELF_FENCED);
+        }
+    }
+
+    private boolean hasItsLeases(VmId vm) {
+        return secondHeld || !leased.getOrDefault(vm, List.of()).contains(SECOND);
+    }
+
+    void release(Command.ReleaseLeases release) {
+        if (power && agent && !managementCut && running.getOrDefault(release.vm(), -1L) == release.run()) {
+            leased.put(
+                    release.vm(),
+                    release.disks().stream().map(Disk::datastore).distinct().toList());
+        }
+    }
+
+    void mail(Command.Mail letter, long nanos) {
+        if (letter instanceof Command.Mail.StopVm stop && running.getOrDefault(stop.vm(), 0L) == stop.run()) {
+            end(stop.vm(), EndCause.COMMANDED);
+        } else if (letter instanceof Command.Mail.WakeVms wake && wakesByMail) {
+            wake.runs().forEach(run -> wake(run.vm(), run.run(), run.generations(), nanos));
         }
     }
 
@@ -315,7 +348,7 @@ final class FakeHost {
             return leftInSlot;
         }
         List<SlotVm> result = new ArrayList<>();
-        running.forEach((vm, run) -> result.add(new SlotVm(vm, run, false)));
+        running.forEach((vm, run) -> result.add(new SlotVm(vm, run, false, false, wakesByMail && parked.contains(vm))));
         ended.values()
                 .forEach(status -> result.add(
                         new SlotVm(status.vm(), status.run(), true, status.endCause() == EndCause.MIGRATED)));
@@ -409,97 +442,7 @@ final class FakeHost {
     }
 
     Report report(long nanos) {
-        List<VmStatus> vms = new ArrayList<>();
-        running.forEach((vm, run) -> vms.add(new VmStatus(
-                vm,
-                run,
-                state(vm),
-                EndCause.NONE,
-                "",
-                heartbeats.getOrDefault(vm, GuestHeartbeat.NONE),
-                migrating.containsKey(vm) ? copy : null)));
-        vms.addAll(ended.values());
-        List<LeaseObservation> observations = new ArrayList<>();
-        seen.forEach((host, slot) -> observations.add(observation(STORE, host, slot)));
-        seenOnSecond.forEach((host, slot) -> observations.add(observation(SECOND, host, slot)));
-        List<LeaseStatus> leases = new ArrayList<>(List.of(lease(STORE, nanos - renewedNanos, held)));
-        if (usesSecond) {
-            leases.add(lease(SECOND, nanos - Math.min(renewedNanos, secondLostNanos), held && secondHeld));
-        }
-        if (twoLegs) {
-            leases.replaceAll(status -> status.with(legs(status, nanos), new LeaderInstant(grantEpoch, lookedNanos)));
-        }
-        leases.addAll(otherLeases);
-        return new Report(
-                ++reportSequence,
-                leases,
-                vms,
-                List.of(new UplinkStatus("b0", "net", !uplinkDown, true, trouble, "eth1", uplinkMembers)),
-                observations,
-                true,
-                new Watchdog(watchdogArmed, "/dev/watchdog", watchdogMillis),
-                highestEpoch,
-                running.size() + otherLoad,
-                0,
-                true,
-                List.of(new UplinkStatus("b1", "", true, true, managementTrouble, "eth3")),
-                highestCommit,
-                lease,
-                twoLegs ? nanos : 0);
-    }
-
-    private LeaseLegs legs(LeaseStatus status, long nanos) {
-        boolean undisturbed = secondNeverPauses && status.datastore().equals(SECOND);
-        long sincePause = pauseEndedNanos == 0 || undisturbed ? 0 : 1 + (nanos - pauseEndedNanos) / World.MILLI;
-        boolean silent = status.held() && status.ageMillis() >= lease.lossMillis();
-        return olderKeeper ? LeaseLegs.ONE : new LeaseLegs(true, silent, sincePause, full, unboundedWrites);
-    }
-
-    private LeaseStatus lease(DatastoreId datastore, long ageNanos, boolean holds) {
-        return new LeaseStatus(
-                datastore,
-                generation,
-                sequence,
-                neverRenewed ? -1 : ageNanos / 1_000_000,
-                holds,
-                "",
-                5,
-                storageSlow,
-                datastore.equals(SECOND) ? spaceOnSecond : space,
-                forgedMail,
-                paths,
-                noCarrier);
-    }
-
-    private static LeaseObservation observation(DatastoreId datastore, HostId host, Seen slot) {
-        return new LeaseObservation(
-                datastore,
-                host,
-                slot.generation,
-                slot.sequence,
-                (slot.readNanos - slot.firstNanos) / 1_000_000,
-                slot.held,
-                PlaneState.OK,
-                slot.businessFault ? PlaneState.FAULT : PlaneState.OK,
-                0,
-                slot.vms);
-    }
-
-    private VmState state(VmId vm) {
-        if (stopping.contains(vm)) {
-            return VmState.STOPPING;
-        }
-        return parked.contains(vm) ? VmState.PARKED : working.contains(vm) ? VmState.STARTING : stateOfGuest(vm);
-    }
-
-    private VmState stateOfGuest(VmId vm) {
-        return incoming.contains(vm)
-                ? VmState.INCOMING
-                : migrating.containsKey(vm)
-                        ? VmState.MIGRATING
-                        : failingDisks.contains(vm)
-                                ? ofFailingDisks
-                                : paused.contains(vm) ? VmState.PAUSED : VmState.RUNNING;
+        return new FakeReports(this).report(nanos);
     }
 
     /** Accepts a run from another host as it would accept a start. */
@@ -529,6 +472,7 @@ final class FakeHost {
         VmId vm = command.vm();
         boolean refused = !holds(command.generations(), now.monotonicNanos())
                 || running.getOrDefault(vm, -1L) != command.run()
+                || !hasItsLeases(vm)
                 || incoming.contains(vm)
                 || command.targetRun() <= cancelledTargets.getOrDefault(vm, 0L);
         if (refused) {
@@ -580,6 +524,9 @@ final class FakeHost {
         }
         owners.put(vm, new Owner(command.run(), id, command.run()));
         running.put(vm, command.run());
+        leased.put(
+                vm,
+                command.generations().stream().map(LeaseGeneration::datastore).toList());
         if (!command.work().isEmpty()) {
             working.add(vm);
         }

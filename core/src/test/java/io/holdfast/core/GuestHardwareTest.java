@@ -69,7 +69,18 @@ class GuestHardwareTest {
     private void report(FakeHost host, VmState state, @Nullable GuestLayout layout, long pausedMillis) {
         Report usual = host.report(world.nanos);
         VmStatus status = new VmStatus(
-                VM, 1, state, EndCause.NONE, "", GuestHeartbeat.NONE, null, layout, pausedMillis, false, false);
+                VM,
+                1,
+                state,
+                EndCause.NONE,
+                "",
+                GuestHeartbeat.NONE,
+                null,
+                layout,
+                pausedMillis,
+                false,
+                false,
+                List.of());
         Report report = new Report(
                 usual.sequence(),
                 usual.leases(),

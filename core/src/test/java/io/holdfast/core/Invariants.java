@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
@@ -96,6 +97,11 @@ final class Invariants {
                 && now.equals(old.guardedBy(now.generations().getLast()))) {
             return; // The same run with one more lease, because a disk moves there.
         }
+        if (old.live()
+                && now.equals(
+                        old.under(old.generationsOn(before.vms().get(now.vm()).writableDatastores())))) {
+            return; // The same run without a lease that none of its disks needs.
+        }
         if (old.live() && now.equals(old.under(now.generations()))) {
             assertThat(before.recoveries().get(now.vm()))
                     .as("a run that must leave is woken")
@@ -186,7 +192,10 @@ final class Invariants {
             assertThat(resume.run()).isEqualTo(placement.run());
             assertThat(resume.host()).isEqualTo(placement.host());
         }
-        if (command instanceof Command.ToAgent agent) {
+        if (command instanceof Command.Grant grant && state.stored().old()) {
+            assertThat(grant.givenNanos()).isEqualTo(LeaderInstant.NO_CLOCK);
+            assertThat(grant.graceMillis()).isEmpty();
+        } else if (command instanceof Command.ToAgent agent) {
             assertThat(agent.epoch()).isEqualTo(state.epoch());
         }
     }

@@ -106,7 +106,8 @@ final class Told {
                         one.layout(),
                         one.pausedMillis(),
                         hugePages,
-                        networkLimit))
+                        networkLimit,
+                        one.leased()))
                 .toList();
         return new Report(
                 of.sequence(),

@@ -463,6 +463,7 @@ final class World {
                         FakeStops.carryOut(this, host, stop);
                     }
                 });
+            case Command.ReleaseLeases release -> after(20, () -> host.release(release));
             case Command.ProbePeer probe -> probe(host, probe);
             case Command.AcknowledgeEnded acknowledge ->
                 after(10, () -> {
@@ -475,10 +476,7 @@ final class World {
                 after(1500, () -> {
                     FakeHost target = Objects.requireNonNull(hosts.get(mail.target()));
                     if (reaches(host) && target.power && target.agent && !target.storageCut) {
-                        if (mail.mail() instanceof Command.Mail.StopVm stop
-                                && target.running.getOrDefault(stop.vm(), 0L) == stop.run()) {
-                            target.end(stop.vm(), EndCause.COMMANDED);
-                        }
+                        target.mail(mail.mail(), nanos);
                     }
                 });
             case Command.ToBmc toBmc -> bmcs.carryOut(host, toBmc);

@@ -159,7 +159,7 @@ public final class DatastoreCommands {
 
     /** Writes a command of the manager into the mailbox of another host. */
     public CommandResult writeMailbox(Command command) {
-        WriteMailbox letter = command.getWriteMailbox();
+        WriteMailbox letter = command.hasWriteWakeLetter() ? command.getWriteWakeLetter() : command.getWriteMailbox();
         String id = command.getOperationId();
         Optional<DatastoreLease> lease = leases.find(letter.getDatastoreId());
         Optional<Integer> slot = welcome.get().getPeersList().stream()

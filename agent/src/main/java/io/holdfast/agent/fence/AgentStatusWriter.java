@@ -16,6 +16,7 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.HandOverMarks;
+import io.holdfast.protocol.lease.ParkedMarks;
 import io.holdfast.protocol.lease.PlaneView;
 
 /** Tells the lease keeper which leases to keep, which runs to guard, and what to write into this host's slots. */
@@ -99,6 +100,16 @@ public final class AgentStatusWriter {
                 status.addEnded(HandOverMarks.of(end.vmId(), end.run()));
             }
         }
+        markParked(status);
         board.post(status);
+    }
+
+    /** The runs that find no room get their marks when the first ones have been woken. */
+    private void markParked(AgentStatus.Builder status) {
+        status.getRunsList().stream()
+                .filter(run -> run.getParkable() && leases.parked(run.getVmId(), run.getRun()))
+                .limit(Math.max(0, ParkedMarks.SLOT_ENTRIES - status.getRunsCount() - status.getEndedCount()))
+                .toList()
+                .forEach(run -> status.addEnded(ParkedMarks.of(run.getVmId(), run.getRun())));
     }
 }

@@ -5,6 +5,10 @@ import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.vm.VmCommands;
+import io.holdfast.agent.vm.Waking;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.WakeVm;
 import io.holdfast.protocol.lease.MailboxCommand;
 import io.holdfast.protocol.lease.MailboxRecord;
 import java.io.IOException;
@@ -25,6 +29,7 @@ public final class Mailbox {
     private final WelcomeMemory welcomes;
     private final Function<String, LeaseMemory> memories;
     private final VmCommands vms;
+    private final Waking waking;
     private final Executor executor;
     private final Runnable changed;
 
@@ -34,12 +39,14 @@ public final class Mailbox {
             WelcomeMemory welcomes,
             Function<String, LeaseMemory> memories,
             VmCommands vms,
+            Waking waking,
             Executor executor,
             Runnable changed) {
         this.epochs = epochs;
         this.welcomes = welcomes;
         this.memories = memories;
         this.vms = vms;
+        this.waking = waking;
         this.executor = executor;
         this.changed = changed;
     }
@@ -72,7 +79,7 @@ public final class Mailbox {
                 return;
             }
             LOG.info("{}: mailbox command {}: {}", datastore, letter.commandId(), letter.command());
-            if (carriedOut(letter.command())) {
+            if (carriedOut(letter)) {
                 memory.obeys(now);
                 lease.acknowledgeMailbox(letter.commandId());
                 changed.run();
@@ -84,11 +91,25 @@ public final class Mailbox {
         }
     }
 
-    private boolean carriedOut(MailboxCommand command) throws InterruptedException, IOException {
-        return switch (command) {
+    private boolean carriedOut(MailboxRecord letter) throws InterruptedException, IOException {
+        return switch (letter.command()) {
             case MailboxCommand.Report report -> true;
+            case MailboxCommand.WakeVms wake -> woken(letter, wake);
             case MailboxCommand.FenceSelf fence -> vms.killAll("fenced through the mailbox");
             case MailboxCommand.StopVm stop -> vms.killAndAwait(stop.vmId(), stop.run(), "stopped through the mailbox");
         };
+    }
+
+    /** One run that can't go on holds no other up. The manager writes again while the slot shows it parked. */
+    private boolean woken(MailboxRecord letter, MailboxCommand.WakeVms wake) {
+        boolean all = true;
+        for (WakeVm run : wake.runs()) {
+            CommandResult result = waking.wake("mail-" + letter.commandId(), letter.epoch(), run);
+            if (result.getOutcome() != Outcome.DONE) {
+                LOG.warn("mailbox command {}: {}", letter.commandId(), result.getMessage());
+                all = false;
+            }
+        }
+        return all;
     }
 }

@@ -205,6 +205,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
             KeeperStatus.Builder status = KeeperStatus.newBuilder()
                     .setWrittenNanos(host.bootNanos().getAsLong())
                     .setStopping(stopping || trial.underWay())
+                    .setFollowsAnnouncements(true)
                     .addAllKilled(fence.killed())
                     .addAllFrozen(parking.list())
                     .addAllHarmless(runs.harmless())

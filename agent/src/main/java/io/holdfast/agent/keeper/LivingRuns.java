@@ -14,8 +14,10 @@ import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,13 +63,29 @@ final class LivingRuns implements Runnable {
 
     /** A run is listed once as announced, and once more for its QEMU. */
     synchronized List<GuardedRun> all() {
-        List<GuardedRun> all = new ArrayList<>(found);
-        for (GuardedRun run : agent.get().getRunsList()) {
+        List<GuardedRun> announced = agent.get().getRunsList();
+        Map<ProcessId, GuardedRun> byProcess = new HashMap<>();
+        announced.forEach(run -> byProcess.put(run.getProcess(), run));
+        List<GuardedRun> all = new ArrayList<>();
+        found.forEach(run -> all.add(asAnnounced(run, byProcess.get(run.getProcess()))));
+        for (GuardedRun run : announced) {
             if (!ended.contains(RunId.of(run))) {
                 all.add(run);
             }
         }
         return all;
+    }
+
+    /** A command line still names the datastores whose leases the run has given back. */
+    private static GuardedRun asAnnounced(GuardedRun run, @Nullable GuardedRun announced) {
+        return announced == null
+                        || !RunId.of(announced).equals(RunId.of(run))
+                        || announced.getDatastoresList().containsAll(run.getDatastoresList())
+                ? run
+                : run.toBuilder()
+                        .clearDatastores()
+                        .addAllDatastores(announced.getDatastoresList())
+                        .build();
     }
 
     /** The announced runs that have ended. */

@@ -178,6 +178,11 @@ public final class Leases implements AutoCloseable {
         return keeper.parked(vmId, run);
     }
 
+    /** The keeper lets a run give a lease back. An older one would go on guarding the run by it. */
+    public boolean releasable() {
+        return keeper.board().keeper().getFollowsAnnouncements();
+    }
+
     /** When the agent process before this one last spoke to the keeper, by CLOCK_BOOTTIME. */
     public long formerAgentNanos() {
         return formerAgentNanos;

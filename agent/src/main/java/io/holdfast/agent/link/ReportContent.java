@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,6 +88,7 @@ public final class ReportContent {
                         .setRun(localRun.run())
                         .setState(parked ? VmState.VM_PARKED : state(localRun))
                         .setDetail(localRun.detail())
+                        .addAllLeasedDatastores(leases.releasable() ? new TreeSet<>(localRun.datastores()) : List.of())
                         .setIoError(ioErrors.concern(localRun.vmId(), localRun.run()))
                         .setWaitsForRoom(thinDisks.lacksRoom(localRun.vmId(), localRun.run()))
                         .setStartCommandedNanos(localRun.startCommandedNanos())

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -103,11 +104,8 @@ public final class RunJournal {
                     vmId, run, name, datastores, bootId, phase, cause, detail, true, spentTarget, ownershipIndex);
         }
 
-        Entry guardedOn(String datastore) {
-            List<String> all = Stream.concat(datastores.stream(), Stream.of(datastore))
-                    .distinct()
-                    .sorted()
-                    .toList();
+        Entry guardedOn(Stream<String> leased) {
+            List<String> all = leased.distinct().sorted().toList();
             return new Entry(
                     vmId, run, name, all, bootId, phase, cause, detail, acknowledged, spentTarget, ownershipIndex);
         }
@@ -270,12 +268,21 @@ public final class RunJournal {
 
     /** One more datastore's lease guards a run from now on. Throws when the run is not known or has ended. */
     public void guard(String vmId, long run, String datastore) throws IOException {
+        changeLeases(vmId, run, leased -> Stream.concat(leased, Stream.of(datastore)));
+    }
+
+    /** Of the leases that guard a run, only these go on doing so. Throws as {@link #guard} does. */
+    public void keepLeases(String vmId, long run, Set<String> datastores) throws IOException {
+        changeLeases(vmId, run, leased -> leased.filter(datastores::contains));
+    }
+
+    private void changeLeases(String vmId, long run, UnaryOperator<Stream<String>> how) throws IOException {
         synchronized (writing) {
             Entry known = find(vmId, run)
                     .filter(e -> e.phase() != Phase.ENDED)
                     .orElseThrow(() -> new IOException("the run is not in the host's journal"));
             List<Entry> next = without(vmId, run);
-            next.add(known.guardedOn(datastore));
+            next.add(known.guardedOn(how.apply(known.datastores().stream())));
             store(next);
         }
     }

@@ -89,10 +89,11 @@ public final class Adoption {
                 0,
                 false,
                 transfer(known));
-        // A disk may have moved to a datastore that the command line does not name.
-        localRun = localRun.guardedOn(journal.find(placement.vmId(), placement.run())
-                .map(RunJournal.Entry::datastores)
-                .orElse(List.of()));
+        // The command line names the datastores of the start. Disks may have moved or gone since.
+        localRun = localRun.guardedOnlyOn(journal.find(placement.vmId(), placement.run())
+                .map(entry -> Set.copyOf(entry.datastores()))
+                .filter(datastores -> !datastores.isEmpty())
+                .orElse(localRun.datastores()));
         if (localRuns.add(localRun)) {
             LOG.info("VM {} run {} adopted, process {}", localRun.vmId(), localRun.run(), localRun.pid());
             writeDown(localRun);

@@ -88,6 +88,11 @@ public record LocalRun(
     public LocalRun guardedOn(Collection<String> more) {
         Set<String> all = new HashSet<>(datastores);
         all.addAll(more);
+        return guardedOnlyOn(all);
+    }
+
+    /** This run, guarded by the leases of these datastores and no others. */
+    public LocalRun guardedOnlyOn(Set<String> all) {
         return new LocalRun(
                 vmId,
                 run,

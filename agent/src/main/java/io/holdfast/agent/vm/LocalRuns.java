@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +22,8 @@ public final class LocalRuns {
     private final Map<String, Object> plugs = new ConcurrentHashMap<>();
     private final Map<String, Boolean> diskLimits = new ConcurrentHashMap<>();
     private final AtomicLong deviceChanges = new AtomicLong();
+    private final Map<String, Long> leasedNanos = new ConcurrentHashMap<>();
+    private final long startNanos = LibC.bootNanos();
 
     /** False when another run of the VM is here already. */
     public boolean add(LocalRun localRun) {
@@ -72,6 +75,16 @@ public final class LocalRuns {
     /** The lock that is held while the guest of this VM gets or loses a device. */
     public Object plugging(String vmId) {
         return plugs.computeIfAbsent(vmId, _ -> new Object());
+    }
+
+    /** The run of this VM is getting a lease for a disk that moves. */
+    public void leased(String vmId) {
+        leasedNanos.put(vmId, LibC.bootNanos());
+    }
+
+    /** It may have got one since this instant of CLOCK_BOOTTIME, also by a former agent. */
+    public boolean leasedSince(String vmId, long nanos) {
+        return leasedNanos.getOrDefault(vmId, startNanos) >= nanos;
     }
 
     /** Grows when a guest gets or loses a device. */

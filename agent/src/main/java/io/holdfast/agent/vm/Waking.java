@@ -45,8 +45,11 @@ public final class Waking {
     }
 
     public CommandResult wake(Command command) {
-        WakeVm wake = command.getWakeVm();
-        String id = command.getOperationId();
+        return wake(command.getOperationId(), command.getEpoch(), command.getWakeVm());
+    }
+
+    /** The same for a wake that has come by any way. */
+    public CommandResult wake(String id, long epoch, WakeVm wake) {
         String what =
                 "asked to wake VM " + wake.getVmId() + " run " + wake.getRun() + " on host " + parts.hostId() + ": ";
         LocalRun run = parts.localRuns()
@@ -57,11 +60,11 @@ public final class Waking {
             return Results.done(id);
         }
         try {
-            admission.checkStillAllowed(command.getEpoch(), wake.getGenerationsList(), run.datastores());
+            admission.checkStillAllowed(epoch, wake.getGenerationsList(), run.datastores());
             for (String datastore : run.datastores()) {
                 checkOwner(run, datastore);
             }
-            admission.checkStillAllowed(command.getEpoch(), wake.getGenerationsList(), run.datastores());
+            admission.checkStillAllowed(epoch, wake.getGenerationsList(), run.datastores());
             return thawed(run, wake)
                     ? Results.done(id)
                     : Results.failed(id, what + "the lease keeper has not thawed it");

@@ -240,4 +240,14 @@ public record Report(
         }
         return from == end ? List.of() : observations.subList(from, end);
     }
+
+    /** The generation that the host renews on a datastore; 0: none. */
+    public long renewed(DatastoreId datastore) {
+        for (LeaseStatus lease : leases) {
+            if (lease.datastore().equals(datastore) && lease.renews()) {
+                return lease.generation();
+            }
+        }
+        return 0;
+    }
 }

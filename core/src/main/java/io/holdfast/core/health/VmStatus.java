@@ -1,6 +1,8 @@
 package io.holdfast.core.health;
 
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.VmId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param pausedMillis how long it has been {@link VmState#PAUSED}
  * @param withoutHugePages it should have huge pages, and its host had too few
  * @param withoutNetworkLimit it was started without the limit of its cards, which its host could not set
+ * @param leased the datastores whose leases guard it; empty also where its host can give none back
  */
 public record VmStatus(
         VmId vm,
@@ -23,7 +26,29 @@ public record VmStatus(
         @Nullable GuestLayout layout,
         long pausedMillis,
         boolean withoutHugePages,
-        boolean withoutNetworkLimit) {
+        boolean withoutNetworkLimit,
+        List<DatastoreId> leased) {
+    public VmStatus {
+        leased = List.copyOf(leased);
+    }
+
+    /** This status of a run that these leases guard. */
+    public VmStatus withLeased(List<DatastoreId> datastores) {
+        return new VmStatus(
+                vm,
+                run,
+                state,
+                endCause,
+                detail,
+                heartbeat,
+                copy,
+                layout,
+                pausedMillis,
+                withoutHugePages,
+                withoutNetworkLimit,
+                datastores);
+    }
+
     /** A run of an agent that tells no more. */
     public VmStatus(
             VmId vm,
@@ -33,7 +58,7 @@ public record VmStatus(
             String detail,
             GuestHeartbeat heartbeat,
             @Nullable MemoryCopy copy) {
-        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0, false, false);
+        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0, false, false, List.of());
     }
 
     /** A run whose memory stays where it is. */

@@ -9,6 +9,7 @@ import io.holdfast.core.isolation.Proof;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +98,39 @@ public record Placement(
         return new Placement(vm, run, host, hostBootId, more, ended, highestRun, source);
     }
 
-    /** This placement under later generations of the same leases, for a run that is to be woken. */
+    /** Its leases on these datastores. */
+    public List<LeaseGeneration> generationsOn(List<DatastoreId> datastores) {
+        return generations.stream()
+                .filter(lease -> datastores.contains(lease.datastore()))
+                .toList();
+    }
+
+    /**
+     * The first datastore of this run on which its host renews no lease, given the generations that it renews; null:
+     * none.
+     */
+    public @Nullable DatastoreId lacking(ToLongFunction<DatastoreId> renewed) {
+        return generations.stream()
+                .filter(lease -> renewed.applyAsLong(lease.datastore()) < lease.generation())
+                .map(LeaseGeneration::datastore)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Its host renews every lease in just the generation that this names. */
+    public boolean renewedBy(ToLongFunction<DatastoreId> renewed) {
+        return generations.stream().allMatch(lease -> renewed.applyAsLong(lease.datastore()) == lease.generation());
+    }
+
+    /** Its leases in the generations that its host renews, where those are later. */
+    public List<LeaseGeneration> generationsBy(ToLongFunction<DatastoreId> renewed) {
+        return generations.stream()
+                .map(lease -> new LeaseGeneration(
+                        lease.datastore(), Math.max(lease.generation(), renewed.applyAsLong(lease.datastore()))))
+                .toList();
+    }
+
+    /** This placement under later generations for a run that is to be woken, or without a lease that it gives back. */
     public Placement under(List<LeaseGeneration> later) {
         return new Placement(vm, run, host, hostBootId, later, ended, highestRun, source);
     }

@@ -453,6 +453,7 @@ public enum Message implements Wording {
             ERROR,
             "Host {0} has parked guests, because it lost both its storage and the manager. They go on when it has both again.",
             "主机 {0} 同时失去了存储和管理节点，已冻结其虚拟机。两者恢复后虚拟机将继续运行。"),
+    ALARM_STAYS_PARKED(ERROR, "{0} stays parked on host {1}: {2}.", "{0} 在主机 {1} 上仍处于冻结状态：{2}。"),
     ALARM_PARTITIONED(
             WARNING,
             "Host {0} lives, but its reports do not reach the manager; it is managed through the storage mailbox. Check its management network, and its clock.",

@@ -59,6 +59,29 @@ public enum Phrase implements Wording {
     // After a restore of the manager
     STRANGER_DIALS("its agent dials this manager", "其代理正在连接本管理节点"),
     STRANGER_RENEWS("it renews a lease on the cluster's storage", "它仍在本集群的存储上续期租约"),
+    PARKED_NO_STORAGE(
+            "its host does not reach datastore {0}. Repair the way to that datastore", "其主机无法访问数据存储 {0}。请修复通往该数据存储的链路"),
+    PARKED_TO_END(
+            "its run or its live migration is to end, and the host has not confirmed that. Repair the management network of the host, or switch the host off",
+            "其本次运行或热迁移应当结束，但主机尚未确认。请修复该主机的管理网络，或关闭该主机的电源"),
+    PARKED_LOCKED_OUT(
+            "datastore {0} has locked its host out. Stop the virtual machine by force, and start it again",
+            "数据存储 {0} 已拒绝其主机访问。请强制关闭该虚拟机，然后重新启动"),
+    PARKED_NO_AGENT(
+            "the agent of its host does not run. Restart the service holdfast-agent on that host",
+            "其主机上的代理未运行。请在该主机上重启 holdfast-agent 服务"),
+    PARKED_NO_MAIL(
+            "its host reaches no manager, and takes no wake through the storage. Repair the management network of the host, or switch the host off",
+            "其主机无法连接管理节点，也不接受通过存储发出的唤醒命令。请修复该主机的管理网络，或关闭该主机的电源"),
+    PARKED_HOSTS_UNHEARD(
+            "the manager has not heard of all hosts since its start, so the guest may run elsewhere. Repair the management network",
+            "管理节点启动后尚未获知所有主机的状态，该虚拟机可能正在别处运行。请修复管理网络"),
+    PARKED_OLD_DATABASE(
+            "a manager with an old database wakes no guest. Put the newest database back, or adopt what runs: \"holdfast cluster adopt\"",
+            "数据库不是最新的，管理节点不会唤醒虚拟机。请恢复最新的数据库，或接管正在运行的虚拟机：\"holdfast cluster adopt\""),
+    PARKED_WAKE_FAILS(
+            "its host does not carry the wake out. See that the host reaches the manager, and read the log of its agent",
+            "其主机未执行唤醒命令。请确认该主机能连接管理节点，并查看其代理日志"),
     DIFFERS_PENDING("no host has compared its record with the storage yet", "尚无主机将其记录与存储核对"),
     DIFFERS_UNREAD(
             "its disk {0} can't be read ({1}). If the virtual machine was deleted after the backup, delete it again. Else bring the disk back, or give it the right one",

@@ -288,8 +288,8 @@ public enum Refusal implements Text {
             "Virtual machine {0} keeps no free place of a disk {1}. Unplug that disk first, or plug the new one in without replacing.",
             "虚拟机 {0} 没有磁盘 {1} 空出的位置。请先移除该磁盘，或直接添加新磁盘而不替换。"),
     REJECT_PLUG_STORE(
-            "Virtual machine {0} runs, and has had no writable disk on datastore {1} since its start. Use a datastore that it has, or stop it first.",
-            "虚拟机 {0} 正在运行，且自启动以来在数据存储 {1} 上没有可写磁盘。请使用它已有磁盘的数据存储，或先停止虚拟机。"),
+            "Virtual machine {0} runs, and has no writable disk on datastore {1}. Use a datastore that it has, or stop it first.",
+            "虚拟机 {0} 正在运行，且在数据存储 {1} 上没有可写磁盘。请使用它已有磁盘的数据存储，或先停止虚拟机。"),
     REJECT_PLUG_NETWORK(
             "Host {0}, on which it runs, has no network {1}. Attach the host to it, or move the virtual machine first.",
             "虚拟机所在的主机 {0} 没有接入网络 {1}。请将主机接入该网络，或先迁移虚拟机。"),

@@ -36,6 +36,7 @@ import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.PrepareIncoming;
 import io.holdfast.protocol.agent.ProbePeer;
+import io.holdfast.protocol.agent.ReleaseLeases;
 import io.holdfast.protocol.agent.ResumeVm;
 import io.holdfast.protocol.agent.SanLun;
 import io.holdfast.protocol.agent.SharedPath;
@@ -113,6 +114,14 @@ public final class AgentCommands {
                         .setVmId(wake.vm().value())
                         .setRun(wake.run())
                         .addAllGenerations(generations(wake.generations())));
+            case Command.ReleaseLeases release ->
+                result.setReleaseLeases(ReleaseLeases.newBuilder()
+                        .setVmId(release.vm().value())
+                        .setRun(release.run())
+                        .addAllDisks(release.disks().stream()
+                                .map(AgentCommands::disk)
+                                .toList())
+                        .setReportSentNanos(release.reportSentNanos()));
             case Command.Grant grant -> {
                 return message(grant);
             }
@@ -140,6 +149,8 @@ public final class AgentCommands {
                 result.setAcknowledgeEnded(AcknowledgeEnded.newBuilder()
                         .setVmId(acknowledge.vm().value())
                         .setRun(acknowledge.run()));
+            case Command.WriteMailbox write
+            when write.mail() instanceof Command.Mail.WakeVms -> result.setWriteWakeLetter(mailbox(write));
             case Command.WriteMailbox write -> result.setWriteMailbox(mailbox(write));
         }
         return ManagerMessage.newBuilder().setCommand(result).build();
@@ -352,6 +363,13 @@ public final class AgentCommands {
                 .setHostId(write.target().value())
                 .setCommandId(write.operation().toLong());
         switch (write.mail()) {
+            case Command.Mail.WakeVms wake ->
+                wake.runs()
+                        .forEach(run -> result.getWakeVmsBuilder()
+                                .addRunsBuilder()
+                                .setVmId(run.vm().value())
+                                .setRun(run.run())
+                                .addAllGenerations(generations(run.generations())));
             case Command.Mail.StopVm stop ->
                 result.setStopVm(
                         MailboxStopVm.newBuilder().setVmId(stop.vm().value()).setRun(stop.run()));

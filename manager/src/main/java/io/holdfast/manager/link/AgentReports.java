@@ -37,6 +37,7 @@ import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.lease.HandOverMarks;
+import io.holdfast.protocol.lease.ParkedMarks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -235,7 +236,8 @@ public final class AgentReports {
                 vm.hasLayout() ? layout(vm.getLayout(), vms.get(new VmId(vm.getVmId()))) : null,
                 vm.getPausedMillis(),
                 vm.getWithoutHugePages(),
-                vm.getWithoutNetworkLimit());
+                vm.getWithoutNetworkLimit(),
+                vm.getLeasedDatastoresList().stream().map(DatastoreId::new).toList());
     }
 
     private static GuestLayout layout(Layout layout, @Nullable Vm vm) {
@@ -310,7 +312,8 @@ public final class AgentReports {
                                 new VmId(vm.getVmId()),
                                 vm.getRun(),
                                 vm.getEnded(),
-                                HandOverMarks.marked(vm, seen.getVmsList())))
+                                HandOverMarks.marked(vm, seen.getVmsList()),
+                                ParkedMarks.marked(vm, seen.getVmsList())))
                         .toList(),
                 seen.getRunsLeftOut());
     }

@@ -44,12 +44,8 @@ public final class CommandSigner {
     public ManagerMessage sign(ManagerMessage message) {
         Command.Builder command = message.getCommand().toBuilder();
         switch (command.getKindCase()) {
-            case WRITE_MAILBOX -> {
-                WriteMailbox letter = command.getWriteMailbox();
-                command.getWriteMailboxBuilder()
-                        .setSignature(signature(
-                                MailboxRecord.of(command.getEpoch(), letter).signedBytes(letter.getHostId())));
-            }
+            case WRITE_MAILBOX -> signLetter(command.getEpoch(), command.getWriteMailboxBuilder());
+            case WRITE_WAKE_LETTER -> signLetter(command.getEpoch(), command.getWriteWakeLetterBuilder());
             case START_VM -> signStart(command.getStartVmBuilder());
             case WORK_ON_DISKS -> signStart(command.getWorkOnDisksBuilder().getVmBuilder());
             default -> {
@@ -57,6 +53,10 @@ public final class CommandSigner {
             }
         }
         return message.toBuilder().setCommand(command).build();
+    }
+
+    private void signLetter(long epoch, WriteMailbox.Builder letter) {
+        letter.setSignature(signature(MailboxRecord.of(epoch, letter.build()).signedBytes(letter.getHostId())));
     }
 
     private void signStart(StartVm.Builder start) {

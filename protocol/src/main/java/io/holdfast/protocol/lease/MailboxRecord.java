@@ -2,9 +2,13 @@ package io.holdfast.protocol.lease;
 
 import static java.util.Objects.requireNonNull;
 
+import io.holdfast.protocol.agent.LeaseGeneration;
+import io.holdfast.protocol.agent.WakeVm;
 import io.holdfast.protocol.agent.WriteMailbox;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A command of the manager to a host that it can't reach over the network (safety argument, section 4, Mailbox),
@@ -20,6 +24,7 @@ public record MailboxRecord(long epoch, long commandId, MailboxCommand command, 
     private static final byte STOP_VM = 1;
     private static final byte FENCE_SELF = 2;
     private static final byte REPORT = 3;
+    private static final byte WAKE_VMS = 4;
 
     public MailboxRecord {
         requireNonNull(command, "command is null");
@@ -36,6 +41,14 @@ public record MailboxRecord(long epoch, long commandId, MailboxCommand command, 
             case STOP_VM ->
                 new MailboxCommand.StopVm(
                         letter.getStopVm().getVmId(), letter.getStopVm().getRun());
+            case WAKE_VMS ->
+                new MailboxCommand.WakeVms(letter.getWakeVms().getRunsList().stream()
+                        .map(run -> WakeVm.newBuilder()
+                                .setVmId(run.getVmId())
+                                .setRun(run.getRun())
+                                .addAllGenerations(run.getGenerationsList())
+                                .build())
+                        .toList());
             case FENCE -> new MailboxCommand.FenceSelf();
             case REPORT, KIND_NOT_SET -> new MailboxCommand.Report();
         };
@@ -66,6 +79,7 @@ public record MailboxRecord(long epoch, long commandId, MailboxCommand command, 
                     Sector.putVmId(buffer, stop.vmId());
                     buffer.putLong(stop.run());
                 }
+                case MailboxCommand.WakeVms wake -> putWakes(buffer.put(WAKE_VMS), wake.runs());
                 case MailboxCommand.FenceSelf fence -> buffer.put(FENCE_SELF);
                 case MailboxCommand.Report report -> buffer.put(REPORT);
             }
@@ -87,7 +101,33 @@ public record MailboxRecord(long epoch, long commandId, MailboxCommand command, 
             case STOP_VM -> new MailboxCommand.StopVm(Sector.vmId(buffer), buffer.getLong());
             case FENCE_SELF -> new MailboxCommand.FenceSelf();
             case REPORT -> new MailboxCommand.Report();
+            case WAKE_VMS -> new MailboxCommand.WakeVms(wakes(buffer));
             default -> throw new IllegalArgumentException("unknown mailbox command " + kind);
         };
+    }
+
+    private static void putWakes(ByteBuffer buffer, List<WakeVm> runs) {
+        buffer.putShort((short) runs.size());
+        for (WakeVm run : runs) {
+            Sector.putVmId(buffer, run.getVmId());
+            buffer.putLong(run.getRun()).putShort((short) run.getGenerationsCount());
+            for (LeaseGeneration lease : run.getGenerationsList()) {
+                Sector.putText(buffer, lease.getDatastoreId());
+                buffer.putLong(lease.getGeneration());
+            }
+        }
+    }
+
+    private static List<WakeVm> wakes(ByteBuffer buffer) {
+        List<WakeVm> runs = new ArrayList<>();
+        for (int left = buffer.getShort(); left > 0; left--) {
+            WakeVm.Builder run =
+                    WakeVm.newBuilder().setVmId(Sector.vmId(buffer)).setRun(buffer.getLong());
+            for (int leases = buffer.getShort(); leases > 0; leases--) {
+                run.addGenerationsBuilder().setDatastoreId(Sector.text(buffer)).setGeneration(buffer.getLong());
+            }
+            runs.add(run.build());
+        }
+        return runs;
     }
 }

@@ -72,6 +72,12 @@ public final class Devices {
                     yield unplug(command);
                 }
             }
+            case RELEASE_LEASES -> {
+                synchronized (
+                        parts.localRuns().plugging(command.getReleaseLeases().getVmId())) {
+                    yield new SpareLeases(parts, this).release(command);
+                }
+            }
             case RESET_VM -> reset(command);
             case ASK_GUEST -> askGuest(command);
             default -> throw new IllegalArgumentException("not about a VM that runs: " + command.getKindCase());
@@ -90,7 +96,7 @@ public final class Devices {
         if (plug.hasDisk()
                 && !plug.getDisk().getReadOnly()
                 && !run.datastores().contains(plug.getDisk().getDatastoreId())) {
-            return notPlugged(id, "the run has had no disk on that datastore since its start");
+            return notPlugged(id, "the run has no disk on that datastore");
         }
         DomainXml.Environment environment = parts.environment().get();
         try {

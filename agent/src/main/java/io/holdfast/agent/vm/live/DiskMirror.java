@@ -87,7 +87,7 @@ final class DiskMirror {
                     && first(disk, "driver").hasAttribute("discard")) {
                 throw new IOException("the disk passes on discards; stop the VM, and move the disk then");
             }
-            // Libvirt would refuse too, but only after the run has been tied to the target's lease for good.
+            // Libvirt would refuse too, but only after the run has been tied to the target's lease.
             if (parts.hypervisor().jobActive(run.uuid())) {
                 throw new IOException("the VM is being backed up; move the disk afterwards");
             }
@@ -113,8 +113,11 @@ final class DiskMirror {
 
     /** In the order of a start: the journal, the keeper, and only then the look at the lease. */
     void guard(String datastore) throws IOException {
-        parts.journal().guard(run.vmId(), run.run(), datastore);
-        parts.localRuns().change(run.vmId(), run.run(), r -> r.guardedOn(List.of(datastore)));
+        synchronized (parts.localRuns().plugging(run.vmId())) {
+            parts.localRuns().leased(run.vmId());
+            parts.journal().guard(run.vmId(), run.run(), datastore);
+            parts.localRuns().change(run.vmId(), run.run(), r -> r.guardedOn(List.of(datastore)));
+        }
         if (generation() == 0) {
             throw new IOException("the host has lost its lease on the target's datastore");
         }

@@ -5,8 +5,11 @@ import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.GuestFences;
+import io.holdfast.core.decision.recovery.ParkedRuns;
+import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Shutdown;
@@ -18,6 +21,7 @@ import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.text.Message;
+import java.util.List;
 
 /**
  * Commands through the storage (safety argument, section 4, mailbox): a host that lost only its management network is
@@ -42,6 +46,35 @@ public final class Mailbox {
             }
             write(turn, host, placement, leases);
             return;
+        }
+    }
+
+    /**
+     * Wakes what the slots of a suspect host show as parked. The letter goes out again whenever its peers are asked.
+     */
+    public static void wakeParked(StepDraft turn, HostId host, LeaseView leases) {
+        Suspicion suspicion = turn.health(host).suspicion();
+        boolean asked = suspicion != null && suspicion.peers().askedNanos() == turn.nanos();
+        if (turn.liveOn(host).isEmpty()
+                || (!asked && leases.stale(LeaseInForce.of(turn, host).lossMillis()))) {
+            return;
+        }
+        var before = turn.placements();
+        List<Placement> due = ParkedRuns.inSlots(turn, host, leases);
+        if (due.isEmpty()
+                || (!asked && due.stream().allMatch(run -> run.equals(before.get(run.vm()))))
+                || turn.stops.values().stream()
+                        .anyMatch(stop ->
+                                stop.host().equals(host) && turn.nanos() - stop.sentNanos() < AGAIN_NANOS / 2)) {
+            return; // A stop gets the time to be read.
+        }
+        OperationId operation = turn.nextOperation();
+        Command.Mail letter = Command.Mail.WakeVms.of(due, turn.counter);
+        DatastoreId datastore = due.getFirst().generations().getFirst().datastore();
+        // An older agent refuses to write such a letter, so each observer gets the same one.
+        for (LeaseView.Seen seen : leases.on(datastore)) {
+            turn.commands.add(
+                    new Command.WriteMailbox(operation, turn.epoch(), seen.observer(), host, datastore, letter));
         }
     }
 

@@ -6,6 +6,8 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.LeaderInstant;
+import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Datastore;
@@ -19,7 +21,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The second leg of the leases (safety argument, section 4). The leader answers each report with a grant, and the host
@@ -74,6 +78,44 @@ public final class Grants {
             turn.commands.add(new Command.Grant(
                     turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases, graces));
         }
+    }
+
+    /**
+     * A manager with an old database carries the leases too. Its grant bears the host's own epoch, no clock and no
+     * grace. So it shuts no newer database out, helps nobody to a proof, and ends before the next leader's wait does.
+     */
+    public static void standIn(StepDraft turn, HostId host, Report report) {
+        List<LeaseGeneration> leases = report.leases().stream()
+                .filter(lease -> lease.held() && lease.legs().two())
+                .map(lease -> new LeaseGeneration(lease.datastore(), lease.generation()))
+                .toList();
+        if (leases.isEmpty()
+                || !noOlderAgent(turn)
+                || !turn.hosts().keySet().stream().allMatch(other -> obeysNoLeader(turn, other))) {
+            return;
+        }
+        String boot = Objects.requireNonNull(turn.health(host).hello()).bootId();
+        // Noted for the stored boot only: a grant to a later one would pass for a sign that the stored one lives.
+        if (turn.facts().get(host) instanceof HostFacts facts && facts.bootId().equals(boot)) {
+            turn.put(facts.withGrants(facts.graced()));
+            leases.forEach(lease -> turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos()));
+        }
+        turn.commands.add(new Command.Grant(
+                report.highestEpoch(), host, LeaderInstant.NO_CLOCK, boot, report.sentNanos(), leases, Map.of()));
+    }
+
+    /** Another leader would not count these grants. So each host must show that it has none, or have been seen dead. */
+    private static boolean obeysNoLeader(StepDraft turn, HostId host) {
+        if (turn.health(host).reporting() && turn.health(host).report() instanceof Report own) {
+            return own.leases().stream().noneMatch(lease -> lease.readAfter().ofALeader());
+        }
+        int expiryMillis = LeaseInForce.of(turn, host).expiryMillis();
+        List<LeaseObservation> slots = turn.health.values().stream()
+                .filter(HostHealth::reporting)
+                .flatMap(observer -> Stream.ofNullable(observer.report()))
+                .flatMap(seen -> seen.observationsOf(host).stream())
+                .toList();
+        return !slots.isEmpty() && slots.stream().allMatch(slot -> slot.unchangedMillis() >= expiryMillis);
     }
 
     /** An older agent can't tell when it has read a slot, so it could never prove the expiry of a granted lease. */
@@ -153,7 +195,11 @@ public final class Grants {
 
     /** A grant may still carry a lease of the host, whatever its slots show. */
     public static boolean mayCarry(StepDraft turn, HostId host) {
-        return within(turn, host, LeaseInForce.of(turn, host).lossMillis() + graceMillis(turn, host));
+        int lossMillis = LeaseInForce.of(turn, host).lossMillis();
+        return within(turn, host, lossMillis + graceMillis(turn, host))
+                || (turn.databaseIsOld()
+                        && parks(turn, host)
+                        && turn.now.millisSince(turn.health(host).heardNanos()) < lossMillis);
     }
 
     /**

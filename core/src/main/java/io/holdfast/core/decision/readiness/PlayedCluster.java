@@ -231,6 +231,7 @@ final class PlayedCluster {
             case Command.ResumeVm resume -> host.put(run(resume.vm(), resume.run(), VmState.RUNNING));
             case Command.WakeVm wake -> host.put(run(wake.vm(), wake.run(), VmState.RUNNING));
             case Command.Grant ignored -> {}
+            case Command.ReleaseLeases ignored -> {}
             case Command.CancelMigration ignored -> {}
             case Command.AcknowledgeEnded ended -> host.forget(ended.vm(), ended.run());
             case Command.WriteMailbox mail -> {

@@ -1,23 +1,32 @@
 package io.holdfast.core.decision.recovery;
 
+import static java.util.Objects.requireNonNull;
+
 import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.LeaderMemory;
+import io.holdfast.core.LeaseView;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.HostFacts;
-import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LockOut;
+import io.holdfast.core.health.Report;
+import io.holdfast.core.health.VmState;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
-import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,42 +34,119 @@ import org.jspecify.annotations.Nullable;
  * first, and then the command names them. So a proof of before that can't meet a run that has been woken.
  */
 public final class ParkedRuns {
+    /** By then a keeper has named the ends of the runs that it has killed, so a listed one is parked. */
+    private static final long UNMARKED_NANOS = 30_000_000_000L;
+
     private ParkedRuns() {}
 
-    /** A report names this run, which is the placed one, as parked. The command goes out with each such report. */
-    public static void reported(StepDraft turn, Placement here) {
-        HostId host = here.host();
-        turn.raise(Message.ALARM_PARKED, host.value(), List.of(turn.name(host)));
+    /** A report names these placed runs as parked. The commands go out with each such report. */
+    public static void reported(StepDraft turn, Report report, List<Placement> parked) {
+        for (Placement run : toWake(turn, parked, report::renewed, _ -> null)) {
+            turn.commands.add(new Command.WakeVm(
+                    turn.nextOperation(), turn.epoch(), run.host(), run.vm(), run.run(), run.generations()));
+        }
+    }
+
+    /** The same for a host that is out of reach, by its slots. Gives the runs to wake through its mailbox. */
+    public static List<Placement> inSlots(StepDraft turn, HostId host, LeaseView leases) {
+        int lossMillis = LeaseInForce.of(turn, host).lossMillis();
+        ToLongFunction<DatastoreId> renewed = datastore -> leases.renewed(datastore, lossMillis);
+        LeaseView runs = LeaseView.withRuns(turn, host);
+        List<Placement> live =
+                turn.liveOn(host).stream().map(vm -> turn.liveHere(vm, host)).toList();
+        List<Placement> parked = live.stream().filter(runs::marksParked).toList();
+        if (parked.isEmpty() && live.stream().allMatch(run -> run.renewedBy(renewed))) {
+            turn.clear(Message.ALARM_PARKED, host.value());
+            turn.clear(Message.ALARM_STAYS_PARKED, host.value());
+        } else if (parked.isEmpty()
+                && Grants.parks(turn, host)
+                && turn.health(host).silentLong(turn.nanos(), UNMARKED_NANOS)) {
+            live.stream()
+                    .filter(runs::listsUnderLaterGeneration)
+                    .findFirst()
+                    .ifPresent(run -> stays(turn, host, run.vm(), Phrase.PARKED_NO_MAIL.asArgument()));
+        }
+        // The host itself can't show an old database, so the wake waits for what a start waits for.
+        return toWake(
+                turn,
+                parked,
+                renewed,
+                vm -> leases.withoutAgent()
+                        ? Phrase.PARKED_NO_AGENT
+                        : ForgottenRuns.wouldShow(turn, vm) ? null : Phrase.PARKED_HOSTS_UNHEARD);
+    }
+
+    /** An old database does not know which runs were given up or placed anew, so it only says what to do. */
+    public static void underOldDatabase(StepDraft turn, HostId host, Report report) {
+        report.vms().stream()
+                .filter(status -> status.state() == VmState.PARKED)
+                .findFirst()
+                .ifPresent(status -> stays(turn, host, status.vm(), Phrase.PARKED_OLD_DATABASE.asArgument()));
+    }
+
+    private static List<Placement> toWake(
+            StepDraft turn,
+            List<Placement> parked,
+            ToLongFunction<DatastoreId> renewed,
+            Function<Vm, @Nullable Phrase> doubt) {
+        List<Placement> due = new ArrayList<>();
+        boolean told = false;
+        for (Placement run : parked) {
+            HostId host = run.host();
+            turn.raise(Message.ALARM_PARKED, host.value(), List.of(turn.name(host)));
+            String why = obstacle(
+                    turn, run, renewed, doubt.apply(requireNonNull(turn.vms().get(run.vm()))));
+            if (why == null && !WritesInFlight.holdWake(turn, run)) {
+                due.add(turn.liveHere(run.vm(), host));
+                why = WritesInFlight.wakeOverdue(turn, run) ? Phrase.PARKED_WAKE_FAILS.asArgument() : null;
+            }
+            long since = requireNonNull(turn.alarms().get(Message.ALARM_PARKED.name() + "/" + host.value()))
+                    .sinceWallMillis();
+            if (why != null && !told && turn.wall() - since >= WritesInFlight.WAKE_MILLIS) {
+                stays(turn, host, run.vm(), why);
+                told = true;
+            }
+        }
+        return due;
+    }
+
+    private static void stays(StepDraft turn, HostId host, VmId vm, String why) {
+        turn.raise(Message.ALARM_STAYS_PARKED, host.value(), List.of(turn.name(vm), turn.name(host), why));
+    }
+
+    /** Says why this run is not woken, or stores the generations under which it will be. */
+    private static @Nullable String obstacle(
+            StepDraft turn, Placement here, ToLongFunction<DatastoreId> renewed, @Nullable Phrase doubt) {
         LeaderMemory.Stop stop = turn.stops.get(RunKey.of(here));
         // A guest that is only asked to shut down must be awake for it.
-        if ((stop != null && stop.force()) || leaves(turn, here.vm())) {
-            return;
+        if ((stop != null && stop.force()) || leaves(turn, here.vm()) || GuestFences.doomed(turn, here.vm())) {
+            return Phrase.PARKED_TO_END.asArgument();
         }
-        if (Objects.requireNonNull(turn.placements().get(here.vm())).migrating()) {
+        if (requireNonNull(turn.placements().get(here.vm())).migrating()) {
             giveUpMove(turn, here);
-            return;
+            return Phrase.PARKED_TO_END.asArgument();
         }
+        boolean reports = turn.health(here.host()).suspicion() == null;
         LockOut lockOut = lockOut(turn, here);
         if (lockOut != null) {
             // The storage lets the host in only when nothing of what it locked out is left.
-            if (lockOut.bootId().equals(here.hostBootId())) {
+            if (reports && lockOut.bootId().equals(here.hostBootId())) {
                 turn.stop(here, true, 0);
             }
-            return;
+            return Phrase.PARKED_LOCKED_OUT.asArgument(turn.name(lockOut.datastore()));
         }
-        Recoveries.kept(turn, here.vm());
-        List<LeaseGeneration> present = presentGenerations(turn, here);
-        if (present == null) {
-            return;
+        DatastoreId lacking = here.lacking(renewed);
+        if (reports || (lacking == null && doubt == null)) {
+            Recoveries.kept(turn, here.vm());
         }
-        if (!present.equals(here.generations())) {
-            turn.renew(here.vm(), present);
+        if (lacking != null) {
+            return Phrase.PARKED_NO_STORAGE.asArgument(turn.name(lacking));
+        }
+        if (doubt == null && !here.renewedBy(renewed)) {
+            turn.renew(here.vm(), here.generationsBy(renewed));
             beginWait(turn, here);
         }
-        if (!WritesInFlight.holdWake(turn, here)) {
-            turn.commands.add(
-                    new Command.WakeVm(turn.nextOperation(), turn.epoch(), host, here.vm(), here.run(), present));
-        }
+        return doubt == null ? null : doubt.asArgument();
     }
 
     /** A report does not say when the run was parked, but no new generation begins before that. */
@@ -98,18 +184,5 @@ public final class ParkedRuns {
             }
         }
         return null;
-    }
-
-    /** Null: the host does not renew every lease of the run yet. */
-    private static @Nullable List<LeaseGeneration> presentGenerations(StepDraft turn, Placement here) {
-        List<LeaseGeneration> present = new ArrayList<>();
-        for (LeaseGeneration former : here.generations()) {
-            LeaseStatus lease = turn.health(here.host()).lease(former.datastore());
-            if (lease == null || !lease.renews() || lease.generation() < former.generation()) {
-                return null;
-            }
-            present.add(new LeaseGeneration(former.datastore(), lease.generation()));
-        }
-        return present;
     }
 }

@@ -25,6 +25,9 @@ public final class WritesInFlight {
     private static final Set<EndCause> ORDERLY =
             Set.of(EndCause.GUEST_SHUTDOWN, EndCause.MIGRATED, EndCause.DISKS_DONE, EndCause.START_FAILED);
 
+    /** A wake that takes longer is worth an alarm. */
+    static final int WAKE_MILLIS = 15_000;
+
     private WritesInFlight() {}
 
     /** Begins the wait. A null cause means that the end was not the agent's word. */
@@ -66,6 +69,8 @@ public final class WritesInFlight {
             return 0;
         }
         begin(turn, slowest, parkedKey(run));
+        long wokenNanos = turn.nanos() + 1_000_000L * (slowest.inFlightMillis() + WAKE_MILLIS);
+        turn.inFlightUntil = turn.inFlightUntil.plus("/woken" + parkedKey(run), wokenNanos);
         return slowest.inFlightMillis();
     }
 
@@ -74,6 +79,11 @@ public final class WritesInFlight {
         return lasts(turn, parkedKey(run))
                 || run.generations().stream()
                         .anyMatch(lease -> lasts(turn, lease.datastore().value()));
+    }
+
+    static boolean wakeOverdue(StepDraft turn, Placement run) {
+        return !lasts(turn, "/woken" + parkedKey(run))
+                && turn.nanos() - turn.leases.ledSinceNanos() >= 1_000_000L * WAKE_MILLIS;
     }
 
     private static String parkedKey(Placement run) {

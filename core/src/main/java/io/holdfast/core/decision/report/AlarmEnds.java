@@ -64,7 +64,7 @@ public final class AlarmEnds {
                 allKnown(turn) && !DatastoreOutage.forEverybody(turn, new DatastoreId(alarm.subject()));
             case ALARM_DATASTORE_NO_ROOM ->
                 allKnown(turn) && !DatastoreOutage.full(turn, new DatastoreId(alarm.subject()));
-            case ALARM_PARKED ->
+            case ALARM_PARKED, ALARM_STAYS_PARKED ->
                 turn.liveOn(new HostId(alarm.subject())).isEmpty()
                         || reports(
                                 turn,

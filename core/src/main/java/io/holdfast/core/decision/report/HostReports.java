@@ -17,6 +17,7 @@ import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.LiveMigrations;
+import io.holdfast.core.decision.recovery.ParkedRuns;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Shutdowns;
@@ -212,6 +213,10 @@ public final class HostReports {
         Suspicions.clear(turn, host);
         Strangers.reported(turn, report);
         if (!turn.leading) {
+            if (turn.leads && turn.databaseIsOld()) {
+                Grants.standIn(turn, host, report);
+                ParkedRuns.underOldDatabase(turn, host, report);
+            }
             return;
         }
         Report last = before.report();

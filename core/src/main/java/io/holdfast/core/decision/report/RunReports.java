@@ -5,6 +5,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.GuestHeartbeats;
@@ -21,7 +22,10 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.movement.Move;
@@ -29,6 +33,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.text.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.pcollections.PSortedSet;
@@ -42,6 +47,8 @@ public final class RunReports {
      */
     private static final long MISSING_NANOS = 5_000_000_000L;
 
+    private static final int RELEASE_AGAIN_REPORTS = 10;
+
     /** So begins the detail of a run that its agent has ended because KVM gave the guest up. The reason follows. */
     private static final String HALTED = "halted: ";
 
@@ -49,6 +56,7 @@ public final class RunReports {
 
     public static void reported(StepDraft turn, HostId host, Report report) {
         int matched = 0;
+        List<Placement> parked = new ArrayList<>();
         for (VmStatus status : report.vms()) {
             Placement placement = turn.live(status.vm(), host, status.run());
             if (status.state() == VmState.ENDED) {
@@ -63,11 +71,15 @@ public final class RunReports {
                 acknowledge(turn, host, status);
             } else if (placement != null) {
                 matched++;
-                alive(turn, placement, status);
+                alive(turn, followLeases(turn, placement, status, report), status);
+                if (status.state() == VmState.PARKED) {
+                    parked.add(turn.liveHere(status.vm(), host));
+                }
             } else {
                 unexpected(turn, host, status);
             }
         }
+        ParkedRuns.reported(turn, report, parked);
         if (report.inventoryComplete()) {
             lookForMissing(turn, host, report, matched);
         }
@@ -86,6 +98,35 @@ public final class RunReports {
                 new Command.AcknowledgeEnded(turn.nextOperation(), turn.epoch(), host, status.vm(), status.run()));
     }
 
+    /**
+     * A run gives back the lease of a datastore on which it has no writable disk any more. The placement drops it
+     * first, because a later generation of any lease there counts as a proof. For the same reason the placement takes
+     * the generations of a wake through the mailbox that a restored database has forgotten.
+     */
+    private static Placement followLeases(StepDraft turn, Placement run, VmStatus status, Report report) {
+        boolean awake = status.state() == VmState.RUNNING || status.state() == VmState.PAUSED;
+        if ((status.leased().size() <= 1 && run.leasesStillHeld(turn.health(run.host())))
+                || !(awake || status.state() == VmState.PARKED)
+                || Objects.requireNonNull(turn.placements().get(run.vm())).migrating()) {
+            return run;
+        }
+        Vm vm = Objects.requireNonNull(turn.vms().get(run.vm()));
+        List<DatastoreId> needed = vm.writableDatastores();
+        boolean spare = !needed.isEmpty()
+                && status.leased().size() > needed.size()
+                && status.leased().containsAll(needed)
+                && UnfinishedDisks.mirrorOf(turn, vm.id()) == null;
+        Placement next = spare ? run.under(run.generationsOn(needed)) : run;
+        next = awake ? next.under(next.generationsBy(report::renewed)) : next;
+        if (spare && (!next.equals(run) || report.sequence() % RELEASE_AGAIN_REPORTS == 0)) {
+            List<Disk> disks =
+                    vm.disks().stream().filter(disk -> !disk.readOnly()).toList();
+            turn.commands.add(new Command.ReleaseLeases(
+                    turn.nextOperation(), turn.epoch(), run.host(), vm.id(), run.run(), disks, report.sentNanos()));
+        }
+        return next.equals(run) ? run : turn.renew(vm.id(), next.generations());
+    }
+
     private static void alive(StepDraft turn, Placement placement, VmStatus status) {
         if (!turn.missing.isEmpty()) {
             turn.missing = turn.missing.minus(placement.vm());
@@ -101,10 +142,10 @@ public final class RunReports {
                 LiveMigrations.paused(turn, placement);
                 GuestHeartbeats.reported(turn, placement, status);
             }
-            case PARKED -> ParkedRuns.reported(turn, placement);
+
             case INCOMING -> LiveMigrations.incoming(turn, placement);
             case MIGRATING -> LiveMigrations.copying(turn, status);
-            case UNKNOWN, STARTING, STOPPING, ENDED -> {}
+            case UNKNOWN, STARTING, STOPPING, PARKED, ENDED -> {}
         }
         GuestLayouts.reported(turn, status);
         PausedGuests.reported(turn, placement, status);

@@ -62,7 +62,11 @@ final class Adoption {
      *
      * @param state INCOMING: a live move has brought its memory, and its guest waits to be let go
      */
-    private record Found(HostId host, long run, VmState state) {}
+    private record Found(HostId host, long run, VmState state, List<DatastoreId> leased) {
+        Found(HostId host, VmStatus status) {
+            this(host, status.run(), status.state(), status.leased());
+        }
+    }
 
     private Adoption() {}
 
@@ -179,9 +183,9 @@ final class Adoption {
             for (VmStatus status : report == null || !health.reporting() ? List.<VmStatus>of() : report.vms()) {
                 highest.merge(status.vm(), status.run(), Math::max);
                 if (status.state() == VmState.INCOMING) {
-                    incoming.put(status.vm(), new Found(health.host(), status.run(), status.state()));
+                    incoming.put(status.vm(), new Found(health.host(), status));
                 } else if (status.state() != VmState.ENDED && !givenUp(turn, status)) {
-                    Found other = found.put(status.vm(), new Found(health.host(), status.run(), status.state()));
+                    Found other = found.put(status.vm(), new Found(health.host(), status));
                     if (other != null) {
                         return reject(
                                 Rejected.Code.CONFLICT,
@@ -247,6 +251,15 @@ final class Adoption {
      * the first generations, and its wake the real ones.
      */
     private static @Nullable List<LeaseGeneration> generations(StepDraft turn, Vm vm, Found found) {
+        if (!found.leased().isEmpty() && !found.leased().containsAll(vm.writableDatastores())) {
+            // The run has given a lease of the old record back. A later generation there would pass for a proof.
+            Report report = Objects.requireNonNull(turn.health(found.host()).report());
+            return found.state() != VmState.PARKED && found.leased().stream().anyMatch(id -> report.renewed(id) == 0)
+                    ? null
+                    : found.leased().stream()
+                            .map(id -> new LeaseGeneration(id, Math.max(1, report.renewed(id))))
+                            .toList();
+        }
         List<LeaseGeneration> held = HostCapacity.heldGenerations(turn.health(found.host()), vm);
         return held != null || found.state() != VmState.PARKED
                 ? held

@@ -185,7 +185,7 @@ final class DiskMirrors {
         turn.change(new Change.PutVolume(volume));
     }
 
-    /** Why a datastore can't go although the VM has no disk there any more: its run keeps every lease that it had. */
+    /** Why a datastore can't go although the VM has no disk there any more: its run has not given the lease back. */
     static Rejected stillLeased(StepDraft turn, VmId vm, DatastoreId datastore) {
         return reject(
                 Rejected.Code.CONFLICT,
