@@ -6,6 +6,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.FencedHosts;
 import io.holdfast.core.decision.isolation.IsolationProofs;
+import io.holdfast.core.decision.isolation.Mailbox;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.GuestFences;
@@ -86,6 +87,7 @@ public final class SuspectProbing {
         contradict(turn, host);
         SignsOfLife.tellContradictions(turn, host, leases);
         askPeers(turn, host);
+        Mailbox.wakeParked(turn, host, leases);
         IsolationProofs.endHandedOver(turn, host);
         Patience patience = new Patience(turn, host, leases);
         HostVerdicts.judge(turn, host, leases, patience);
