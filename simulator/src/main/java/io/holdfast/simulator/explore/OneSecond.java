@@ -263,6 +263,7 @@ final class OneSecond {
             case Command.ResumeVm resume -> {}
             case Command.Grant grant -> {}
             case Command.WakeVm wake -> {}
+            case Command.ReleaseLeases release -> {}
             case Command.CancelMigration cancel -> {}
         }
     }

@@ -133,6 +133,8 @@ public enum FaultKind {
     OPERATOR_MAINTENANCE(Target.HOST, 5, 60),
     OPERATOR_MOVES(Target.VM, 0, 0),
     OPERATOR_MOVES_COLD(Target.VM, 0, 0),
+    /** An operator takes the second disk from a running guest. */
+    OPERATOR_UNPLUGS(Target.VM, 0, 0),
     /** An operator asks for an orderly reboot, and resets the host at the end whether it is empty or not. */
     OPERATOR_REBOOTS(Target.HOST, 5, 60),
     /** A person states, truly, that a host is off; a look and a word take a quarter of a second. */

@@ -287,6 +287,7 @@ public final class Injector {
             }
             case OPERATOR_MOVES -> move(vm, fault.part(), true);
             case OPERATOR_MOVES_COLD -> move(vm, fault.part(), false);
+            case OPERATOR_UNPLUGS -> world.hosts().forEach(host -> host.agent().unplug(vm));
             case PROGRAM_FENCES -> {
                 long way = fault.atMillis() % 3;
                 world.request(on ? new Request.FenceVm(vm, 0, way != 0, way != 1) : new Request.ReleaseVm(vm));

@@ -22,6 +22,7 @@ public final class Invariants {
                 new ForgottenRunsLive(),
                 new NeverContinuedFromOldMemory(),
                 new ParkedRunsRest(),
+                new NobodyStaysFrozen(),
                 new DeclaredEndedStaysSilent(),
                 new LateWritesLandFirst(),
                 new NoHarm());

@@ -63,6 +63,14 @@ public final class JournalFirst implements Invariant {
                 generationsStored(world, run, wake.generations(), "told to wake");
                 wakes.add(run);
             }
+            case Command.WriteMailbox write
+            when write.mail() instanceof Command.Mail.WakeVms letter -> {
+                for (Command.Mail.WakeVms.Run wake : letter.runs()) {
+                    Run run = new Run(wake.vm(), wake.run());
+                    generationsStored(world, run, wake.generations(), "told by mail to wake");
+                    wakes.add(run);
+                }
+            }
             default -> {}
         }
     }

@@ -5,10 +5,13 @@ import io.holdfast.core.Event;
 import io.holdfast.core.Event.Outcome;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.PeerAnswer;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +90,7 @@ final class AgentCommands {
             case Command.PrepareIncoming prepare -> migrations.prepare(manager, prepare);
             case Command.MigrateVm migrate -> migrations.migrate(manager, migrate);
             case Command.ResumeVm resume -> migrations.resume(manager, resume);
+            case Command.ReleaseLeases release -> release(manager, release);
             case Command.WakeVm wake -> wakes.wake(manager, wake);
             case Command.Grant grant -> throw new IllegalArgumentException(grant + " takes the way of AgentGrants");
             case Command.CancelMigration cancel -> migrations.cancel(manager, cancel);
@@ -205,6 +209,18 @@ final class AgentCommands {
         }
     }
 
+    private void release(SimManager manager, Command.ReleaseLeases release) {
+        List<DatastoreId> kept = release.disks().stream().map(Disk::datastore).toList();
+        SimProcess process = host.process(release.vm());
+        if (process == null || process.run != release.run() || !kept.containsAll(process.writable)) {
+            result(manager, release, Outcome.REFUSED, "the run is not here, or writes other disks", false);
+            return;
+        }
+        process.leased.retainAll(kept);
+        world.say(host.id.value(), "guards " + release.vm() + " by " + process.leased + " only");
+        result(manager, release, Outcome.DONE, "", false);
+    }
+
     private void probe(SimManager manager, Command.ProbePeer probe) {
         host.agent.witness.suspected(probe.target().value(), host.agent.localNow());
         SimHost target = world.host(probe.target());
@@ -226,6 +242,10 @@ final class AgentCommands {
     }
 
     private void writeMailbox(SimManager manager, Command.WriteMailbox write) {
+        if (host.oldAgent && write.mail() instanceof Command.Mail.WakeVms) {
+            result(manager, write, Outcome.REFUSED, "unknown command", false);
+            return;
+        }
         SimStorage storage = world.storage(write.datastore());
         SimStorage.Mail mail =
                 new SimStorage.Mail(write.epoch(), write.operation().toLong(), write.mail());
@@ -248,6 +268,17 @@ final class AgentCommands {
         world.say(host.id.value(), "finds in its mailbox: " + mail.command());
         switch (mail.command()) {
             case Command.Mail.StopVm stop -> stop(stop.vm(), stop.run(), 0);
+            case Command.Mail.WakeVms letter ->
+                agent.receive(() -> letter.runs()
+                        .forEach(run -> wakes.wake(
+                                null,
+                                new Command.WakeVm(
+                                        OperationId.NOBODY,
+                                        mail.epoch(),
+                                        host.id,
+                                        run.vm(),
+                                        run.run(),
+                                        run.generations()))));
         }
     }
 }

@@ -153,8 +153,7 @@ final class AgentMigrations {
                 && !process.parked
                 && !process.incoming
                 && process.migration == null;
-        String lease =
-                process != null && runs ? acceptance.leaseRefusal(process.writable, migrate.generations()) : null;
+        String lease = process != null && runs ? acceptance.leaseRefusal(process.leased, migrate.generations()) : null;
         boolean spent = migrate.targetRun() <= host.disk.spentTargets.getOrDefault(vm, 0L);
         if (process == null || !runs || lease != null || spent) {
             String why = !runs ? "it does not run here" : spent ? "cancelled, or tried before" : String.valueOf(lease);
@@ -218,7 +217,7 @@ final class AgentMigrations {
         }
         if (process.incoming) {
             String refusal = process.memoryComplete
-                    ? acceptance.leaseRefusal(process.writable, resume.generations())
+                    ? acceptance.leaseRefusal(process.leased, resume.generations())
                     : "its memory is not complete";
             if (refusal != null) {
                 result(manager, resume, Outcome.REFUSED, refusal, false);

@@ -111,7 +111,8 @@ final class AgentReports {
         SimHost host = agent.host;
         List<VmStatus> result = new ArrayList<>();
         for (SimProcess process : host.processes.values()) {
-            result.add(new VmStatus(process.vm.id(), process.run, state(process), EndCause.NONE, ""));
+            result.add(new VmStatus(process.vm.id(), process.run, state(process), EndCause.NONE, "")
+                    .withLeased(host.oldKeeper ? List.of() : process.leased));
         }
         for (AgentDisk.Incoming accepted : host.disk.incoming.values()) {
             if (host.process(accepted.vm().id()) == null) {
@@ -207,7 +208,7 @@ final class AgentReports {
         SimHost host = agent.host;
         List<SlotVm> vms = new ArrayList<>();
         for (SimProcess process : host.processes.values()) {
-            vms.add(new SlotVm(process.vm.id(), process.run, false));
+            vms.add(new SlotVm(process.vm.id(), process.run, false, false, process.parked && !process.dying));
         }
         for (AgentDisk.Incoming accepted : host.disk.incoming.values()) {
             if (host.process(accepted.vm().id()) == null) {

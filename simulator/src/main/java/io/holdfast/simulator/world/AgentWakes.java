@@ -4,6 +4,8 @@ import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.Event.Outcome;
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.inventory.DatastoreId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How an agent lets a parked run go on, as the contract has it ({@code agent.proto}, WakeVm). */
@@ -22,22 +24,24 @@ final class AgentWakes {
         host = agent.host;
     }
 
-    void wake(SimManager manager, Command.WakeVm wake) {
+    /** @param manager null: the wake has come through the mailbox, and gets no answer */
+    void wake(@Nullable SimManager manager, Command.WakeVm wake) {
         next(manager, wake, 0);
     }
 
     /** Reads the ownership records, one datastore after the other. Each takes time, so all is asked again. */
-    private void next(SimManager manager, Command.WakeVm wake, int datastore) {
+    private void next(@Nullable SimManager manager, Command.WakeVm wake, int datastore) {
         SimProcess process = host.process(wake.vm());
         if (process == null || process.run != wake.run() || !process.parked || process.dying) {
             result(manager, wake, Outcome.DONE, "");
             return;
         }
+        List<DatastoreId> leased = process.leased;
         String refusal = refusal(process, wake);
         if (refusal != null) {
             result(manager, wake, Outcome.REFUSED, refusal);
-        } else if (datastore < process.writable.size()) {
-            world.storage(process.writable.get(datastore))
+        } else if (datastore < leased.size()) {
+            world.storage(leased.get(datastore))
                     .readOwner(
                             host.index,
                             wake.vm(),
@@ -57,10 +61,15 @@ final class AgentWakes {
     }
 
     private @Nullable String refusal(SimProcess process, Command.WakeVm wake) {
-        return acceptance.leaseRefusal(process.writable, world.rules.wakesUnder(wake, host.keeper.generations()));
+        return !world.rules.epochAccepted(wake.epoch(), host.disk.highestEpoch)
+                ? "a later manager leads"
+                : acceptance.leaseRefusal(process.leased, world.rules.wakesUnder(wake, host.keeper.generations()));
     }
 
-    private void result(SimManager manager, Command.WakeVm wake, Outcome outcome, String message) {
-        agent.answer(manager, now -> new Event.CommandResult(now, host.id, wake.operation(), outcome, message, false));
+    private void result(@Nullable SimManager manager, Command.WakeVm wake, Outcome outcome, String message) {
+        if (manager != null) {
+            agent.answer(
+                    manager, now -> new Event.CommandResult(now, host.id, wake.operation(), outcome, message, false));
+        }
     }
 }

@@ -5,12 +5,17 @@ import io.holdfast.agent.rule.ObserverRule;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.Event;
 import io.holdfast.core.Now;
+import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.Core;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -111,6 +116,42 @@ public final class SimAgent extends Actor {
         reportLoop();
         for (SimManager manager : world.managers) {
             world.link(host, manager).dial();
+        }
+    }
+
+    /** Messages between this agent and a manager arrive at once, and that manager can store what it decides. */
+    public boolean talksTo(SimManager manager) {
+        return works() && world.link(host, manager).sound() && world.database.serves(manager.index);
+    }
+
+    /** It would write a wake into another host's mailbox for this manager. */
+    public boolean passesWakesOn(SimManager manager) {
+        return talksTo(manager) && !host.oldAgent && host.keeper.works() && host.keeper.holdsAll();
+    }
+
+    /** An operator takes the last of several disks from a guest here. QEMU closes it before the record loses it. */
+    public void unplug(VmId id) {
+        SimProcess process = host.process(id);
+        SimManager leader = world.leader();
+        Vm vm = leader == null ? null : leader.state().vms().get(id);
+        if (process == null || leader == null || vm == null || vm.disks().size() < 2 || !talksTo(leader)) {
+            return;
+        }
+        Request request =
+                new Request.UnplugDisk(id, process.run, vm.disks().getLast().id());
+        Event trial = new Event.Requested(new Now(leader.nowNanos(), 0), "operator", request);
+        boolean steady =
+                process.running && !process.parked && !process.dying && !process.stuck && process.migration == null;
+        List<DatastoreId> left =
+                vm.withDisks(vm.disks().subList(0, vm.disks().size() - 1)).writableDatastores();
+        if (steady
+                && process.writesHeld == 0
+                && process.writable.containsAll(left)
+                && host.keeper.reaches(process)
+                && Core.step(leader.state(), trial).rejected() == null) {
+            process.writable.retainAll(left);
+            world.say(host.id.value(), "has unplugged a disk of " + id);
+            world.request(request);
         }
     }
 

@@ -564,7 +564,7 @@ public final class SimHost {
     /** Parked runs do not count, here and below. */
     boolean anyOn(SimStorage storage) {
         for (SimProcess process : processes.values()) {
-            if (!process.parked && process.writable.contains(storage.id)) {
+            if (!process.parked && process.leased.contains(storage.id)) {
                 return true;
             }
         }
@@ -574,7 +574,7 @@ public final class SimHost {
     List<SimProcess> allOn(SimStorage storage) {
         List<SimProcess> result = new ArrayList<>();
         for (SimProcess process : processes.values()) {
-            if (!process.parked && process.writable.contains(storage.id)) {
+            if (!process.parked && process.leased.contains(storage.id)) {
                 result.add(process);
             }
         }

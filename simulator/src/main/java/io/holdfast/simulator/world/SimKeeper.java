@@ -164,6 +164,31 @@ public final class SimKeeper extends Actor {
                 .toList();
     }
 
+    /** Nothing on this host, and nothing on its way to the disks of this run, would keep a wake from working. */
+    public boolean couldWake(SimProcess parked) {
+        return works()
+                && host.agent.works()
+                && !host.disk.full()
+                && !host.hasClone()
+                && !parked.dying
+                && host.processes.values().stream().noneMatch(process -> process.stuck || process.writesHeld > 0)
+                && reaches(parked);
+    }
+
+    /** This host reaches the storage of every disk that a process has open for writing. */
+    public boolean reaches(SimProcess process) {
+        return process.writable.stream()
+                .map(world::storage)
+                .noneMatch(storage -> storage.faulty(host.index) || storage.refuses(host.index));
+    }
+
+    /** It has given back the leases of its unplugged disks, or this host reaches their storage. */
+    public boolean reachesAllLeases(SimProcess process) {
+        return process.leased.stream()
+                .map(world::storage)
+                .noneMatch(storage -> storage.faulty(host.index) || storage.refuses(host.index));
+    }
+
     /** All its leases are held by their storage legs. */
     public boolean holdsAll() {
         for (LeaseRule lease : leases) {
@@ -204,7 +229,8 @@ public final class SimKeeper extends Actor {
                     generation, sequence, posted.management(), posted.business(), posted.mailboxAcknowledged(), listed);
         }
         List<SlotVm> runs = listed.stream()
-                .map(run -> new SlotVm(run.vm(), run.run(), world.rules.endedWithoutAgent(gone(run)), run.handedOver()))
+                .map(run -> new SlotVm(
+                        run.vm(), run.run(), world.rules.endedWithoutAgent(gone(run)), run.handedOver(), run.parked()))
                 .toList();
         return new SlotContent(
                 generation, sequence, PlaneState.UNKNOWN, PlaneState.UNKNOWN, posted.mailboxAcknowledged(), runs);

@@ -2,6 +2,7 @@ package io.holdfast.simulator.world;
 
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Vm;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,9 @@ public final class SimProcess {
     public final long run;
     /** Where it has disks that it may write. */
     final List<DatastoreId> writable;
+
+    /** The leases that guard it: also those of unplugged disks, until it gives them back. */
+    final List<DatastoreId> leased;
 
     boolean running;
     /** In uninterruptible sleep: SIGKILL does not end it, only a reset of the host does. */
@@ -53,7 +57,8 @@ public final class SimProcess {
     SimProcess(Vm vm, long run) {
         this.vm = vm;
         this.run = run;
-        writable = vm.writableDatastores();
+        writable = new ArrayList<>(vm.writableDatastores());
+        leased = new ArrayList<>(writable);
     }
 
     /** The target of a live migration that has not been let run. */
