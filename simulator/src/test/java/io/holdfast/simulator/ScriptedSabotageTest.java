@@ -112,15 +112,15 @@ class ScriptedSabotageTest {
                 broken(
                         "its failover goes on when its host is back",
                         "ParkingTest.aShortSilenceCostsNoParkedGuestWhoseLeaseExpiredBefore",
-                        cut("ParkedRuns.reported", "kept", null)),
+                        cut("ParkedRuns.obstacle", "kept", null)),
                 broken(
                         "it is woken during a lock-out",
                         "ParkingTest.aParkedGuestIsNotWokenWhileItsHostIsBeingLockedOut",
-                        cut("ParkedRuns.reported", "lockOut", null)),
+                        cut("ParkedRuns.obstacle", "lockOut", null)),
                 broken(
                         "it is woken though it is to leave",
                         "ParkingTest.aParkedGuestThatIsToLeaveItsHostIsNotWoken",
-                        cut("ParkedRuns.reported", "leaves", false)),
+                        cut("ParkedRuns.obstacle", "leaves", false)),
                 broken(
                         "a repeated shutdown kills it",
                         "ParkingTest.aLostShutdownIsNotRepeatedWhileItWouldKillAParkedGuest",

@@ -42,6 +42,12 @@ final class Traps {
                 faults(NO_BMC + ",both-networks-cut@40000+5000:0.0", each("storage-control-slow@39000+5000", 2));
             case GRANT_COUNTS_FROM_ITS_ARRIVAL ->
                 faults(NO_BMC + ",grants-late@40000+60000:0.0,both-networks-cut@65000+40000:0.0");
+            case NOBODY_IS_WOKEN_THROUGH_THE_MAILBOX ->
+                faults(UNHEARD, "operator-freezes-ha@39000+60000:0.0", paths("storage-cut@41000+12000:0"));
+            case LEASE_OF_AN_UNPLUGGED_DISK_IS_KEPT ->
+                faults(
+                        each("operator-unplugs@38000+0", 5),
+                        "storage-stalled@40000+90000:1.0,management-switch-down@42000+12000:0.0");
             case PROOF_IGNORES_GRANTS ->
                 faults(NO_BMC + ",management-cut@58000+40000:0.0", paths("storage-cut@40000+60000:0"));
             case NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS ->
