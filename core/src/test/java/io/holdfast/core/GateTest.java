@@ -98,8 +98,8 @@ class GateTest {
         world.request(new Request.ChangeVm(world.state.vms().get(VM).withPriority(RestartPriority.NEVER)));
         cut(true, world.at(1));
         world.run(120_000);
-        assertThat(world.state.recoveries().get(VM).waiting().reason()).isEqualTo(Waiting.Reason.NOT_RESTARTED);
         assertThat(world.placement(1).live()).isTrue();
+        assertThat(world.state.recoveries().get(VM).waiting().reason()).isEqualTo(Waiting.Reason.NOT_RESTARTED);
         assertThat(world.request(new Request.StopVm(VM, true, 0))).isNull();
         world.until(1000, () -> !world.placement(1).live());
     }
@@ -146,6 +146,14 @@ class GateTest {
         world.run(1000);
         assertThat(world.request(new Request.FenceVm(VM, 0, true, true))).isNull();
         world.until(4000, () -> world.state.stored().fence(VM).endedRun() == 1);
+    }
+
+    @Test
+    void aLockOutThatSparesNobodyGoesBesideTheExpiry() {
+        world.storageLocksOut();
+        cut(true, world.at(1));
+        world.until(16_000, () -> world.placement(1).run() == 2);
+        assertThat(world.sent(Command.LockOut.class)).hasSize(1);
     }
 
     @Test

@@ -111,6 +111,16 @@ class ParkingTest {
     }
 
     @Test
+    void theFailoverOfAParkedGuestIsOverWhenItsHostIsBack() {
+        networks(host, false);
+        world.run(6000);
+        assertThat(world.state.recoveries()).containsKey(vm);
+        host.managementCut = false;
+        world.run(1000);
+        assertThat(world.state.recoveries()).isEmpty();
+    }
+
+    @Test
     void aLostWakeIsSentAgain() {
         everythingAwayForAMinute();
         world.lost = command -> command instanceof Command.WakeVm;

@@ -1,5 +1,6 @@
 package io.holdfast.simulator;
 
+import io.holdfast.core.Request;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.simulator.fault.Outages;
 import io.holdfast.simulator.invariant.Invariants;
@@ -62,14 +63,19 @@ final class Curve {
         List<Map<String, Object>> curves = new ArrayList<>();
         for (Scope scope : Scope.values()) {
             for (Bmcs bmcs : Bmcs.values()) {
-                List<Double> shares = SECONDS.parallelStream().map(seconds -> share(scope, bmcs, seconds, SEEDS)).toList();
+                List<Double> shares = SECONDS.parallelStream()
+                        .map(seconds -> share(scope, bmcs, seconds, SEEDS))
+                        .toList();
                 Map<String, Object> curve = new LinkedHashMap<>();
                 curve.put("paused", word(scope));
                 curve.put("bmc", word(bmcs));
                 curve.put("shareEnded", shares);
                 curves.add(curve);
                 if (!json) {
-                    out.print(curves.size() > 1 ? "" : row("PAUSED", "BMC", SECONDS.stream().map(each -> each + " s")));
+                    out.print(
+                            curves.size() > 1
+                                    ? ""
+                                    : row("PAUSED", "BMC", SECONDS.stream().map(each -> each + " s")));
                     out.print(row(word(scope), word(bmcs), shares.stream().map(each -> Math.round(100 * each) + " %")));
                 }
             }
@@ -85,7 +91,8 @@ final class Curve {
     }
 
     private static String row(String scope, String bmcs, Stream<String> cells) {
-        return "%-10s %-12s%s%n".formatted(scope, bmcs, cells.map("%7s"::formatted).collect(Collectors.joining()));
+        return "%-10s %-12s%s%n"
+                .formatted(scope, bmcs, cells.map("%7s"::formatted).collect(Collectors.joining()));
     }
 
     /** Of the guests on the hosts that pause. Each seed draws other clocks and delays. */
@@ -102,7 +109,12 @@ final class Curve {
             paused.forEach(host -> pause(world, host, bmcs, false));
             world.runUntil(world.now() + CALM);
             all += guests.size();
-            ended += (int) guests.stream().filter(guest -> !guest.hasGuest() || guest.parked()).count();
+            ended += (int) guests.stream()
+                    .filter(guest -> !guest.hasGuest() || guest.parked())
+                    .count();
+        }
+        if (all == 0) {
+            throw new IllegalStateException("no guest runs on the hosts that pause");
         }
         return Math.round(100.0 * ended / all) / 100.0;
     }
@@ -117,13 +129,22 @@ final class Curve {
     private static World world(long seed, Bmcs bmcs) {
         Settings settings = Settings.of(HOSTS, VMS, ClusterSettings.DEFAULT.lease());
         World world = new World(
-                settings, seed, Inventory.plain(settings), Invariants.all(), new Trace(false), ProductRules.REAL, World.Behaviour.HEALTHY);
+                settings,
+                seed,
+                Inventory.plain(settings),
+                Invariants.all(),
+                new Trace(false),
+                ProductRules.REAL,
+                World.Behaviour.HEALTHY);
         for (SimHost host : world.hosts()) {
             host.bmc.showsSign(bmcs != Bmcs.ON);
             host.powerOn(world.dice().between(0, SECOND));
         }
         world.managers().forEach(manager -> manager.powerOn(SECOND));
-        world.runUntil(CALM + world.dice().between(0, SECOND));
+        // A VM that is to run from the beginning would go to the first host that is ready.
+        world.runUntil(CALM);
+        world.start.vms().keySet().forEach(vm -> world.request(new Request.StartVm(vm)));
+        world.runUntil(CALM + world.dice().between(2 * SECOND, 3 * SECOND));
         return world;
     }
 }

@@ -85,9 +85,11 @@ public final class History {
         Schedule random =
                 Schedule.random(dice.split(), options.faults(), options.hosts(), options.vms(), roomy.datastores());
         schedule = given == null ? random : given;
-        long guests = inventory.vms().values().stream().mapToLong(Vm::memoryBytes).sum();
+        long guests =
+                inventory.vms().values().stream().mapToLong(Vm::memoryBytes).sum();
         long little = Math.max(4 * GIB, guests / options.hosts() + dice.between(1, 4) * GIB);
-        settings = roomy.with(dice.percent(50) ? little : roomy.memoryPerHost(), options.hosts() >= 3 && dice.percent(30));
+        settings =
+                roomy.with(dice.percent(50) ? little : roomy.memoryPerHost(), options.hosts() >= 3 && dice.percent(30));
     }
 
     /** The schedule that a seed makes. */

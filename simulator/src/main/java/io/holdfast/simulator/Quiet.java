@@ -25,7 +25,9 @@ final class Quiet {
         SimManager leader = world.leader();
         if (leader == null
                 || !leader.state().recoveries().values().stream().allMatch(Quiet::waitsForRoom)
-                || leader.state().facts().values().stream().anyMatch(facts -> facts.power().leftOff() && !world.host(facts.host()).power())
+                || leader.state().facts().values().stream()
+                        .anyMatch(facts -> facts.power().leftOff()
+                                && !world.host(facts.host()).power())
                 || leader.state().moves().values().stream().anyMatch(Move::underWay)) {
             return false;
         }
@@ -48,7 +50,9 @@ final class Quiet {
     private static boolean waitsForRoom(Recovery recovery) {
         return recovery.stage() == Stage.WAITING
                 && recovery.waiting() instanceof Waiting why
-                && (why.reason() == Waiting.Reason.NO_CAPACITY || why.reason() == Waiting.Reason.RULES || why.reason() == Waiting.Reason.NO_HEALTHY_HOST);
+                && (why.reason() == Waiting.Reason.NO_CAPACITY
+                        || why.reason() == Waiting.Reason.RULES
+                        || why.reason() == Waiting.Reason.NO_HEALTHY_HOST);
     }
 
     /** The database is not known to be old. Every host reports to the leader, and has carried out every stop. */

@@ -59,14 +59,6 @@ final class GrantSabotages {
         }
     }
 
-    /** An observation counts as made when it is reported. */
-    static final class IgnoreReadAfter extends ProductRules {
-        @Override
-        public long readBegan(long readStartNanos, long nowNanos) {
-            return nowNanos;
-        }
-    }
-
     /** A host that is locked out gets grants like any other, so its generation never ends. */
     static final class NeverWithheld extends ProductRules {
         @Override

@@ -105,7 +105,6 @@ enum Sabotage {
     GRANT_COUNTS_FROM_ITS_ARRIVAL(GrantSabotages.CountFromArrival::new),
     PROOF_IGNORES_GRANTS(GrantSabotages.IgnoreGrants::new),
     NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS(GrantSabotages.NoWaitAfterTakeOver::new),
-    PROOF_IGNORES_WHEN_THE_SLOT_WAS_READ(GrantSabotages.IgnoreReadAfter::new),
     GRANTS_ARE_NEVER_WITHHELD(GrantSabotages.NeverWithheld::new),
     GRACE_THAT_THE_PROOF_DOES_NOT_COUNT(GrantSabotages.GraceForAll::new),
     // Parking and waking.
@@ -195,8 +194,7 @@ enum Sabotage {
             case COUNT_LEASE_FROM_ACKNOWLEDGEMENT,
                     KEEP_LEASE_OVER_KEEPER_RESTART_WHATEVER_ITS_AGE,
                     ACCEPTED_POWER_OFF_MEANS_OFF,
-                    NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS,
-                    PROOF_IGNORES_WHEN_THE_SLOT_WAS_READ -> History.PATIENT;
+                    NEW_LEADER_DOES_NOT_WAIT_FOR_GRANTS -> History.PATIENT;
             case GRANTS_ARE_NEVER_WITHHELD -> LeaseProfile.STANDARD;
             case REVIVE_LATE_ACKNOWLEDGEMENT -> LeaseProfile.FAST;
             default -> null;

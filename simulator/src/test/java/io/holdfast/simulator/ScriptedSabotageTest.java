@@ -64,30 +64,98 @@ class ScriptedSabotageTest {
                         "a slow watchdog does not lengthen the expiry",
                         "LeaseInForceTest.watchdogThatKeepsItsTimeLengthensTheExpiryOfItsHost",
                         cut("LeaseInForce.of", "watchdogTimeoutMillis", 0L)),
+                broken(
+                        "a proof ignores when the slot was read",
+                        "SecondLegTest.aStandstillOfBeforeTheLastGrantProvesNothing",
+                        cut("Grants.expired", "readNanos", Long.MAX_VALUE)),
                 // Patience.
-                broken("a hang is not seen", "PatienceTest.aHostWhoseSignOfLifeHasStoppedIsSwitchedOffAtOnce", cut("Patience", "hangs", false)),
-                broken("a sign that never moved is believed", "PatienceTest.aSignThatStoodStillWhileTheHostWasWellIsNotBelieved", cut("Patience.hangs", "signShown", true), cut("Patience.hangs", "firstNanos", Long.MAX_VALUE)),
-                broken("a sign of life counts for nothing", "PatienceTest.aHostThatGivesItsSignOfLifeGetsAMinute", cut("Patience.over", "movedNanos", 0L)),
-                broken("a BMC that had failed tells of a power loss", "PatienceTest.aBmcThatHadFailedBeforeTellsOfNoPowerLoss", cut("Patience", "bmcFailed", false)),
-                broken("the lease may have outlived the reports", "PatienceTest.aBmcThatFellSilentBeforeTheLeaseTellsOfNoPowerLoss", cut("Patience", "endedWithReports", true)),
-                broken("a rack counts as one host", "PatienceTest.racksThatPauseInTurnWithTheirBmcsLoseNothing", cut("Patience", "alone", true)),
-                broken("ports that come back are not waited for", "PatienceTest.portsThatComeBackOneByOneCostNoGuest", cut("Patience", "settled", true)),
-                broken("every return counts", "PatienceTest.hostsThatKeepFlappingHoldAFailoverUpForLessThanAMinuteAndAHalf", cut("Patience", "leftNanos", 0L)),
-                broken("the business plane counts from the silence", "PatienceTest.aBusinessNetworkThatBlinksOnAnUnheardHostCostsNoGuest", cut("Patience", "businessNanos", 0L)),
-                broken("a standstill of before the silence counts", "SecondLegTest.aStandstillThatWasSeenUnderGrantsIsNoSignOfDeath", cut("Patience", "readSince", true)),
-                broken("a host that waits for its storage is given up", "ParkingTest.aHostThatStillWaitsForItsStorageIsWaitedFor", cut("Patience", "wholeNanos", Long.MAX_VALUE)),
+                broken(
+                        "a hang is not seen",
+                        "PatienceTest.aHostWhoseSignOfLifeHasStoppedIsSwitchedOffAtOnce",
+                        cut("Patience", "hangs", false)),
+                broken(
+                        "a sign that never moved is believed",
+                        "PatienceTest.aSignThatStoodStillWhileTheHostWasWellIsNotBelieved",
+                        cut("Patience.hangs", "signShown", true),
+                        cut("Patience.hangs", "firstNanos", Long.MAX_VALUE)),
+                broken(
+                        "a sign of life counts for nothing",
+                        "PatienceTest.aHostThatGivesItsSignOfLifeGetsAMinute",
+                        cut("Patience.over", "movedNanos", 0L)),
+                broken(
+                        "a BMC that had failed tells of a power loss",
+                        "PatienceTest.aBmcThatHadFailedBeforeTellsOfNoPowerLoss",
+                        cut("Patience", "bmcFailed", false)),
+                broken(
+                        "the lease may have outlived the reports",
+                        "PatienceTest.aBmcThatFellSilentBeforeTheLeaseTellsOfNoPowerLoss",
+                        cut("Patience", "endedWithReports", true)),
+                broken(
+                        "a rack counts as one host",
+                        "PatienceTest.racksThatPauseInTurnWithTheirBmcsLoseNothing",
+                        cut("Patience", "alone", true)),
+                broken(
+                        "ports that come back are not waited for",
+                        "PatienceTest.portsThatComeBackOneByOneCostNoGuest",
+                        cut("Patience", "settled", true)),
+                broken(
+                        "every return counts",
+                        "PatienceTest.hostsThatKeepFlappingHoldAFailoverUpForLessThanAMinuteAndAHalf",
+                        cut("Patience", "leftNanos", 0L)),
+                broken(
+                        "the business plane counts from the silence",
+                        "PatienceTest.aBusinessNetworkThatBlinksOnAnUnheardHostCostsNoGuest",
+                        cut("Patience", "businessNanos", 0L)),
+                broken(
+                        "a standstill of before the silence counts",
+                        "SecondLegTest.aStandstillThatWasSeenUnderGrantsIsNoSignOfDeath",
+                        cut("Patience", "readSince", true)),
+                broken(
+                        "a host that waits for its storage is given up",
+                        "ParkingTest.aHostThatStillWaitsForItsStorageIsWaitedFor",
+                        cut("Patience", "wholeNanos", Long.MAX_VALUE)),
                 // The gate, and force.
-                broken("a guest is ended while HA is paused", "ParkingTest.aParkedGuestOutOfReachIsKeptWhileHaIsPaused", cut("Gate", "haPaused", false)),
-                broken("a guest is ended that would not be restarted", "GateTest.aGuestThatWouldNotBeRestartedIsKeptUntilSomebodyStopsIt", cut("Gate", "priority", null)),
-                broken("room is promised twice", "GateTest.oneFreePlaceCostsOneHostItsAccessToCeph", cut("RestartPlanning.elsewhere", "preferredHost", null)),
-                broken("a program waits for the patience", "GateTest.aProgramThatAsksForAGuestsEndDoesNotWaitForThePatience", cut("Gate", "doomed", false)),
-                broken("force ends neighbours that an expiry would spare", "PatienceTest.aVmMayHaveAShorterPatienceThatCostsItsNeighbourNothing", cut("PowerFencing.use", "containsAll", true)),
-                broken("a host that serves Ceph is switched off", "GateTest.aHostThatMayServeCephKeepsItsPowerWhileALockOutIsSought", cut("PowerFencing", "mayServeCeph", false)),
-                broken("the brake forgets fences", "FencedHostTest.theBrakeCountsTheFencesOfAnHour", cut("PowerFencing", "fencedMillis", 0L)),
+                broken(
+                        "a guest is ended while HA is paused",
+                        "ParkingTest.aParkedGuestOutOfReachIsKeptWhileHaIsPaused",
+                        cut("Gate", "haPaused", false)),
+                broken(
+                        "a guest is ended that would not be restarted",
+                        "GateTest.aGuestThatWouldNotBeRestartedIsKeptUntilSomebodyStopsIt",
+                        cut("Gate", "priority", null)),
+                broken(
+                        "room is promised twice",
+                        "GateTest.oneFreePlaceCostsOneHostItsAccessToCeph",
+                        cut("RestartPlanning.elsewhere", "preferredHost", null)),
+                broken(
+                        "a program waits for the patience",
+                        "GateTest.aProgramThatAsksForAGuestsEndDoesNotWaitForThePatience",
+                        cut("Gate", "doomed", false)),
+                broken(
+                        "force ends neighbours that an expiry would spare",
+                        "PatienceTest.aVmMayHaveAShorterPatienceThatCostsItsNeighbourNothing",
+                        cut("PowerFencing.use", "containsAll", true)),
+                broken(
+                        "a host that serves Ceph is switched off",
+                        "GateTest.aHostThatMayServeCephKeepsItsPowerWhileALockOutIsSought",
+                        cut("PowerFencing", "mayServeCeph", false)),
+                broken(
+                        "the brake forgets fences",
+                        "FencedHostTest.theBrakeCountsTheFencesOfAnHour",
+                        cut("PowerFencing", "fencedMillis", 0L)),
                 // A lost datastore.
-                broken("no guest leaves its host", "StorageLossTest.aHostThatAloneIsSilentLosesItsGuestsAfterTheWait", cut("StorageLoss.reported", "judge", null)),
-                broken("a host without carrier is waited for as a silent one", "StorageLossTest.aHostWithoutCarrierLosesItsGuestsAfterThePatience", cut("StorageLoss.judge", "noCarrier", false)),
-                broken("the room that a live move holds counts as taken", "MoveWithoutStorageTest.vmWhoseSourceAloneLosesItsStorageRestartsAsSoonAsAnyOther", cut("RestartPlanning.elsewhere", "roomAtTarget", null)),
+                broken(
+                        "no guest leaves its host",
+                        "StorageLossTest.aHostThatAloneIsSilentLosesItsGuestsAfterTheWait",
+                        cut("StorageLoss.reported", "judge", null)),
+                broken(
+                        "a host without carrier is waited for as a silent one",
+                        "StorageLossTest.aHostWithoutCarrierLosesItsGuestsAfterThePatience",
+                        cut("StorageLoss.judge", "noCarrier", false)),
+                broken(
+                        "the room that a live move holds counts as taken",
+                        "MoveWithoutStorageTest.vmWhoseSourceAloneLosesItsStorageRestartsAsSoonAsAnyOther",
+                        cut("RestartPlanning.elsewhere", "roomAtTarget", null)),
                 broken(
                         "a full storage counts as lost",
                         "StorageLossTest.fullStorageEndsNoGuestEvenWhereOneHostStillRenews",
@@ -111,7 +179,7 @@ class ScriptedSabotageTest {
                         cut("IsolationProofs.endedBySlot", "parkedOutOfReach", false)),
                 broken(
                         "its failover goes on when its host is back",
-                        "ParkingTest.aShortSilenceCostsNoParkedGuestWhoseLeaseExpiredBefore",
+                        "ParkingTest.theFailoverOfAParkedGuestIsOverWhenItsHostIsBack",
                         cut("ParkedRuns.obstacle", "kept", null)),
                 broken(
                         "it is woken during a lock-out",

@@ -247,6 +247,13 @@ class SparedGuestsTest {
                         + "storage-switch-down@370027+2624:0.0");
     }
 
+    @Test
+    void runThatBeganJustBeforeARestoreIsNotOverlookedInItsSlot() {
+        harmless(
+                1868,
+                "200000/both-switches-down@20060+20987:0.0,database-restored@101122+0:0.0,management-cut-out@101437+52299:0.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

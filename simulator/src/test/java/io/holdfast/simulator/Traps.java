@@ -54,15 +54,7 @@ final class Traps {
                 faults(
                         NO_BMC + ",management-cut@60000+40000:0.0,manager-killed@60000+20000:0.0",
                         paths("storage-cut@40000+60000:0"));
-            // The observers sleep while the first host comes back, and their next reads are slow.
-            case PROOF_IGNORES_WHEN_THE_SLOT_WAS_READ ->
-                faults(
-                        NO_BMC + ",management-cut@60000+40000:0.0",
-                        paths("storage-cut@40000+19000:0"),
-                        "agent-stopped@58500+20000:1.0,agent-stopped@58500+20000:2.0",
-                        paths("storage-slow@76000+20000:1"),
-                        paths("storage-slow@76000+20000:2"));
-            case GRANTS_ARE_NEVER_WITHHELD -> faults(NO_BMC + ",both-networks-cut@40000+3800:0.0");
+            case GRANTS_ARE_NEVER_WITHHELD -> faults("bmc-lazy@39000+90000:0.0,host-frozen@40000+3800:0.0");
             case GRACE_THAT_THE_PROOF_DOES_NOT_COUNT -> faults(NO_BMC + ",both-networks-cut@40000+30000:0.0");
             case WAKE_IGNORES_WRITES_IN_FLIGHT -> faults("both-switches-down@40000+4000:0.0");
             case START_IGNORES_WRITES_IN_FLIGHT -> faults("power-off@40000+20000:0.0");
@@ -85,7 +77,7 @@ final class Traps {
                         "host-unseen@40500+30000:0.0");
             case WOKEN_GUEST_IS_TAKEN_FOR_PARKED_AFTER_A_RESTORE ->
                 Schedule.parse("200000/both-switches-down@20060+20987:0.0,database-restored@101122+0:0.0,"
-                        + "management-cut-out@101437+52299:0.0");
+                        + "management-cut-out@101437+90000:0.0");
             case NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE ->
                 faults(
                         "operator-maintenance@39173+33145:2.0,host-unseen@41179+25215:0.1",
@@ -93,9 +85,6 @@ final class Traps {
             case MOVE_OF_A_PARKED_GUEST_IS_NOT_GIVEN_UP ->
                 Schedule.parse("115000/operator-maintenance@38356+19645:0.0,"
                         + "storage-switch-down@38812+56997:0.0,management-cut@40560+7335:0.0");
-            case LAST_REPORT_OF_A_DEAD_HOST_UNDOES_AN_ADOPTION ->
-                Schedule.parse("738136/management-slow@79835+58838:2.1,database-restored@270654+0:0.1,"
-                        + "storage-switch-down@564567+53171:0.0,power-off@587708+10690:0.1");
             case MOVED_GUEST_DOES_NOT_WAIT_FOR_THE_STORAGE_OF_ITS_TARGET ->
                 Schedule.parse("97000/operator-moves@41790+0:1.1,storage-stalled@42397+27124:0.0,"
                         + "manager-stops-before-sending@44236+33152:1.1");
@@ -123,14 +112,19 @@ final class Traps {
                                     + "keeper-killed@494043+0:1.1,operator-maintenance@494723+24591:1.0,"
                                     + "database-restored@494889+0:0.0");
                 case GUEST_THAT_IS_PARKED_ON_ITS_NEXT_HOST_IS_NOT_WOKEN ->
-                    new Rare(142349, "686838/storage-unplugged@111178+10059:0.0,both-switches-down@114212+78076:0.1");
+                    new Rare(142349, "686838/storage-unplugged@111178+22059:0.0,both-switches-down@126212+78076:0.1");
                 case OLDER_OBSERVER_PROVES_THE_EXPIRY_OF_A_GRANTED_LEASE ->
-                    new Rare(373, "103000/storage-full@49385+34402:0.0,storage-unplugged@51805+31162:2.1");
+                    new Rare(1686, "103000/storage-full@49385+34402:0.0,storage-unplugged@51805+31162:2.1");
                 case PARKED_GUEST_WITHOUT_A_LEASE_IS_NOT_ADOPTED ->
                     new Rare(
                             7330,
                             "620827/disk-full@403952+46423:0.1,both-networks-cut@422152+25600:2.1,"
-                                    + "database-restored@436016+0:0.1");
+                                    + "database-restored@440016+0:0.1");
+                case LAST_REPORT_OF_A_DEAD_HOST_UNDOES_AN_ADOPTION ->
+                    new Rare(
+                            1621,
+                            "738136/management-slow@79835+58838:2.1,database-restored@270654+0:0.1,"
+                                    + "storage-switch-down@564567+53171:0.0,power-off@587708+10690:0.1");
                 case SLOT_THAT_STOOD_STILL_UNDOES_AN_ADOPTION ->
                     new Rare(
                             1410,
@@ -144,13 +138,13 @@ final class Traps {
                                     + "operator-maintenance@703035+35225:0.0,agent-stopped@713592+15418:0.0");
                 case NEW_BOOT_COMES_BEFORE_A_HAND_OVER, NEW_GENERATION_COMES_BEFORE_A_HAND_OVER ->
                     new Rare(
-                            71006,
+                            71075,
                             "901480/keeper-stopped@173794+13469:1.0,arbiter-down@206592+54381:0.0,"
                                     + "commit-lands-late@211079+0:1.0,operator-moves@305260+0:2.1,"
                                     + "manager-side-cut@306419+32433:0.1,host-frozen@310676+18326:0.1");
                 case GUEST_THAT_HAS_LEFT_LIVE_IS_STOPPED ->
                     new Rare(
-                            57716,
+                            58171,
                             "779596/host-unseen@271332+10973:1.0,operator-moves@540483+0:0.1,"
                                     + "manager-dies-after-commit@550663+0:1.1,operator-reboots@560214+44072:2.0");
                 default -> null;

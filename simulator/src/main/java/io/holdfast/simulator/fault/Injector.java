@@ -356,7 +356,8 @@ public final class Injector {
     private void onAll(Fault fault, boolean on) {
         int first = world.hosts().size();
         switch (fault.kind()) {
-            case STORAGE_SWITCH_DOWN, MANAGEMENT_SWITCH_DOWN, BOTH_SWITCHES_DOWN, ETHERNET_SWITCH_DOWN -> outages.apply(fault, on);
+            case STORAGE_SWITCH_DOWN, MANAGEMENT_SWITCH_DOWN, BOTH_SWITCHES_DOWN, ETHERNET_SWITCH_DOWN ->
+                outages.apply(fault, on);
             case MANAGERS_APART -> apart(first, first + 1, on);
             case MANAGER_SIDE_CUT -> {
                 for (SimHost host : world.hosts()) {
@@ -495,7 +496,8 @@ public final class Injector {
         requests.add(new Request.SetHaMode(HaMode.ACTIVE));
         requests.addAll(setBmcs());
         // Little room is a fault that a person mends, too.
-        requests.add(new Request.ChangeSettings(world.database.stored().cluster().settings().withOvercommit(10, 10)));
+        requests.add(new Request.ChangeSettings(
+                world.database.stored().cluster().settings().withOvercommit(10, 10)));
         for (SimHost host : world.hosts()) {
             requests.add(new Request.SetAdminState(host.id, AdminState.ENABLED));
             requests.add(new Request.LiftHold(host.id));

@@ -7,7 +7,9 @@ import io.holdfast.simulator.world.World;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Faults that take a network or a storage from all hosts at once, or from a rack. The hosts may come back one by one. */
+/**
+ * Faults that take a network or a storage from all hosts at once, or from a rack. The hosts may come back one by one.
+ */
 public final class Outages {
     private static final long MILLI = 1_000_000;
     private static final long LONGEST_GAP_MILLIS = 20_000;
@@ -66,7 +68,9 @@ public final class Outages {
     private List<SimHost> rack(Fault fault) {
         int hosts = world.hosts().size();
         int rack = Inventory.rackOf(fault.target() % hosts, hosts);
-        return world.hosts().stream().filter(host -> Inventory.rackOf(host.index, hosts) == rack).toList();
+        return world.hosts().stream()
+                .filter(host -> Inventory.rackOf(host.index, hosts) == rack)
+                .toList();
     }
 
     private void unplugStorage(SimHost host, boolean on) {

@@ -26,7 +26,8 @@ public final class LateWritesLandFirst implements Invariant {
     public void parked(World world, SimProcess process, SimHost host) {
         for (DatastoreId id : process.vm.writableDatastores()) {
             // A lock-out has dropped what the storage held of this host.
-            if (world.start.datastores().get(id) instanceof Datastore datastore && !world.storage(id).refuses(host.index)) {
+            if (world.start.datastores().get(id) instanceof Datastore datastore
+                    && !world.storage(id).refuses(host.index)) {
                 heldUntil.merge(process.vm.id(), world.now() + 1_000_000L * datastore.inFlightMillis(), Math::max);
             }
         }
@@ -35,7 +36,8 @@ public final class LateWritesLandFirst implements Invariant {
     @Override
     public void writerBegins(World world, SimProcess process, SimHost host) {
         if (world.now() < heldUntil.getOrDefault(process.vm.id(), 0L)) {
-            throw violated(process.vm.id() + " run " + process.run + " writes on " + host.id + ", while older writes may still land");
+            throw violated(process.vm.id() + " run " + process.run + " writes on " + host.id
+                    + ", while older writes may still land");
         }
     }
 }

@@ -93,8 +93,20 @@ public final class NoHarm implements Invariant {
 
     @Override
     public void settled(World world) {
-        debts.forEach(debt -> unpaid(world, debt, "no next run is placed"));
+        debts.stream()
+                .filter(debt -> !cameToNothing(debt))
+                .forEach(debt -> unpaid(world, debt, "no next run is placed"));
         debts.clear();
+        judged.clear();
+    }
+
+    /** A BMC may take a power-off and do nothing. Then the guests for which it was meant go on. */
+    private static boolean cameToNothing(Debt debt) {
+        int living = 0;
+        for (SimProcess process : debt.host().processes()) {
+            living += process.hasGuest() && debt.runs().getOrDefault(process.vm.id(), 0L) == process.run ? 1 : 0;
+        }
+        return living == debt.runs().size();
     }
 
     @Override
@@ -129,7 +141,8 @@ public final class NoHarm implements Invariant {
             VmId vm = put.recovery().vm();
             if (!(put.recovery().preferredHost() instanceof HostId host)) {
                 choices.remove(vm);
-            } else if (!(choices.get(vm) instanceof Choice before && before.host().equals(host))) {
+            } else if (!(choices.get(vm) instanceof Choice before
+                    && before.host().equals(host))) {
                 choices.put(vm, new Choice(host, world.now()));
             }
         }
@@ -155,7 +168,10 @@ public final class NoHarm implements Invariant {
             }
         }
         boolean strayAwaited = stored.straying().keySet().stream().anyMatch(askedVms::contains);
-        if (ends && !strayAwaited && debts.stream().noneMatch(debt -> debt.host() == host && debt.runs().size() > 1)) {
+        if (ends
+                && !strayAwaited
+                && debts.stream()
+                        .noneMatch(debt -> debt.host() == host && debt.runs().size() > 1)) {
             owe(world, host, runs, how);
         }
     }
@@ -180,7 +196,8 @@ public final class NoHarm implements Invariant {
                 }
             }
             case WATCHDOG -> {
-                if (world.now() - world.troubles.hindered(host) > world.profile().watchdogNanos()) {
+                if (world.now() - world.troubles.hindered(host)
+                        > world.profile().watchdogNanos()) {
                     throw violated(guest + " is lost by a reset, though nothing hindered its lease keeper");
                 }
             }
@@ -210,15 +227,23 @@ public final class NoHarm implements Invariant {
         }
         long decided = made.stream().mapToLong(Choice::nanos).min().orElseThrow();
         requirePatience(world, host, what);
-        debts.add(new Debt(host, decided, new TreeMap<>(runs), made.stream().map(Choice::host).collect(Collectors.toSet()), what));
+        debts.add(new Debt(
+                host,
+                decided,
+                new TreeMap<>(runs),
+                made.stream().map(Choice::host).collect(Collectors.toSet()),
+                what));
     }
 
     /** What the settings promise: no trouble that is shorter than both the patience and E costs a guest, but a hang. */
     private void requirePatience(World world, SimHost host, String what) {
-        long promised = Math.min(world.profile().expiryNanos(), MILLI * world.database.stored().cluster().settings().patienceMillis());
+        long promised = Math.min(
+                world.profile().expiryNanos(),
+                MILLI * world.database.stored().cluster().settings().patienceMillis());
         long lasted = world.troubles.until(host) - world.troubles.since(host);
         // A pause begins up to one report after the last one, and the host's last renewal may be a little older.
-        if (lasted < promised - 2 * world.profile().renewNanos() - 500 * MILLI && world.troubles.hindered(host) < world.troubles.since(host)) {
+        if (lasted < promised - 2 * world.profile().renewNanos() - 500 * MILLI
+                && world.troubles.hindered(host) < world.troubles.since(host)) {
             throw violated(what + " after a trouble of only " + lasted / MILLI + " ms");
         }
     }

@@ -64,7 +64,8 @@ final class ScenarioRun {
                 9_900,
                 0.3,
                 Settings.times(LeaseProfile.STANDARD),
-                scenario.balances(), false);
+                scenario.balances(),
+                false);
         world = new World(
                 settings,
                 scenario.id().hashCode(),

@@ -46,23 +46,23 @@ final class AgentReports {
                 ? new Watchdog(true, "/dev/watchdog", (int) (world.profile().watchdogNanos() / MILLI))
                 : Watchdog.NONE;
         return new Report(
-                        sequence,
-                        leases(),
-                        vms(),
-                        List.of(new UplinkStatus("b0", World.NETWORK, host.businessDown == 0, true)),
-                        chosen(observations()),
-                        true,
-                        watchdog,
-                        host.disk.highestEpoch,
-                        load,
-                        memory,
-                        true,
-                        List.of(),
-                        host.disk.highestCommit,
-                        host.keeper.profile,
-                        host.oldAgent ? 0 : agent.localNow(),
-                        world.ceph.servedBy(host) ? 1L << 32 : 0,
-                        HostHardware.UNKNOWN);
+                sequence,
+                leases(),
+                vms(),
+                List.of(new UplinkStatus("b0", World.NETWORK, host.businessDown == 0, true)),
+                chosen(observations()),
+                true,
+                watchdog,
+                host.disk.highestEpoch,
+                load,
+                memory,
+                true,
+                List.of(),
+                host.disk.highestCommit,
+                host.keeper.profile,
+                host.oldAgent ? 0 : agent.localNow(),
+                world.ceph.servedBy(host) ? 1L << 32 : 0,
+                HostHardware.UNKNOWN);
     }
 
     private List<LeaseStatus> leases() {

@@ -46,7 +46,8 @@ public final class Inventory {
         }
         List<Host> hosts = new ArrayList<>();
         for (int index = 0; index < settings.hosts(); index++) {
-            hosts.add(host(index, dice.percent(80), datastores).withRack("rack" + (1 + rackOf(index, settings.hosts()))));
+            hosts.add(
+                    host(index, dice.percent(80), datastores).withRack("rack" + (1 + rackOf(index, settings.hosts()))));
         }
         List<Vm> vms = new ArrayList<>();
         for (int index = 0; index < settings.vms(); index++) {
@@ -68,19 +69,30 @@ public final class Inventory {
         ClusterSettings cluster = ClusterSettings.DEFAULT.withLease(profile).withShutdownPolicy(policy);
         List<Rule> rules = rules(dice, hosts, vms);
         datastores.replaceAll(each -> ofRealKind(each, dice.percent(25), dice.percent(20) ? IN_FLIGHT_MILLIS : 0));
-        return stored(cluster, hosts, datastores, vms, rules);
+        // With the least patience, force comes before a lease is lost or has expired.
+        return stored(dice.percent(20) ? cluster.withPatienceMillis(3000) : cluster, hosts, datastores, vms, rules);
     }
 
-    /** Default settings, iSCSI, a BMC for each host, and VMs that are all alike. */
+    /** Default settings, iSCSI, a BMC for each host, and stopped VMs that are all alike. */
     public static StoredState plain(Settings settings) {
-        List<Datastore> datastores =
-                datastores(settings.datastores()).stream().map(each -> ofRealKind(each, false, 0)).toList();
+        List<Datastore> datastores = datastores(settings.datastores()).stream()
+                .map(each -> ofRealKind(each, false, 0))
+                .toList();
         return stored(
                 ClusterSettings.DEFAULT,
-                IntStream.range(0, settings.hosts()).mapToObj(index -> host(index, true, datastores)).toList(),
+                IntStream.range(0, settings.hosts())
+                        .mapToObj(index -> host(index, true, datastores))
+                        .toList(),
                 datastores,
                 IntStream.range(0, settings.vms())
-                        .mapToObj(index -> vm(index, 1, GIB, List.of(disk(index, 0, datastores.getFirst().id(), false)), RestartPriority.MEDIUM))
+                        .mapToObj(index -> vm(
+                                        index,
+                                        1,
+                                        GIB,
+                                        List.of(disk(
+                                                index, 0, datastores.getFirst().id(), false)),
+                                        RestartPriority.MEDIUM)
+                                .withRequested(RequestedState.STOPPED))
                         .toList(),
                 List.of());
     }
@@ -89,7 +101,8 @@ public final class Inventory {
     private static Datastore ofRealKind(Datastore drawn, boolean nfs, int inFlightMillis) {
         String name = drawn.name();
         if (!drawn.expiryProves()) {
-            return new Datastore(drawn.id(), name, new Datastore.Location.Ceph(FSID, List.of("monitor"), name, "user", "key"));
+            return new Datastore(
+                    drawn.id(), name, new Datastore.Location.Ceph(FSID, List.of("monitor"), name, "user", "key"));
         }
         boolean san = drawn.lockOutDriver() != null;
         Datastore.Location location = san

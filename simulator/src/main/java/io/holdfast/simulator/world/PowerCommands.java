@@ -51,7 +51,9 @@ final class PowerCommands {
         int sign = power == PowerState.ON ? bmc.signAtAddress() : Event.PowerRead.NO_SIGN;
         // The shell tells of a regular "off" only when two in a row say so.
         if (power != PowerState.OFF || !operation.equals(OperationId.NOBODY)) {
-            world.at(answerAt(bmc), () -> manager.learn(now -> new Event.PowerRead(now, host, operation, power, "", sign)));
+            world.at(
+                    answerAt(bmc),
+                    () -> manager.learn(now -> new Event.PowerRead(now, host, operation, power, "", sign)));
         }
     }
 

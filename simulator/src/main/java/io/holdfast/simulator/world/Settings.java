@@ -32,7 +32,17 @@ public record Settings(
 
     /** These settings with other hosts. */
     public Settings with(long memoryBytes, boolean serveCeph) {
-        return new Settings(hosts, vms, datastores, coresPerHost, memoryBytes, clockErrorPpm, loadShare, profile, liveMigration, serveCeph);
+        return new Settings(
+                hosts,
+                vms,
+                datastores,
+                coresPerHost,
+                memoryBytes,
+                clockErrorPpm,
+                loadShare,
+                profile,
+                liveMigration,
+                serveCeph);
     }
 
     /** The same times for the agents. */

@@ -362,7 +362,8 @@ public final class SimKeeper extends Actor {
                 && host.agent.grants.cameInThisBoot()
                 && !process.dying
                 && !process.stuck
-                && world.rules.mayPark(host.writeUnderWay(process) || process.writable.stream().anyMatch(id -> world.storage(id).unboundedWrites));
+                && world.rules.mayPark(host.writeUnderWay(process)
+                        || process.writable.stream().anyMatch(id -> world.storage(id).unboundedWrites));
     }
 
     private void park(SimProcess process) {

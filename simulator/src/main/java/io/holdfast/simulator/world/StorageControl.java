@@ -36,7 +36,9 @@ public final class StorageControl {
 
     void order(SimManager manager, Command.ToStorage command, boolean reachable) {
         SimStorage storage = world.storage(command.datastore().id());
-        boolean arrives = reachable && !world.ceph.withoutMajority(storage) && (dead[storage.index] == 0 || world.dice().percent(40));
+        boolean arrives = reachable
+                && !world.ceph.withoutMajority(storage)
+                && (dead[storage.index] == 0 || world.dice().percent(40));
         if (arrives) {
             deliver(manager, storage, command);
             if (world.repeats()) {

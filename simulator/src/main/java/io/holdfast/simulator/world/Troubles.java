@@ -69,7 +69,9 @@ public final class Troubles {
     void noted(SimHost source, VmId vm, boolean certain) {
         Record record = records.get(source.index);
         record.slotTellsAfter = world.now();
-        record.handedOver.stream().filter(target -> target.vm.id().equals(vm)).forEach(target -> target.inDoubt |= !certain);
+        record.handedOver.stream()
+                .filter(target -> target.vm.id().equals(vm))
+                .forEach(target -> target.inDoubt |= !certain);
     }
 
     /** The storage has acknowledged a renewal that began at this instant. */
@@ -104,7 +106,8 @@ public final class Troubles {
         boolean unheard = !host.agent.works()
                 || host.hasClone()
                 || host.agent.grants.disturbed()
-                || !(world.leader() instanceof SimManager leader && world.link(host, leader).sound());
+                || !(world.leader() instanceof SimManager leader
+                        && world.link(host, leader).sound());
         if (hindered || withoutStorage || unheard || host.businessDown > 0 || host.anyParked()) {
             record.since = now - record.until > UNTOLD ? now - LOOK : record.since;
             record.until = now;

@@ -90,7 +90,11 @@ public final class World {
                     .anyMatch(each -> each.id().equals(id) && !each.expiryProves());
             storages.add(new SimStorage(this, index, settings.hosts(), waits));
         }
-        ceph = new SimCeph(this, storages.stream().filter(each -> settings.hostsServeCeph() && each.operationsWait).toList());
+        ceph = new SimCeph(
+                this,
+                storages.stream()
+                        .filter(each -> settings.hostsServeCeph() && each.operationsWait)
+                        .toList());
         for (int index = 0; index < settings.hosts(); index++) {
             hosts.add(new SimHost(this, index));
         }

@@ -70,12 +70,12 @@ public final class IsolationProofs {
             }
         }
         List<VmId> passed = Gate.pass(turn, host, guests, patience::over, verdict(turn, host), List.of());
+        force.use(passed, id -> held.getOrDefault(id, List.of()).isEmpty());
         for (VmId id : passed) {
             if (held.get(id) instanceof List<Proof> proofs && !proofs.isEmpty()) {
                 endByProof(turn, turn.liveHere(id, host), proofs, leases);
             }
         }
-        force.use(passed);
         StrayRuns.seek(turn, host, leases);
         if (!leases.newest().isEmpty()) {
             watchRung(turn, host, leases);
@@ -217,6 +217,12 @@ public final class IsolationProofs {
      * new generation begins only after every VM with a disk there is reaped or parked (section 4).
      */
     private static Proof.@Nullable ProcessEnded endedBySlot(StepDraft turn, Placement placement, LeaseView leases) {
+        // A run that an old database has forgotten may be too young for the slot. A renewal later, it shows there.
+        if (turn.health(placement.host()).report() == null
+                && turn.now.millisSince(turn.leases.ledSinceNanos())
+                        < LeaseInForce.of(turn, placement.host()).pausedMillis()) {
+            return null;
+        }
         for (LeaseView.Seen seen : leases.newest()) {
             long generation = placement.generationOn(seen.observation().datastore());
             if (generation == 0) {

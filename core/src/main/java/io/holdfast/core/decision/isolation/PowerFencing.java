@@ -28,6 +28,7 @@ import io.holdfast.core.settings.Brake;
 import io.holdfast.core.text.Message;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -69,18 +70,16 @@ public final class PowerFencing {
                 && (maySwitchOff() || datastores(vm).allMatch(each -> expires(each) || each.lockOutDriver() != null));
     }
 
-    /** @param passed VMs of this host; those that have ended meanwhile need no force */
-    void use(List<VmId> passed) {
+    /**
+     * A lock-out that spares nobody also goes beside an expiry: it holds even where a watchdog is broken.
+     *
+     * @param unproven which of the VMs that have passed still lack a proof
+     */
+    void use(List<VmId> passed, Predicate<VmId> unproven) {
         if (!allowed) {
             return;
         }
-        List<Datastore> needed = passed.stream()
-                .filter(turn.liveOn(host)::contains)
-                .map(turn.vms()::get)
-                .filter(this::reaches)
-                .flatMap(this::datastores)
-                .distinct()
-                .toList();
+        List<Datastore> needed = datastores(passed.stream().filter(unproven));
         boolean awaited = GuestFences.awaited(turn, host);
         boolean spares = !patience.hangs() && !passed.containsAll(turn.liveOn(host));
         boolean onlyWay = needed.stream().anyMatch(each -> !expires(each) && !locksOut(each))
@@ -89,11 +88,19 @@ public final class PowerFencing {
         if ((onlyWay || (faster && !spares && !mayServeCeph())) && maySwitchOff()) {
             powerOff();
         }
-        for (Datastore datastore : needed) {
+        for (Datastore datastore : datastores(passed.stream())) {
             if ((!spares || !expires(datastore)) && StorageFencing.due(turn, suspicion, datastore)) {
                 StorageFencing.send(turn, host, datastore, leases);
             }
         }
+    }
+
+    private List<Datastore> datastores(Stream<VmId> vms) {
+        return vms.map(turn.vms()::get)
+                .filter(this::reaches)
+                .flatMap(this::datastores)
+                .distinct()
+                .toList();
     }
 
     private Stream<Datastore> datastores(Vm vm) {
