@@ -212,6 +212,7 @@ public final class History {
 
     private static void settle(World world, Injector injector) {
         long end = world.now() + BOUND;
+        injector.lastFaultIsOver();
         injector.tidyUp();
         long calmSince = world.now();
         while (world.now() < end && world.now() - calmSince < 5 * SECOND) {

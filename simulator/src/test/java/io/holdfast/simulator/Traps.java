@@ -62,6 +62,8 @@ final class Traps {
             case EXPIRY_GOES_ROUND_THE_GATE, EVERY_END_COUNTS_AS_ASKED_FOR, HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK ->
                 faults("both-networks-cut@40000+70000:0.0");
             case GATE_HAS_NO_PATIENCE, EVERY_SILENCE_IS_A_HANG -> faults("both-networks-cut@40000+4000:0.0");
+            case IMPORT_OVERLOOKS_A_GUEST_THAT_RUNS ->
+                faults("database-restored@40010+0:0.1,storage-repeats@41000+90000:2.0");
             case PARKED_WITH_A_WRITE_IN_FLIGHT -> faults("both-switches-down@40000+60000:0.0");
             case WAKE_IN_ANY_GENERATION ->
                 faults(
@@ -112,7 +114,7 @@ final class Traps {
                                     + "keeper-killed@494043+0:1.1,operator-maintenance@494723+24591:1.0,"
                                     + "database-restored@494889+0:0.0");
                 case GUEST_THAT_IS_PARKED_ON_ITS_NEXT_HOST_IS_NOT_WOKEN ->
-                    new Rare(142349, "686838/storage-unplugged@111178+22059:0.0,both-switches-down@126212+78076:0.1");
+                    new Rare(142398, "686838/storage-unplugged@111178+22059:0.0,both-switches-down@126212+78076:0.1");
                 case OLDER_OBSERVER_PROVES_THE_EXPIRY_OF_A_GRANTED_LEASE ->
                     new Rare(1686, "103000/storage-full@49385+34402:0.0,storage-unplugged@51805+31162:2.1");
                 case PARKED_GUEST_WITHOUT_A_LEASE_IS_NOT_ADOPTED ->

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Does faults to the world, and mends them. */
 public final class Injector {
@@ -43,6 +44,7 @@ public final class Injector {
 
     private final World world;
     private final Outages outages;
+    private final Imports imports;
     /** The database was put back from a backup in this history. */
     private boolean putBack;
     /** Hosts that the database lacks, and that a person is taking back in. */
@@ -56,6 +58,7 @@ public final class Injector {
     private final List<SimHost[]> swapped = new ArrayList<>();
 
     private int arbitersDown;
+    private boolean over;
     /** What the database held when each fault so far began. */
     private final List<StoredState> backups = new ArrayList<>();
 
@@ -63,6 +66,7 @@ public final class Injector {
         this.world = world;
         this.vms = vms;
         outages = new Outages(world);
+        imports = new Imports(world);
     }
 
     /** Begins a fault now. One that lasts is mended by {@link #end}. */
@@ -386,6 +390,8 @@ public final class Injector {
             world.say("database", "since its backup: " + since);
             backup = Restores.before(backups.getFirst(), since, (int) (fault.atMillis() % 10));
         }
+        boolean forgetsOne = draw == Restores.Since.VM_MADE.ordinal() && fault.part() % 2 == 1;
+        imports.leaveOut(forgetsOne ? Restores.drawn(backups.getFirst(), (int) (fault.atMillis() % 10)) : null);
         world.managers().forEach(SimManager::kill);
         world.hosts().forEach(host -> host.lastFaultAt = world.now());
         world.database.restore(backup);
@@ -409,9 +415,15 @@ public final class Injector {
                 .filter(host -> host.offFor(LOOK))
                 .map(host -> host.id)
                 .toList();
-        List<String> without = strangers().stream().map(host -> host.id.value()).toList();
+        List<String> without = Stream.concat(
+                        strangers().stream().map(host -> host.id.value()),
+                        vms.stream().filter(imports::leaves).map(VmId::value))
+                .toList();
+        List<Request.AdoptRuns.Forgotten> copies = Restores.copies(backups.getFirst()).stream()
+                .filter(copy -> !imports.leaves(copy.vm().id()))
+                .toList();
         world.request(new Request.AdoptRuns(
-                world.database.stored().cluster().name(), off, Restores.copies(backups.getFirst()), without));
+                world.database.stored().cluster().name(), off, copies, without));
         world.at(world.now() + 5 * SECOND, () -> {
             if (world.database.isOld()) {
                 adopt();
@@ -481,11 +493,19 @@ public final class Injector {
         }
     }
 
+    /** All faults are over. */
+    public void lastFaultIsOver() {
+        over = true;
+    }
+
     /** What an operator does when all faults are over: everything is enabled again. */
     public void tidyUp() {
         followAlarmsOfPower();
         followAlarmOfTwoMachines();
         if (putBack) {
+            if (over) {
+                imports.endGuest();
+            }
             letInForgottenHosts();
             Restores.verify(world);
             strangers().stream()

@@ -41,7 +41,7 @@ final class Restores {
         List<Change> changes =
                 new ArrayList<>(List.of(new Change.ForgetCommitGaps(), new Change.NumberCommit(1, false)));
         whole.rules().keySet().forEach(rule -> changes.add(new Change.RemoveRule(rule)));
-        Vm vm = List.copyOf(whole.vms().values()).get(which % whole.vms().size());
+        Vm vm = drawn(whole, which);
         switch (since) {
             case HOST_JOINED -> {
                 HostId host = List.copyOf(whole.hosts().keySet())
@@ -81,6 +81,10 @@ final class Restores {
             }
         }
         return whole.apply(changes);
+    }
+
+    static Vm drawn(StoredState whole, int which) {
+        return List.copyOf(whole.vms().values()).get(which % whole.vms().size());
     }
 
     private static List<Change> neverRan(VmId vm) {
