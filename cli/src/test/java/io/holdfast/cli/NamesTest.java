@@ -95,7 +95,7 @@ class NamesTest {
         System.out.println("reading path: " + lines.size() + " methods, "
                 + lines.values().stream().mapToInt(Integer::intValue).sum() + " lines");
         assertThat(lines).hasSizeGreaterThan(30).doesNotContainValue(0);
-        assertThat(lines).containsKeys("PowerFencing.consider", "StorageFencing.send");
+        assertThat(lines).containsKeys("PowerFencing.use", "StorageFencing.send");
     }
 
     /** Lines of all methods of this name, from the signature to the closing brace. */
