@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.output.Progress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -85,20 +86,41 @@ public final class Cluster {
         body.put("address", host.address(Network.MANAGEMENT));
         body.put("networks", List.of(Map.of("name", BUSINESS, "bridge", "vmbr0", "uplinks", List.of("b0"))));
         if (lab.options().bmc()) {
-            body.put(
-                    "bmc",
-                    Map.of(
-                            "address",
-                            lab.bmc(host).address(),
-                            "port",
-                            lab.options().redfish() ? 443 : 623,
-                            "username",
-                            BmcSimulator.USER,
-                            "password",
-                            BmcSimulator.PASSWORD));
+            body.put("bmc", bmc(host));
         }
         client.post("/hosts", body);
         enrol(host);
+    }
+
+    /** The field {@code bmc} of that host. */
+    Map<String, ?> bmc(LabHost host) {
+        return Map.of(
+                "address",
+                lab.bmc(host).address(),
+                "port",
+                lab.options().redfish() ? 443 : 623,
+                "username",
+                BmcSimulator.USER,
+                "password",
+                BmcSimulator.PASSWORD);
+    }
+
+    /** Whether the BMCs of this lab can show a sign of life. */
+    boolean showsSigns() {
+        return lab.options().bmc() && !lab.options().redfish();
+    }
+
+    /** Whether this host's BMC gets a sign of life from now on. Returns when the manager believes one that it gets. */
+    void signOfLife(LabHost host, boolean given) {
+        host.signOfLife(given);
+        Waiting.until(
+                () -> !given
+                        || client.get("/hosts/" + host.name())
+                                .at("/power/signOfLife")
+                                .asBoolean(),
+                LOOK_EVERY_MILLIS,
+                CONNECT_LIMIT_MILLIS,
+                () -> "the manager has seen no sign of life in the BMC of " + host.name());
     }
 
     /** Waits until every host's agent is connected and the host is well. */
@@ -379,6 +401,15 @@ public final class Cluster {
                 .filter(vm -> vm.getValue().host().name().equals(host))
                 .map(Map.Entry::getKey)
                 .sorted()
+                .toList();
+    }
+
+    /** So many of the hosts that run most VMs. */
+    List<LabHost> busiest(int count) {
+        List<String> places = client.vms().stream().map(vm -> vm.host().name()).toList();
+        return lab.hosts().stream()
+                .sorted(Comparator.comparingInt(host -> -Collections.frequency(places, host.name())))
+                .limit(count)
                 .toList();
     }
 

@@ -78,6 +78,13 @@ final class Fabric {
                 .toList());
     }
 
+    /** The same for a machine that may have been switched off meanwhile, and has no ports then. */
+    void unmuteWhatIsThere(String machine, Network... networks) {
+        batchIgnoringErrors(Arrays.stream(networks)
+                .map(network -> "link set " + network.port(machine) + " master " + network.bridge())
+                .toList());
+    }
+
     /**
      * Takes the cables away for good. The kernel ends a namespace some time after its last process: without this the
      * next power-on would find the old ports still there.

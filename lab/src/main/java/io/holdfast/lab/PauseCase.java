@@ -1,8 +1,8 @@
 package io.holdfast.lab;
 
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,6 +12,7 @@ record PauseCase(String name, Place place, Away away, int seconds) {
     /** Each is a lab of its own. */
     enum Place {
         ISCSI,
+        FIVE_HOSTS,
         PAIR,
         DIRECTORY,
         CEPH,
@@ -27,7 +28,13 @@ record PauseCase(String name, Place place, Away away, int seconds) {
         ROOM,
         STORAGE_HOST_BY_HOST,
         BOTH_HOST_BY_HOST,
-        BOTH_OF_ONE_HOST
+        CABLES_OF_ONE_HOST,
+        ONE_HOST,
+        ONE_HOST_WITH_SIGN,
+        ONE_HOST_WITHOUT_HA,
+        RACK,
+        BOND_MEMBER,
+        PORT_BY_PORT
     }
 
     static final List<PauseCase> ALL = List.of(
@@ -37,23 +44,37 @@ record PauseCase(String name, Place place, Away away, int seconds) {
             new PauseCase("both-60s-iscsi", Place.ISCSI, Away.BOTH_NETWORKS, 60),
             new PauseCase("storage-apart-iscsi", Place.ISCSI, Away.STORAGE_HOST_BY_HOST, 10),
             new PauseCase("both-apart-iscsi", Place.ISCSI, Away.BOTH_HOST_BY_HOST, 10),
-            new PauseCase("one-host-1s-iscsi", Place.ISCSI, Away.BOTH_OF_ONE_HOST, 1),
-            new PauseCase("one-host-2s-iscsi", Place.ISCSI, Away.BOTH_OF_ONE_HOST, 2),
+            new PauseCase("one-host-45s-iscsi", Place.FIVE_HOSTS, Away.ONE_HOST_WITH_SIGN, 45),
+            new PauseCase("one-host-3s-iscsi", Place.FIVE_HOSTS, Away.ONE_HOST, 3),
+            new PauseCase("one-host-12s-iscsi", Place.FIVE_HOSTS, Away.ONE_HOST, 12),
+            new PauseCase("rack-12s-iscsi", Place.FIVE_HOSTS, Away.RACK, 12),
+            new PauseCase("lacp-member-iscsi", Place.FIVE_HOSTS, Away.BOND_MEMBER, 10),
+            new PauseCase("ports-apart-iscsi", Place.FIVE_HOSTS, Away.PORT_BY_PORT, 60),
+            new PauseCase("ha-paused-60s-iscsi", Place.FIVE_HOSTS, Away.ONE_HOST_WITHOUT_HA, 60),
             new PauseCase("leader-10s-iscsi", Place.PAIR, Away.STORAGE_AND_LEADER, 10),
             new PauseCase("leader-5min-iscsi", Place.PAIR, Away.STORAGE_AND_LEADER, 300),
             new PauseCase("full-2min-directory", Place.DIRECTORY, Away.ROOM, 120),
             new PauseCase("storage-10s-ceph", Place.CEPH, Away.STORAGE, 10),
             new PauseCase("storage-5min-ceph", Place.CEPH, Away.STORAGE, 300),
             new PauseCase("both-60s-ceph", Place.CEPH, Away.BOTH_NETWORKS, 60),
+            new PauseCase("one-host-3s-ceph", Place.CEPH, Away.ONE_HOST, 3),
+            new PauseCase("one-host-12s-ceph", Place.CEPH, Away.ONE_HOST, 12),
             new PauseCase("storage-10s-san", Place.SAN, Away.STORAGE, 10),
             new PauseCase("storage-5min-san", Place.SAN, Away.STORAGE, 300),
             new PauseCase("both-60s-san", Place.SAN, Away.BOTH_NETWORKS, 60),
             new PauseCase("storage-10s-nfs", Place.NFS, Away.STORAGE, 10),
-            new PauseCase("storage-5min-nfs", Place.NFS, Away.STORAGE, 300));
+            new PauseCase("storage-5min-nfs", Place.NFS, Away.STORAGE, 300),
+            new PauseCase("one-host-3s-nfs", Place.NFS, Away.ONE_HOST, 3),
+            new PauseCase("one-host-12s-nfs", Place.NFS, Away.ONE_HOST, 12));
+
+    /** The longer pauses of one host show all that these do. */
+    private static final List<PauseCase> ONLY_BY_NAME = List.of(
+            new PauseCase("one-host-1s-iscsi", Place.ISCSI, Away.CABLES_OF_ONE_HOST, 1),
+            new PauseCase("one-host-2s-iscsi", Place.ISCSI, Away.CABLES_OF_ONE_HOST, 2));
 
     /** @throws LabException naming those that there are */
     static PauseCase named(String name) {
-        return ALL.stream()
+        return Stream.concat(ALL.stream(), ONLY_BY_NAME.stream())
                 .filter(one -> one.name.equals(name))
                 .findFirst()
                 .orElseThrow(() -> new LabException("--cases " + name + ": there are: "
@@ -92,17 +113,35 @@ record PauseCase(String name, Place place, Away away, int seconds) {
                         Stream.concat(Stream.of(Network.MANAGEMENT), cluster.storageNetworks().stream())
                                 .toList());
             case ROOM -> new Outage("full", lab.directory().fill());
-            case STORAGE_HOST_BY_HOST -> Outage.endingHostByHost(lab, Network.STORAGE);
-            case BOTH_HOST_BY_HOST -> Outage.endingHostByHost(lab, Network.MANAGEMENT, Network.STORAGE);
-            case BOTH_OF_ONE_HOST -> Outage.ofCables(List.of(busiest(lab)), Network.MANAGEMENT, Network.STORAGE);
+            case STORAGE_HOST_BY_HOST -> Outage.endingHostByHost(lab, 20, Network.STORAGE);
+            case BOTH_HOST_BY_HOST -> Outage.endingHostByHost(lab, 20, Network.MANAGEMENT, Network.STORAGE);
+            case PORT_BY_PORT -> Outage.endingHostByHost(lab, 3, Network.MANAGEMENT, Network.BUSINESS);
+            case CABLES_OF_ONE_HOST -> Outage.ofCables(cluster.busiest(1), Network.MANAGEMENT, Network.STORAGE);
+            case ONE_HOST -> oneHost(cluster, false);
+            case ONE_HOST_WITH_SIGN -> oneHost(cluster, true);
+            // With a sign of life, HA would wait as long even if it were not paused.
+            case ONE_HOST_WITHOUT_HA -> withoutHa(lab, trial, () -> oneHost(cluster, false));
+            case RACK -> Outage.ofRack(lab, cluster.busiest(2));
+            case BOND_MEMBER -> {
+                LabHost host = cluster.busiest(1).getFirst();
+                cluster.signOfLife(host, false);
+                yield new LacpBond(lab, host).silenceMember();
+            }
         };
     }
 
-    private static LabHost busiest(Lab lab) {
-        Cluster cluster = new Cluster(lab);
-        return Collections.max(
-                lab.hosts(),
-                Comparator.comparingInt(host -> cluster.vmsOn(host.name()).size()));
+    /** Its BMC says on all the time. */
+    private static Outage oneHost(PausedCluster cluster, boolean sign) {
+        List<LabHost> one = cluster.busiest(1);
+        cluster.signOfLife(one.getFirst(), sign);
+        return Outage.ofHosts(cluster.lab(), one);
+    }
+
+    /** The guests must be woken while HA is still paused. Trials take turns at its two ways to pause. */
+    private static Outage withoutHa(Lab lab, int trial, Supplier<Outage> fault) {
+        String cluster = "/clusters/" + Cluster.CLUSTER;
+        lab.client().patch(cluster, Map.of("haMode", trial % 2 == 1 ? "freeze" : "ignore"));
+        return fault.get().then(() -> lab.client().patch(cluster, Map.of("haMode", "active")));
     }
 
     private static void endLeader(Lab lab, int trial) {

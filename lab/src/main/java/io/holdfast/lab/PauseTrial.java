@@ -2,6 +2,7 @@ package io.holdfast.lab;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -20,7 +21,7 @@ final class PauseTrial {
      * @param guestsEnded those whose boot from before the pause does not write after it
      * @param hostsReset those that were reset or switched off
      * @param check what is new since the trial began
-     * @param writesMeanwhile of all guests in the second half of the pause
+     * @param writesMeanwhile of all guests in the second half of the pause; on Ceph they are not counted
      * @param backMillis from the end of the pause until every guest had written, or until the lab gave up
      */
     record Result(
@@ -28,7 +29,7 @@ final class PauseTrial {
             List<String> guestsEnded,
             List<String> hostsReset,
             WriterCheck check,
-            long writesMeanwhile,
+            OptionalLong writesMeanwhile,
             long backMillis) {
 
         boolean harmless() {
@@ -53,14 +54,17 @@ final class PauseTrial {
         Outage outage = fault.get();
         long began = Clock.bootNanos();
         Waiting.pause(millis / 2);
-        long half = sum(cluster.writes());
+        // The copies from Ceph take seconds, by which the pause would grow.
+        boolean counts = !cluster.lab().options().ceph();
+        long half = counts ? sum(cluster.writes()) : 0;
         midway.run();
         Waiting.pause(Math.max(0, millis - millisSince(began)));
-        long meanwhile = sum(cluster.writes()) - half;
+        OptionalLong meanwhile = counts ? OptionalLong.of(sum(cluster.writes()) - half) : OptionalLong.empty();
         outage.repair().run();
         long repaired = Clock.bootNanos();
         List<String> silent = awaitWrites();
         long back = millisSince(repaired);
+        outage.afterwards().run();
         if (silent.isEmpty()) {
             Cluster managed = new Cluster(cluster.lab());
             within(() -> !hosts.equals(cluster.hostBoots()) || well(managed));

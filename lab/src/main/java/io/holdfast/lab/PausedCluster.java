@@ -14,6 +14,14 @@ interface PausedCluster extends AutoCloseable {
     /** Takes the storage from all hosts. Trials take turns at the ways in which that can happen. */
     Outage storageAway(int trial);
 
+    /** So many of the hosts that run most guests. Of a host with a kernel of its own, only ports and BMC are these. */
+    default List<LabHost> busiest(int count) {
+        return new Cluster(lab()).busiest(count);
+    }
+
+    /** Whether this host's BMC gets a sign of life from now on. Returns when the manager knows of one that it gets. */
+    void signOfLife(LabHost host, boolean given);
+
     /** For each host, what changes when it is reset or switched off. */
     Map<String, String> hostBoots();
 

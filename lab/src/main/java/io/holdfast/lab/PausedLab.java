@@ -32,6 +32,11 @@ record PausedLab(Session session) implements PausedCluster {
     }
 
     @Override
+    public void signOfLife(LabHost host, boolean given) {
+        session.cluster().signOfLife(host, given);
+    }
+
+    @Override
     public Map<String, String> hostBoots() {
         return lab().hosts().stream().collect(Collectors.toMap(LabHost::name, host -> String.valueOf(host.boot())));
     }

@@ -34,6 +34,18 @@ final class PausedSmallCluster implements PausedCluster {
         }
     }
 
+    /** The same on NFS, with BMCs. */
+    static PausedSmallCluster onNfsWithBmcs(Terminal terminal) throws IOException {
+        PausedSmallCluster cluster = onNfs(terminal);
+        try (Progress progress = new Progress(terminal)) {
+            Cluster.step(progress, "BMCs", _ -> cluster.small.addBmcs());
+            return cluster;
+        } catch (LabException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
     static PausedSmallCluster onNfs(Terminal terminal) throws IOException {
         SmallCluster small = new SmallCluster("nfs", true);
         NfsServer server = new NfsServer(small.lab());
@@ -85,6 +97,13 @@ final class PausedSmallCluster implements PausedCluster {
         }
         nfs.get().stop();
         return new Outage("the server restarts", nfs.get()::serve);
+    }
+
+    @Override
+    public void signOfLife(LabHost host, boolean given) {
+        if (given) {
+            throw new LabException("a host with a kernel of its own does not reach its BMC");
+        }
     }
 
     @Override

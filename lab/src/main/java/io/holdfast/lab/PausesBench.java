@@ -103,10 +103,11 @@ final class PausesBench implements Callable<Integer> {
         LabOptions options = new LabOptions(3, 3, true, LabOptions.DEFAULT_PROFILE, place == PauseCase.Place.PAIR);
         return switch (place) {
             case ISCSI, PAIR -> new PausedLab(Session.begin(options, terminal));
+            case FIVE_HOSTS -> new PausedLab(Session.begin(new LabOptions(5, 5, true, options.profile()), terminal));
             case DIRECTORY -> new PausedLab(Session.begin(options.on(LabOptions.Storage.DIRECTORY), terminal));
             case CEPH -> new PausedLab(Session.begin(options.on(LabOptions.Storage.CEPH), terminal));
             case SAN -> PausedSmallCluster.onSan(terminal);
-            case NFS -> PausedSmallCluster.onNfs(terminal);
+            case NFS -> PausedSmallCluster.onNfsWithBmcs(terminal);
         };
     }
 
@@ -134,10 +135,12 @@ final class PausesBench implements Callable<Integer> {
     private static String describe(PauseTrial.Result result) {
         return String.format(
                 Locale.ROOT,
-                "%s (%s; %d writes in its second half; all wrote %.1f s after its end)",
+                "%s (%s; %sall wrote %.1f s after its end)",
                 result.harmless() ? "nobody harmed" : "NOT WELL: " + result.harm(),
                 result.how(),
-                result.writesMeanwhile(),
+                result.writesMeanwhile().isPresent()
+                        ? result.writesMeanwhile().getAsLong() + " writes in its second half; "
+                        : "",
                 result.backMillis() / 1000.0);
     }
 

@@ -34,7 +34,7 @@ final class SanHost implements AutoCloseable {
     private final String storage;
     private final boolean resets;
     private final Fabric fabric = new Fabric();
-    private Optional<SmallVm> vm = Optional.empty();
+    private volatile Optional<SmallVm> vm = Optional.empty();
     private Map<String, String> enrolment = Map.of();
     private Optional<Path> kernel = Optional.empty();
     private List<String> drives = List.of();
@@ -118,7 +118,12 @@ final class SanHost implements AutoCloseable {
                         ? SmallVm.inUserMode(lab.programs(), number, arguments)
                         : kernel.map(other -> new SmallVm(lab.programs(), other, accelerator, arguments))
                                 .orElseGet(() -> new SmallVm(lab.programs(), arguments)));
+        tellBmc();
         return true;
+    }
+
+    private void tellBmc() {
+        LabHost.write(lab.paths().host(name()).resolve("power"), vm.isPresent() ? "1" : "0");
     }
 
     /** After {@link #powerOn}: logs in to the storage, and starts libvirt, keeper and agent. */
@@ -204,5 +209,6 @@ final class SanHost implements AutoCloseable {
     public void close() {
         vm.ifPresent(SmallVm::close);
         vm = Optional.empty();
+        tellBmc();
     }
 }

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/**
- * A manager, two {@link SanHost}s without BMCs, and a {@link CountingGuest}: for storage that needs a host's kernel.
- */
+/** A manager, two {@link SanHost}s, and a {@link CountingGuest}: for storage that needs a host's kernel. */
 final class SmallCluster implements AutoCloseable {
     static final String VM = "counter";
     private static final long LIMIT_MILLIS = 180_000;
@@ -58,6 +56,24 @@ final class SmallCluster implements AutoCloseable {
         }
         boot();
         return "each in a VM with Debian's kernel";
+    }
+
+    /** Gives each host a BMC that tells its power, and can take it. Only {@link #boot} gives it back. */
+    String addBmcs() {
+        new ControlServer(lab.paths(), words -> {
+                    if (words.size() != 3 || !words.subList(0, 2).equals(List.of("chassis", "off"))) {
+                        throw new LabException("the hosts of this lab can only be switched off");
+                    }
+                    hosts.get(lab.host(words.get(2)).number() - 1).close();
+                    return "off";
+                })
+                .start(lab.manager()::connect);
+        for (LabHost host : lab.hosts()) {
+            lab.bmc(host).start();
+            api.patch("/hosts/" + host.name(), Map.of("bmc", cluster.bmc(host)));
+        }
+        until(() -> api.hosts().stream().allMatch(host -> host.power().state().equals("on")), "not every BMC says on");
+        return "both say on";
     }
 
     /** Switches on the hosts that have no power, and waits for all agents. */

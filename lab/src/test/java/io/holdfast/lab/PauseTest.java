@@ -33,7 +33,7 @@ final class PauseTest {
                         PAUSE_MILLIS,
                         () -> parked.addAll(frozen()));
 
-        assertThat(result.writesMeanwhile()).as("writes during the pause").isZero();
+        assertThat(result.writesMeanwhile()).as("writes during the pause").hasValue(0);
         assertThat(result.harmless()).as(result.harm()).isTrue();
         return parked;
     }
