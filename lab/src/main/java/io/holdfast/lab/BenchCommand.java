@@ -1,10 +1,12 @@
 package io.holdfast.lab;
 
 import io.holdfast.cli.output.Terminal;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,25 +58,35 @@ final class BenchCommand implements Callable<Integer> {
                 names = "--cases",
                 split = ",",
                 description =
-                        "which cases (default: all). On iscsi: bmc, hang, lease-only, agent-killed; outlets only by name, and alone. On ceph: lock-out")
+                        "which cases (default: all). On iscsi: bmc, hang, hang-no-sign, lease-only, rack, agent-killed; outlets only by name, and alone. On ceph: lease-only or lock-out, rack. On nfs: lease-only")
         List<String> cases = List.of();
 
-        @Option(names = "--storage", description = "iscsi (default) or ceph")
+        @Option(names = "--storage", description = "iscsi (default), ceph or nfs")
         String storage = "iscsi";
 
         @Override
-        public Integer call() {
-            LabOptions options = size.options(true).on(storage);
+        public Integer call() throws IOException {
+            if (!List.of("iscsi", "ceph", "nfs").contains(storage)) {
+                throw new LabException("--storage " + storage + ": it is iscsi, ceph or nfs");
+            }
+            boolean nfs = storage.equals("nfs");
+            LabOptions options = nfs ? size.options(true) : size.options(true).on(storage);
+            if (nfs && !options.equals(new LabLauncher.Size().options(true))) {
+                throw new LabException(
+                        "--storage nfs: its lab has two hosts and one guest, and takes no options for that");
+            }
             if (trials < 1 || trials > 1000) {
                 throw new LabException("--trials " + trials + ": 1 to 1000");
             }
             if (options.hosts() < 2) {
                 throw new LabException("--hosts " + options.hosts() + ": a failover needs two hosts or more");
             }
-            List<FailoverBench.Case> possible = FailoverBench.Case.on(options);
+            List<FailoverBench.Case> possible =
+                    nfs ? List.of(FailoverBench.Case.LEASE_ONLY) : FailoverBench.Case.on(options);
             List<FailoverBench.Case> chosen = cases.isEmpty()
                     ? possible.stream()
                             .filter(one -> one != FailoverBench.Case.OUTLETS)
+                            .filter(one -> one != FailoverBench.Case.RACK || options.hosts() > 2)
                             .toList()
                     : cases.stream().map(FailoverBench.Case::named).toList();
             if (chosen.contains(FailoverBench.Case.OUTLETS) && chosen.size() > 1) {
@@ -83,13 +95,22 @@ final class BenchCommand implements Callable<Integer> {
             }
             if (!possible.containsAll(chosen)) {
                 throw new LabException("--cases " + String.join(",", cases)
-                        + ": lock-out needs --storage ceph, and the other cases need --storage iscsi");
+                        + ": on " + storage + " there are: "
+                        + possible.stream().map(FailoverBench.Case::word).collect(Collectors.joining(", ")));
+            }
+            if (chosen.contains(FailoverBench.Case.RACK) && options.hosts() < 3) {
+                throw new LabException("--hosts " + options.hosts() + ": the case rack needs three hosts or more");
             }
             Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
             file.ifPresent(DemoCommand::checkWritable);
-            return LabLauncher.inside()
-                    ? new FailoverBench(options, trials, chosen, Terminal.standard()).run(file)
-                    : Instance.launch(size.keep, options.pair());
+            if (LabLauncher.inside()) {
+                FailoverBench bench = new FailoverBench(options, trials, chosen, Terminal.standard());
+                return nfs ? bench.runOnNfs(file) : bench.run(file);
+            }
+            if (nfs) {
+                NfsServer.fetchPackages(Programs.here());
+            }
+            return Instance.launch(size.keep, options.pair());
         }
     }
 

@@ -16,38 +16,46 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Measures failovers, each trial a fault to the host that runs most VMs. A trial counts with its slowest VM. The host
- * is switched on again after each trial; being empty then, it is where the next trial's VMs go.
+ * is on again after each trial; being empty then, it is where the next trial's VMs go.
  */
 final class FailoverBench {
 
     private static final long AGENT_BACK_LIMIT_MILLIS = 15_000;
+    private static final long SWITCHED_ON_LIMIT_MILLIS = 60_000;
 
     private final LabOptions options;
     private final int trials;
     private final List<Case> cases;
     private final Terminal terminal;
     private final Map<Case, Figures> figures = new LinkedHashMap<>();
+    private final Set<LabHost> fenced = new HashSet<>();
 
     /** What is measured. */
     enum Case {
         /** The host is switched off; its BMC answers. */
         BMC(Fault.POWER_CUT),
-        /** The host is frozen; its BMC says on. */
+        /** The host is frozen; its BMC says on, and the sign of life in it stops. */
         HANG(Fault.HANG),
-        /** Host and BMC lose their power, on iSCSI. */
+        /** The same with a BMC that shows no sign of life. */
+        HANG_NO_SIGN(Fault.HANG),
+        /** Host and BMC lose their power. */
         LEASE_ONLY(Fault.POWER_LOSS),
-        /** The same on Ceph, which can lock a host out. */
+        /** Another name for that on Ceph, which can lock a host out. */
         LOCK_OUT(Fault.POWER_LOSS),
-        /** The same on iSCSI, where a PDU feeds the host. */
+        /** Half of the hosts, rounded up, lose their power with their BMCs. */
+        RACK(Fault.POWER_LOSS),
+        /** Host and BMC lose their power, where a PDU feeds the host. */
         OUTLETS(Fault.POWER_LOSS),
         /** SIGKILL to the agent of a healthy host. */
         AGENT_KILLED(Fault.AGENT_KILL);
@@ -60,9 +68,9 @@ final class FailoverBench {
 
         /** Those that are measured on this storage. */
         static List<Case> on(LabOptions options) {
-            return Arrays.stream(values())
-                    .filter(one -> (one == LOCK_OUT) == options.ceph())
-                    .toList();
+            return options.ceph()
+                    ? List.of(LEASE_ONLY, LOCK_OUT, RACK)
+                    : Arrays.stream(values()).filter(one -> one != LOCK_OUT).toList();
         }
 
         String word() {
@@ -109,6 +117,32 @@ final class FailoverBench {
                 json.ifPresent(this::write);
             }
         }
+        return verdict();
+    }
+
+    /** The same for {@code lease-only} on NFS, whose hosts need a kernel of their own. */
+    int runOnNfs(Optional<Path> json) throws IOException {
+        Figures noted = new Figures();
+        figures.put(Case.LEASE_ONLY, noted);
+        try (PausedSmallCluster cluster = PausedSmallCluster.onNfsWithBmcs(terminal)) {
+            for (int trial = 1; trial <= trials; trial++) {
+                cluster.mend();
+                NfsFailover.Result result = new NfsFailover(cluster).run();
+                noted.trials++;
+                noted.cutToStart.add(result.startMillis());
+                noted.cutToGuest.add(result.guestMillis());
+                noted.twoWriters = cluster.check().twoWriters().size();
+                noted.lostWrites = cluster.check().lostWrites().size();
+                terminal.line(Case.LEASE_ONLY.word() + " " + trial + " of " + trials + ": " + result.host() + ": start "
+                        + seconds(Optional.of(result.startMillis())) + ", guest "
+                        + seconds(Optional.of(result.guestMillis())) + " (" + result.proofs() + ")");
+                json.ifPresent(this::write);
+            }
+        }
+        return verdict();
+    }
+
+    private int verdict() {
         print();
         return figures.values().stream().allMatch(FailoverBench::well) ? 0 : 1;
     }
@@ -118,22 +152,70 @@ final class FailoverBench {
     }
 
     private String trial(Session session, Case one) {
-        LabHost host = busiest(session);
-        TrialResult result = new Trial(session.lab(), session.cluster(), line -> {}).run(call(one.fault, host));
+        Lab lab = session.lab();
+        Cluster cluster = session.cluster();
+        List<LabHost> hosts = cluster.busiest(one == Case.RACK ? (options.hosts() + 1) / 2 : 1);
+        LabHost host = hosts.getFirst();
+        boolean fences = one == Case.HANG && cluster.showsSigns();
+        if (one.fault == Fault.HANG && cluster.showsSigns()) {
+            cluster.signOfLife(host, fences);
+        }
+        if (fences && !fenced.isEmpty()) {
+            // It counts the hosts that the trials before have had fenced.
+            lab.client().post("/clusters/" + Cluster.CLUSTER + "/actions/release-brake", Map.of());
+        }
+        int boot = host.boot();
+        TrialResult result = new Trial(lab, cluster, line -> {})
+                .run(hosts.stream().map(each -> call(one.fault, each)).toList(), () -> {}, () -> {
+                    if (one.fault == Fault.HANG) {
+                        staySilentAfterReset(lab, host);
+                    }
+                });
         note(session, one, host, result);
-        restore(session, one, host);
-        return describe(one, host, result);
+        String power = fences ? "; " + awaitEndOfFence(lab, host, boot) : "";
+        if (one != Case.AGENT_KILLED) {
+            restore(session, one, hosts);
+        }
+        return describe(one, hosts.stream().map(LabHost::name).collect(Collectors.joining(", ")), result) + power;
     }
 
     private static Fault.Call call(Fault fault, LabHost host) {
         return new Fault.Call(fault, Optional.of(host.name()), Optional.empty());
     }
 
-    private static LabHost busiest(Session session) {
-        return session.lab().hosts().stream()
-                .max(Comparator.comparingInt(
-                        host -> session.cluster().vmsOn(host.name()).size()))
-                .orElseThrow();
+    /**
+     * A server that its watchdog has reset spends minutes in its firmware. A lab host would report a new boot within
+     * seconds, and that would be measured. So here the watchdog only ends the guests.
+     */
+    private void staySilentAfterReset(Lab lab, LabHost host) {
+        host.watchdog().disarm();
+        List<ProcessTable.Entry> guests = lab.journals().stream()
+                .flatMap(journal -> host.qemu(journal.vm()).stream())
+                .toList();
+        Thread.ofVirtual().start(() -> {
+            Waiting.pause(options.watchdogMillis());
+            guests.stream()
+                    .filter(qemu -> ProcessTable.entry(qemu.pid()).equals(Optional.of(qemu)))
+                    .forEach(qemu -> ProcessTable.signal(qemu.pid(), "KILL"));
+        });
+    }
+
+    /** The lab touches no power meanwhile. @throws LabException when Holdfast does not do what the manual says */
+    private String awaitEndOfFence(Lab lab, LabHost host, int boot) {
+        if (fenced.add(host)) {
+            Waiting.until(
+                    () -> host.boot() > boot,
+                    100,
+                    SWITCHED_ON_LIMIT_MILLIS,
+                    () -> "Holdfast has not switched " + host.name() + (host.poweredOn() ? " off" : " on again"));
+            return "Holdfast has switched it on again";
+        }
+        Waiting.until(
+                () -> lab.client().get("/alarms").toString().contains("alarm-stays-off") && !host.poweredOn(),
+                100,
+                SWITCHED_ON_LIMIT_MILLIS,
+                () -> host.name() + " was to be fenced a second time, and to stay off with an alarm");
+        return "fenced twice, it has stayed off";
     }
 
     private void note(Session session, Case one, LabHost host, TrialResult result) {
@@ -174,30 +256,31 @@ final class FailoverBench {
         return text.isEmpty() || text.equals("null") ? Instant.EPOCH : Instant.parse(text);
     }
 
-    private void restore(Session session, Case one, LabHost host) {
-        if (one == Case.AGENT_KILLED) {
-            return;
-        }
-        host.endHang();
-        session.lab().apply(call(Fault.POWER_ON, host));
-        if (one == Case.OUTLETS) {
-            session.lab().client().post("/hosts/" + host.name() + "/actions/power-on", Map.of());
+    private void restore(Session session, Case one, List<LabHost> hosts) {
+        for (LabHost host : hosts) {
+            host.endHang();
+            session.lab().apply(call(Fault.POWER_ON, host));
+            if (one == Case.OUTLETS) {
+                session.lab().client().post("/hosts/" + host.name() + "/actions/power-on", Map.of());
+            }
         }
         try (Progress quiet = new Progress(Terminal.plain(new PrintStream(OutputStream.nullOutputStream())))) {
             Progress.Step step = quiet.begin("back");
             session.cluster().awaitHosts(step);
             session.cluster().awaitLeases(step);
             session.cluster().liftHolds();
+            // That counts as a host's return. A rack that was last heard before it looks like one that still boots.
+            session.cluster().awaitLeases(step);
         }
     }
 
-    private static String describe(Case one, LabHost host, TrialResult result) {
+    private static String describe(Case one, String hosts, TrialResult result) {
         String wrong = result.allWell() ? "" : "  NOT WELL";
         if (one == Case.AGENT_KILLED) {
-            return host.name() + ", "
+            return hosts + ", "
                     + result.spared().stream().filter(VmOutcome::restarted).count() + " VMs stopped" + wrong;
         }
-        return host.name() + " with " + result.hit().size() + " VMs: start "
+        return hosts + " with " + result.hit().size() + " VMs: start "
                 + seconds(slowest(
                         result.hit().stream().map(VmOutcome::cutToStartMillis).toList())) + ", guest "
                 + seconds(slowest(

@@ -95,11 +95,11 @@ public final class LabLauncher {
 
     /** The options that every command which builds a lab has. */
     static final class Size {
-        @Option(names = "--hosts", defaultValue = "3", description = "hypervisor hosts (default 3)")
-        int hosts;
+        @Option(names = "--hosts", description = "hypervisor hosts (default 3)")
+        int hosts = 3;
 
-        @Option(names = "--vms", defaultValue = "6", description = "virtual machines (default 6)")
-        int vms;
+        @Option(names = "--vms", description = "virtual machines (default 6)")
+        int vms = 6;
 
         @Option(
                 names = "--profile",

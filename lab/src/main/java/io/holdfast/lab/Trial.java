@@ -47,12 +47,20 @@ final class Trial {
 
     /** The same, with something done just before the fault. */
     TrialResult run(Fault.Call call, Runnable first) {
+        return run(List.of(call), first, () -> {});
+    }
+
+    /** The same for one kind of fault on several hosts at once, and with something done just after it. */
+    TrialResult run(List<Fault.Call> calls, Runnable first, Runnable then) {
+        Fault.Call call = calls.getFirst();
         before = places();
         lastEvent = latestEvent();
-        List<String> affected = affected(call);
+        List<String> affected =
+                calls.stream().flatMap(one -> affected(one).stream()).toList();
         first.run();
         cutWallMillis = System.currentTimeMillis();
-        cutNanos = lab.apply(call);
+        cutNanos = calls.size() == 1 ? lab.apply(call) : applyTogether(calls);
+        then.run();
         timeline.accept(
                 line(0, "lab: " + call + (affected.isEmpty() ? "" : " (ran " + String.join(", ", affected) + ")")));
         FaultStory story = FaultStory.of(call);
@@ -70,6 +78,12 @@ final class Trial {
         awaitWell();
         follow(0);
         return result(call, affected);
+    }
+
+    private long applyTogether(List<Fault.Call> calls) {
+        long now = lab.clock();
+        Parallel.run(calls.stream().<Runnable>map(one -> () -> lab.apply(one)).toList());
+        return now;
     }
 
     private List<String> affected(Fault.Call call) {
@@ -151,38 +165,41 @@ final class Trial {
     }
 
     private TrialResult result(Fault.Call call, List<String> affected) {
-        Optional<JsonNode> failover = failover();
+        List<JsonNode> failovers = failovers();
         List<VmOutcome> outcomes =
-                cluster.vmNames().stream().map(vm -> outcome(vm, failover)).toList();
+                cluster.vmNames().stream().map(vm -> outcome(vm, failovers)).toList();
         return new TrialResult(
                 call,
                 affected,
                 outcomes,
                 lab.check(),
-                failover.map(story -> story.path("id").asText("")).orElse(""),
+                failovers.isEmpty() ? "" : failovers.getFirst().path("id").asText(""),
                 cutWallMillis);
     }
 
-    /** The failover that began after the fault. */
-    private Optional<JsonNode> failover() {
+    /** The failovers that began after the fault, the latest first. */
+    private List<JsonNode> failovers() {
         // The manager's clock is this machine's; a report may have been on its way.
         long from = cutWallMillis - 1_000;
         try {
             return lab.client().items("/failovers?limit=5").stream()
                     .filter(story -> instant(story.path("startedAt")).toEpochMilli() >= from)
-                    .findFirst();
+                    .toList();
         } catch (LabException managerDown) {
-            return Optional.empty();
+            return List.of();
         }
     }
 
-    private VmOutcome outcome(String vm, Optional<JsonNode> failover) {
+    private VmOutcome outcome(String vm, List<JsonNode> failovers) {
         List<QemuWatch.Start> starts = lab.qemus().startsAfter(vm, cutNanos);
         Optional<QemuWatch.Start> start = starts.isEmpty() ? Optional.empty() : Optional.of(starts.getFirst());
         boolean well = holds(() -> well(vm));
         List<String> proofs = start.isEmpty()
                 ? List.of()
-                : failover.map(story -> proofs(story, vm)).orElse(List.of());
+                : failovers.stream()
+                        .flatMap(story -> proofs(story, vm).stream())
+                        .distinct()
+                        .toList();
         return new VmOutcome(
                 vm,
                 before.getOrDefault(vm, ""),
