@@ -41,6 +41,9 @@ final class Demo {
         terminal.line("Console " + session.signInAddress() + "  (this link signs you in once)");
         terminal.line("");
         Optional<PauseTrial.Result> pause = withPause ? Optional.of(pause(session)) : Optional.empty();
+        if (call.fault() == Fault.HANG && session.cluster().showsSigns()) {
+            session.cluster().signOfLife(session.lab().host(call.host().orElseThrow()), true);
+        }
         terminal.line(terminal.paint(
                 Style.STRONG, "Now: " + call + " (" + call.fault().meaning() + ")"));
         TrialResult result = new Trial(session.lab(), session.cluster(), terminal::line).run(call);
@@ -84,9 +87,12 @@ final class Demo {
         terminal.line("");
         Table table = Table.of("THE HOST", "ITS BMC", "ITS VMS START WHEN", "TRY");
         table.row("is switched off", "says off", "the BMC has said so", "--fault power-cut");
-        table.row("hangs", "says on", "the BMC has switched it off", "--fault hang");
+        table.row("hangs", "says on", "its sign of life has stopped, and it is switched off", "--fault hang");
         table.row("has lost power", "is dead too", "its lease has expired", "--fault power-loss");
         table.print(terminal, "");
+        terminal.line("");
+        terminal.line(
+                "A host that has only lost its networks keeps its guests for 15 s, or for 60 s with a sign of life.");
     }
 
     private void showPlaces(Cluster cluster) {

@@ -34,7 +34,7 @@ final class DemoCommand implements Callable<Integer> {
     @Nullable
     String fault;
 
-    @Option(names = "--no-bmc", description = "no BMCs: the lease is the only proof")
+    @Option(names = "--no-bmc", description = "no BMCs: the lease is the only proof, after the patience of 15 s")
     boolean noBmc;
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 record FaultStory(boolean restarts, long watchMillis, Optional<Fault.Call> repair) {
 
-    // Longer than the expiry of a lease: what is wrongly taken for dead would be restarted by then.
+    // Longer than a lease's expiry and the patience: what is wrongly taken for dead would be restarted by then.
     private static final long QUIET_MILLIS = 18_000;
     private static final long SHORT_MILLIS = 9_000;
     private static final long MANAGER_AWAY_MILLIS = 4_000;

@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
         description = "What follows when cables of a host fail: rows of the policy table, bonds, a bad change.")
 final class PlanesBench implements Callable<Integer> {
     /**
-     * The small VM goes first, while no lab runs beside it. The rows follow: some reboot a host, and a lab host loses
-     * its Open vSwitch then. The last case leaves a host's management on the switch.
+     * The small VM goes first, while no lab runs beside it. The rows follow: they may reboot a host, and a lab host
+     * loses its Open vSwitch then. The last case leaves a host's management on the switch.
      */
     private static final List<String> CASES = Stream.of(
                     LinuxBondTrial.CASES, PolicyTrial.ROWS, BondTrial.CASES, List.of(RollbackTrial.CASE))

@@ -31,7 +31,7 @@ final class PolicyTrial {
 
     private static final List<Network> PLANES = List.of(Network.MANAGEMENT, Network.STORAGE, Network.BUSINESS);
 
-    /** Longer than the expiry of a lease: a host wrongly taken for dead would have lost its VMs by then. */
+    /** Longer than a lease's expiry and the patience: a host wrongly taken for dead has lost its VMs by then. */
     private static final long QUIET_MILLIS = 18_000;
 
     private static final long LIMIT_MILLIS = 120_000;

@@ -61,6 +61,12 @@ final class SanTrials implements AutoCloseable {
     void setUp() throws IOException {
         try (Progress progress = new Progress(terminal)) {
             Cluster.step(progress, "manager", _ -> cluster.startManager());
+            if (reserved) {
+                lab.client()
+                        .patch(
+                                "/clusters/" + Cluster.CLUSTER,
+                                Map.of("patienceMillis", SanLockOutTrials.PATIENCE_MILLIS));
+            }
             Cluster.step(progress, "hosts with multipath", _ -> addHosts());
             Cluster.step(progress, "bad LUNs", _ -> badLuns());
             Cluster.step(progress, "datastore", _ -> addDatastore(1));

@@ -61,7 +61,7 @@ final class Soak implements Callable<Integer> {
             "keepalived-kill",
             "supervisor-kill");
 
-    /** Longer than a lease takes to expire. */
+    /** Longer than a lease's expiry and the patience. */
     private static final int LONGEST_FAULT_MILLIS = 25_000;
 
     private static final long FIRST_WRITE_MILLIS = 30_000;

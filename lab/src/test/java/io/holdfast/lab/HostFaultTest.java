@@ -35,6 +35,7 @@ final class HostFaultTest {
     void frozenHostIsSwitchedOffOrResetAndItsVmsComeBack() {
         LabHost host = SharedLab.busiest();
         int boot = host.boot();
+        SharedLab.cluster().signOfLife(host, true);
         TrialResult result = SharedLab.after(SharedLab.call(Fault.HANG, host));
 
         Expect.allWell(result);

@@ -36,14 +36,14 @@ final class TrustTest {
         List<String> there = SharedLab.cluster().vmsOn(host.name());
         List<Integer> boots = SharedLab.boots();
         profile("array");
-        // Else the silent host would be switched off, whatever its lease says.
+        // Else its sign of life would keep its guests, whatever its lease says.
         SharedLab.lab().apply(SharedLab.call(Fault.BMC_DEAD, host));
         awaitRenewals();
         host.pull(Network.MANAGEMENT);
         profile(LabOptions.DEFAULT_PROFILE);
 
         host.pull(Network.STORAGE);
-        Thread.sleep(Duration.ofSeconds(12)); // Longer than the default expiry.
+        Thread.sleep(Duration.ofSeconds(18)); // Longer than the default expiry, and than the patience.
         host.insert(Network.STORAGE);
 
         awaitRenewals();
