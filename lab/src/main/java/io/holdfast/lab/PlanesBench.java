@@ -40,6 +40,7 @@ final class PlanesBench implements Callable<Integer> {
             .flatMap(List::stream)
             .toList();
 
+    private static final int SHORT_PATIENCE_MILLIS = 3000;
     private static final String STORAGE = "where leases and disks lie: iscsi (default) or ceph";
 
     private final Map<String, Object> figures = new LinkedHashMap<>();
@@ -47,6 +48,9 @@ final class PlanesBench implements Callable<Integer> {
     private final Terminal terminal = Terminal.standard();
     private final Set<String> judged = new HashSet<>();
     private boolean well = true;
+
+    /** The rows are tried, not timed. With the default patience, two of them would wait for a minute. */
+    private boolean hurried;
 
     @Mixin
     LabLauncher.Size size = new LabLauncher.Size();
@@ -89,7 +93,7 @@ final class PlanesBench implements Callable<Integer> {
         @Command(
                 name = "policy-table",
                 mixinStandardHelpOptions = true,
-                description = "All eight rows with real faults: what is done, by which proof, in what time.")
+                description = "All eight rows with real faults: what is done, and by which proof. The patience is 3 s.")
         int policyTable(
                 @Mixin LabLauncher.Size size,
                 @Option(names = "--storage", defaultValue = "iscsi", description = STORAGE) String storage) {
@@ -98,6 +102,7 @@ final class PlanesBench implements Callable<Integer> {
             bench.storage = storage;
             bench.trials = 1;
             bench.cases = PolicyTrial.ROWS;
+            bench.hurried = true;
             return bench.call();
         }
     }
@@ -134,6 +139,9 @@ final class PlanesBench implements Callable<Integer> {
     }
 
     private void measureIn(Session session) {
+        if (hurried) {
+            session.lab().client().patch("/clusters/" + Cluster.CLUSTER, Map.of("patienceMillis", SHORT_PATIENCE_MILLIS));
+        }
         Function<Set<String>, Map<String, ?>> harm = proofs -> harm(session.lab(), proofs);
         BondTrial bond = new BondTrial(session.lab());
         RollbackTrial rollback = new RollbackTrial(session, bond);

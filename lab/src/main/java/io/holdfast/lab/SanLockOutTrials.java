@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 record SanLockOutTrials(SanTrials san, ManagerClient api) {
     static final List<String> CASES = List.of("san-reserved-path", "san-locked-out", "san-power-and-bmc");
 
-    /** Shorter than the lease's expiry. With the default, the expiry is the proof, and nobody is locked out. */
+    /** Shorter than the lease's expiry. With the default, the expiry would be the proof. */
     static final int PATIENCE_MILLIS = 3000;
 
     /** Waits until the array could lock out each host. */
