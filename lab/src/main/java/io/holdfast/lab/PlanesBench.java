@@ -140,7 +140,9 @@ final class PlanesBench implements Callable<Integer> {
 
     private void measureIn(Session session) {
         if (hurried) {
-            session.lab().client().patch("/clusters/" + Cluster.CLUSTER, Map.of("patienceMillis", SHORT_PATIENCE_MILLIS));
+            session.lab()
+                    .client()
+                    .patch("/clusters/" + Cluster.CLUSTER, Map.of("patienceMillis", SHORT_PATIENCE_MILLIS));
         }
         Function<Set<String>, Map<String, ?>> harm = proofs -> harm(session.lab(), proofs);
         BondTrial bond = new BondTrial(session.lab());

@@ -136,7 +136,8 @@ enum Sabotage {
     GATE_HAS_NO_PATIENCE(cut("Gate.pass", "Predicate.test", true)),
     EVERY_END_COUNTS_AS_ASKED_FOR(cut("Gate.pass", "asked", true)),
     EVERY_SILENCE_IS_A_HANG(cut("Patience.over", "hangs", true)),
-    IMPORT_OVERLOOKS_A_GUEST_THAT_RUNS(cut("ImportRequests", "UnknownRuns.of", null), cut("VmRequests", "UnknownRuns.of", null)),
+    IMPORT_OVERLOOKS_A_GUEST_THAT_RUNS(
+            cut("ImportRequests", "UnknownRuns.of", null), cut("VmRequests", "UnknownRuns.of", null)),
     HAND_OVER_IN_THE_SLOT_IS_OVERLOOKED(PatienceSabotages.OverlookHandOver::new),
     AGENT_THAT_HANGS_AT_THE_HAND_OVER_IS_NOT_WAITED_FOR(PatienceSabotages.OverlookHangingAgent::new),
     NEW_LEADER_BELIEVES_REPORTS_OF_BEFORE_A_MOVE(PatienceSabotages.BelieveReportsOfBefore::new),

@@ -40,7 +40,9 @@ final class Imports {
 
     /** In the end the person does what the refusal says, and ends the guest on its host. */
     void endGuest() {
-        if (leftOut instanceof Vm vm && !world.database.isOld() && !world.database.stored().vms().containsKey(vm.id())) {
+        if (leftOut instanceof Vm vm
+                && !world.database.isOld()
+                && !world.database.stored().vms().containsKey(vm.id())) {
             world.hosts().forEach(host -> host.vmDies(vm.id(), false));
         }
     }

@@ -422,8 +422,7 @@ public final class Injector {
         List<Request.AdoptRuns.Forgotten> copies = Restores.copies(backups.getFirst()).stream()
                 .filter(copy -> !imports.leaves(copy.vm().id()))
                 .toList();
-        world.request(new Request.AdoptRuns(
-                world.database.stored().cluster().name(), off, copies, without));
+        world.request(new Request.AdoptRuns(world.database.stored().cluster().name(), off, copies, without));
         world.at(world.now() + 5 * SECOND, () -> {
             if (world.database.isOld()) {
                 adopt();

@@ -81,7 +81,7 @@ public final class AgentGrants {
     /** By the leader's clock, the read that began at this instant began no earlier. */
     LeaderInstant readAfter(long readStartNanos) {
         long now = agent.localNow();
-        OptionalLong nanos = leaderClock.readAfter(world.profile(), readStartNanos, now);
+        OptionalLong nanos = leaderClock.readAfter(world.profile(), world.rules.readBegan(readStartNanos, now), now);
         return nanos.isEmpty() ? LeaderInstant.UNKNOWN : new LeaderInstant(leaderClock.epoch(), nanos.getAsLong());
     }
 }

@@ -65,6 +65,11 @@ public class ProductRules {
         return grant.graceMillis().getOrDefault(datastore, 0);
     }
 
+    /** The instant that an observer names as the start of its latest read. */
+    public long readBegan(long readStartNanos, long nowNanos) {
+        return readStartNanos;
+    }
+
     /** Whether a lease keeper parks at all. */
     public boolean parks() {
         return true;
