@@ -129,7 +129,9 @@ final class Migration {
             fail("the target has a process of this VM");
             return;
         }
-        to = target.spawnIncoming(from.vm, targetRun);
+        // The source's process may have begun with a disk that was unplugged since.
+        AgentDisk.Incoming accepted = target.disk.incoming.get(from.vm.id());
+        to = target.spawnIncoming(accepted == null ? from.vm : accepted.vm(), targetRun);
         phase = Phase.COPYING;
         silent = 0;
         next(STEP, this::copy);
