@@ -9,6 +9,7 @@ import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.settings.LeaseProfile;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -117,6 +118,34 @@ class LockOutTest {
         assertThat(host.running).isEmpty();
         world.run(3_000);
         assertThat(world.state.facts().get(first).lockOuts()).isEmpty();
+    }
+
+    /** The host hangs just after its runs were adopted. It would else be let in for a boot that is no news. */
+    @Test
+    void lockOutNamesTheBootOfTheRunsThatARestoredDatabaseHadMissed() {
+        storage(true, true);
+        var backup = world.database.stored;
+        host.powerOff();
+        world.until(9_000, this::restarted);
+        host.powerOn(world.nanos);
+        world.run(120_000);
+        assertThat(world.request(new Request.MoveVm(World.vm(1), first, true))).isNull();
+        world.until(15_000, () -> first.equals(world.runningOn(World.vm(1))));
+        world.run(2_000);
+        String boot = world.placement(1).hostBootId();
+        world.restoreBackup(backup);
+        world.run(5_000);
+        host.bmcDead = true;
+        host.managementCut = true;
+        host.storageCut = true;
+        host.agent = false;
+        host.watchdogArmed = false;
+        assertThat(world.request(new Request.AdoptRuns("cluster", List.of()))).isNull();
+        world.run(1_000);
+        world.request(new Request.SetHaMode(HaMode.ACTIVE));
+        world.until(20_000, () -> !world.state.facts().get(first).lockOuts().isEmpty());
+        assertThat(world.state.facts().get(first).bootId()).isNotEqualTo(boot);
+        assertThat(world.state.facts().get(first).lockOuts().getFirst().bootId()).isEqualTo(boot);
     }
 
     @Test

@@ -254,6 +254,11 @@ class SparedGuestsTest {
                 "200000/both-switches-down@20060+20987:0.0,database-restored@101122+0:0.0,management-cut-out@101437+52299:0.0");
     }
 
+    @Test
+    void parkedRunIsNotAdoptedWhileAStrangerHasALaterOne() {
+        harmless(2693, "877624/both-networks-cut@358627+62233:2.1,database-restored@415123+0:0.1");
+    }
+
     private static void harmless(long seed, String schedule) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

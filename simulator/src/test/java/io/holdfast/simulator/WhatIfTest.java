@@ -69,7 +69,7 @@ class WhatIfTest {
                 assertThat(longest).as("seed %d", seed).isBetween(millis - 5000, millis + 5000);
             }
             Set<VmId> live = cluster.state().placements().values().stream()
-                    .filter(Placement::live)
+                    .filter(run -> run.live() && !lost.contains(run.host()))
                     .map(Placement::vm)
                     .collect(Collectors.toSet());
             if (played.vms().stream().allMatch(vm -> (vm.to() != null) == live.contains(vm.vm()))) {

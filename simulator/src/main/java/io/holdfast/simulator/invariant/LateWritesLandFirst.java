@@ -24,7 +24,7 @@ public final class LateWritesLandFirst implements Invariant {
 
     @Override
     public void parked(World world, SimProcess process, SimHost host) {
-        for (DatastoreId id : process.vm.writableDatastores()) {
+        for (DatastoreId id : process.writable()) {
             // A lock-out has dropped what the storage held of this host.
             if (world.start.datastores().get(id) instanceof Datastore datastore
                     && !world.storage(id).refuses(host.index)) {

@@ -78,6 +78,10 @@ public final class SimProcess {
         return shutsDown;
     }
 
+    public List<DatastoreId> writable() {
+        return List.copyOf(writable);
+    }
+
     public boolean parked() {
         return parked;
     }

@@ -87,6 +87,18 @@ public final class Troubles {
         records.get(host.index).handedOver.forEach(target -> target.inDoubt = true);
     }
 
+    /** A source forgets a hand-over that a leader has stored. An old database has lost the only word of it. */
+    void restored() {
+        for (SimHost host : world.hosts) {
+            for (SimProcess target : host.processes()) {
+                target.inDoubt |= target.incoming
+                        && target.hasGuest
+                        && world.hosts.stream()
+                                .noneMatch(source -> source.disk.unacknowledged.containsKey(target.vm.id()));
+            }
+        }
+    }
+
     private void keepLooking() {
         world.hosts.forEach(this::look);
         world.at(world.now() + LOOK, this::keepLooking);

@@ -223,6 +223,7 @@ public final class Truth {
     }
 
     void restored() {
+        world.troubles.restored();
         invariants.forEach(invariant -> invariant.restored(world));
     }
 

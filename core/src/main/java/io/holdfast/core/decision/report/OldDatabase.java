@@ -124,7 +124,11 @@ public final class OldDatabase {
         }
         List<DatastoreId> unexamined = unexamined(turn, host, report);
         boolean settled = !first && unexamined.isEmpty();
-        if (settled && !othersRelyOn(report)) {
+        // A forgotten run may have been too young for its slot at the first look, and its host may never report.
+        boolean mayHide = !turn.suspects.isEmpty()
+                || turn.now.millisSince(turn.leases.ledSinceNanos())
+                        < turn.settings().lease().expiryMillis();
+        if (settled && !mayHide && !othersRelyOn(report)) {
             return false; // Looking at all slots in each report would cost the square of the cluster.
         }
         for (LeaseObservation slot : report.observations()) {

@@ -210,14 +210,17 @@ final class Adoption {
     }
 
     /**
-     * A parked run that was declared ended, or is behind a later one, never wakes. It is stopped as one that is not
-     * placed.
+     * A parked run that was declared ended, or is behind a later one, never wakes. A stranger's run counts too. It is
+     * stopped as one that is not placed.
      */
     private static boolean givenUp(StepDraft turn, VmStatus status) {
         if (status.state() != VmState.PARKED) {
             return false;
         }
         return status.run() <= GuestFences.of(turn, status.vm()).endedRun()
+                || Strangers.slots(turn).stream()
+                        .flatMap(slot -> slot.vms().stream())
+                        .anyMatch(other -> other.vm().equals(status.vm()) && other.run() > status.run())
                 || turn.health.values().stream()
                         .filter(HostHealth::reporting)
                         .map(HostHealth::report)
