@@ -145,7 +145,8 @@ class LockOutTest {
         world.request(new Request.SetHaMode(HaMode.ACTIVE));
         world.until(20_000, () -> !world.state.facts().get(first).lockOuts().isEmpty());
         assertThat(world.state.facts().get(first).bootId()).isNotEqualTo(boot);
-        assertThat(world.state.facts().get(first).lockOuts().getFirst().bootId()).isEqualTo(boot);
+        assertThat(world.state.facts().get(first).lockOuts().getFirst().bootId())
+                .isEqualTo(boot);
     }
 
     @Test
