@@ -431,10 +431,11 @@ final class Installation {
                 },
                 100,
                 LIMIT_MILLIS,
-                () -> VM + " does not write: "
-                        + servers.getFirst()
-                                .answer("holdfast vm show " + VM
-                                        + "; holdfast host list; holdfast event list | tail -n 20"));
+                () -> VM + " does not write:\n" + servers.getFirst().answer("""
+                        set +e; exec 2>&1
+                        holdfast vm show %s; holdfast host list; holdfast ha status; holdfast event list | tail -n 20
+                        journalctl --no-pager -n 60 -u holdfast-supervisor -u holdfast-manager -u mariadb; true
+                        """.formatted(VM)));
         return String.format(Locale.ROOT, "%.1f s", sinceNanos == 0 ? 0 : (Clock.bootNanos() - sinceNanos) / 1e9);
     }
 
