@@ -63,6 +63,16 @@ class WakeInFlightTest {
     }
 
     @Test
+    void aStandbyThatKnowsTheParkedRunWaitsToo() {
+        arrayHoldsWrites();
+        parkAndReturn();
+        world.run(3000);
+        world.state = world.state.reload(world.database.stored);
+        world.feed(new Event.BecameLeader(world.now(), world.database.row + 1));
+        assertThat(millisUntilWake()).isBetween(X, X + 2500);
+    }
+
+    @Test
     void aWakeThatIsLostIsRepeatedWithoutASecondWait() {
         arrayHoldsWrites();
         parkAndReturn();

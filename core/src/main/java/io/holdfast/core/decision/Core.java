@@ -26,6 +26,7 @@ import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.Services;
+import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.decision.report.AlarmEnds;
 import io.holdfast.core.decision.report.Degradations;
 import io.holdfast.core.decision.report.FailingHardware;
@@ -164,6 +165,7 @@ public final class Core {
         if (!turn.leading) {
             return;
         }
+        WritesInFlight.resume(turn); // Before the reports, which may name a run to wake.
         Suspicions.restoreHolds(turn);
         Degradations.restore(turn);
         SharedVolumes.review(turn);
