@@ -276,6 +276,19 @@ class LastLookTest {
     }
 
     @Test
+    void bmcOfAHostThatNobodyElseCanSeeProvesNothing() {
+        World alone = World.withDefaults(1, 1);
+        alone.at(1).managementCut = true;
+        alone.at(1).bmcLying = true;
+        alone.at(1).bmcLies = PowerState.OFF;
+        alone.run(30_000);
+        assertThat(alone.database.proofs).isEmpty();
+        alone.at(1).managementCut = false;
+        alone.run(5000);
+        assertThat(alone.firstRunsGoOn()).isTrue();
+    }
+
+    @Test
     void bmcThatTellsTheUuidOfAnotherHostIsNeverToldToCutThePower() {
         world.at(4).powerOff();
         world.run(10_000);

@@ -88,12 +88,15 @@ public final class SignsOfLife {
 
     /**
      * The host's power is off: its BMC said so twice in a row, both reads were asked after the latest sign of life, and
-     * nothing speaks against it now.
+     * nothing speaks against it now. A host that is alone in its cluster has nobody who could.
      */
     public static boolean powerOff(StepDraft turn, HostId host, LeaseView leases) {
         HostHealth health = turn.health(host);
         Suspicion suspicion = health.suspicion();
-        if (suspicion == null || !suspicion.power().seenOff() || distrusted(turn, host)) {
+        if (suspicion == null
+                || !suspicion.power().seenOff()
+                || distrusted(turn, host)
+                || turn.hosts().size() < 2) {
             return false;
         }
         PowerLadder power = suspicion.power();
