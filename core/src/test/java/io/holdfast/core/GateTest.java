@@ -105,6 +105,19 @@ class GateTest {
     }
 
     @Test
+    void aVmWhoseGuestWasEndedForAnotherHostGoesThereThoughItsOwnComesBack() {
+        world = World.withDefaults(2, 2);
+        world.request(new Request.PutRule(new Rule.Apart(new RuleId("apart"), false, List.of(VM, World.vm(2)))));
+        world.request(
+                new Request.ChangeDatastore(new Datastore(FakeHost.STORE, "store", World.ISCSI, null, true, 20_000)));
+        cut(true, world.at(1));
+        world.until(90_000, () -> !world.placement(1).live());
+        cut(false, world.at(1));
+        world.run(30_000);
+        assertThat(world.runningOn(VM)).isEqualTo(World.host(2));
+    }
+
+    @Test
     void onlyAsManyGuestsAreEndedAsFindRoomAndTheHighestPriorityGetsIt() {
         world = full(6, 29, World.ISCSI);
         VmId first = world.on(5).getLast();

@@ -52,6 +52,27 @@ class LockOutTest {
     }
 
     @Test
+    void aLetInWhoseAnswerWasLostCostsNoLaterGuest() {
+        World parks = World.withDefaults(2, 1, PatienceTest.CEPH);
+        PatienceTest.cut(true, parks.at(1));
+        parks.until(90_000, () -> World.host(2).equals(parks.runningOn(World.vm(1))));
+        parks.lost = Command.LetIn.class::isInstance;
+        PatienceTest.cut(false, parks.at(1));
+        parks.until(10_000, () -> !parks.sent(Command.LetIn.class).isEmpty());
+        parks.at(1).lockedOut = false;
+        parks.run(3000);
+        assertThat(parks.request(new Request.MoveVm(World.vm(1), World.host(1), true)))
+                .isNull();
+        parks.run(5000);
+        long run = parks.placement(1).run();
+
+        PatienceTest.pause(parks, 6000, parks.at(1));
+        parks.run(10_000);
+        assertThat(parks.at(1).running).containsEntry(World.vm(1), run);
+        assertThat(parks.at(1).parked).isEmpty();
+    }
+
+    @Test
     void storageThatNobodyCanTellIsNotAsked() {
         host.bmcDead = true;
         host.powerOff();

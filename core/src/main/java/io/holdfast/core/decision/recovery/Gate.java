@@ -48,7 +48,7 @@ public final class Gate {
                 passed.add(vm.id());
             } else if (turn.haPaused() && (turn.haFrozen() || !asked(turn, vm, host))) {
                 keep(turn, vm.id(), StepDraft.HA_PAUSED);
-            } else if (!waited.test(vm)) {
+            } else if (!waited.test(vm) && !ParkedRuns.lockedOut(turn, turn.liveHere(vm.id(), host))) {
                 keep(turn, vm.id(), new Waiting(Waiting.Reason.PATIENCE, List.of(turn.name(host))));
             } else if (asked(turn, vm, host)) {
                 passed.add(vm.id());

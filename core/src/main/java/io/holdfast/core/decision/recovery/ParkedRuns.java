@@ -130,7 +130,7 @@ public final class ParkedRuns {
         LockOut lockOut = lockOut(turn, here);
         if (lockOut != null) {
             // The storage lets the host in only when nothing of what it locked out is left.
-            if (reports && lockOut.bootId().equals(here.hostBootId())) {
+            if (reports && lockedOut(turn, here)) {
                 turn.stop(here, true, 0);
             }
             return Phrase.PARKED_LOCKED_OUT.asArgument(turn.name(lockOut.datastore()));
@@ -176,10 +176,20 @@ public final class ParkedRuns {
         }
     }
 
+    /** A lock-out was asked for while this run lived, so it is never woken. */
+    static boolean lockedOut(StepDraft turn, Placement here) {
+        return lockOut(turn, here) instanceof LockOut lockOut
+                && lockOut.bootId().equals(here.hostBootId());
+    }
+
     private static @Nullable LockOut lockOut(StepDraft turn, Placement here) {
         HostFacts facts = turn.facts().get(here.host());
         for (LockOut lockOut : facts == null ? List.<LockOut>of() : facts.lockOuts()) {
-            if (here.generationOn(lockOut.datastore()) != 0) {
+            long generation = here.generationOn(lockOut.datastore());
+            // The storage may have let the host in without an answer. A run that began since is not locked out.
+            boolean since =
+                    generation > lockOut.generation() && lockOut.bootId().equals(here.hostBootId());
+            if (generation != 0 && !since) {
                 return lockOut;
             }
         }

@@ -163,7 +163,15 @@ public final class RestartPlanning {
     /** The wishes for {@link #planAvoiding} with which these VMs are restarted. */
     public static List<Map<VmId, List<HostId>>> hostsToAvoid(StepDraft turn, List<PlanVm> vms) {
         Map<VmId, List<HostId>> degraded = new HashMap<>();
+        Map<VmId, List<HostId>> left = new HashMap<>();
         for (PlanVm vm : vms) {
+            // Its guest was ended for another host, so it does not return when its former one does.
+            if (turn.recoveries.get(vm.id()) instanceof Recovery recovery
+                    && recovery.preferredHost() instanceof HostId chosen
+                    && turn.placements().get(vm.id()) instanceof Placement former
+                    && !former.host().equals(chosen)) {
+                left.put(vm.id(), List.of(former.host()));
+            }
             List<HostId> hosts =
                     degradedFor(turn, Objects.requireNonNull(turn.vms().get(vm.id())));
             if (!hosts.isEmpty()) {
@@ -171,6 +179,7 @@ public final class RestartPlanning {
             }
         }
         return List.of(
+                left,
                 HostCapacity.changeHardware(turn, vms),
                 ClusterCpus.weaker(turn, vms),
                 HostCapacity.flapped(turn, vms),
@@ -456,7 +465,9 @@ public final class RestartPlanning {
             if (!(turn.vms().get(recovery.vm()) instanceof Vm vm) || vms.contains(vm)) {
                 continue;
             }
-            boolean provable = recovery.waiting() == null || recovery.waiting().reason() != Waiting.Reason.NO_PROOF;
+            boolean provable = recovery.leaving()
+                    || recovery.waiting() == null
+                    || recovery.waiting().reason() != Waiting.Reason.NO_PROOF;
             if (recovery.stage() == Stage.ISOLATED || recovery.stage() == Stage.PLACED) {
                 demands.put(vm.id(), startDemand(turn, vm, recovery));
             } else if (recovery.stage() == Stage.ISOLATING && provable) {
