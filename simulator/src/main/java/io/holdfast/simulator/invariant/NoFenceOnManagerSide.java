@@ -18,7 +18,7 @@ public final class NoFenceOnManagerSide implements Invariant {
     public void commanded(World world, SimManager manager, Command command) {
         boolean force = command instanceof Command.PowerOff
                 || command instanceof Command.LockOut
-                || command instanceof Command.WriteMailbox;
+                || (command instanceof Command.WriteMailbox write && !ordered(world, write.mail()));
         if (!force) {
             return;
         }
@@ -27,5 +27,11 @@ public final class NoFenceOnManagerSide implements Invariant {
         if (world.now() - host.lastFaultAt > LONG) {
             throw violated(command + " is sent although " + host.id + " has had no fault of its own");
         }
+    }
+
+    /** The mailbox also carries a kill that a program has asked for. */
+    private static boolean ordered(World world, Command.Mail mail) {
+        return mail instanceof Command.Mail.StopVm stop
+                && world.database.stored().fence(stop.vm()).doomed();
     }
 }

@@ -85,7 +85,8 @@ public final class NoHarm implements Invariant {
     @Override
     public void calm(World world) {
         settled(world);
-        askedVms.clear();
+        // A release may have been lost with its commit.
+        askedVms.removeIf(vm -> world.database.stored().fence(vm).order() == null);
         confirmed.clear();
         // Work that a paused HA holds back is still asked for.
         workedOn.retainAll(world.database.stored().hostWork().keySet());
