@@ -81,6 +81,7 @@ final class FakeHost {
     List<LeaseStatus> otherLeases = List.of();
     boolean full;
     boolean unboundedWrites;
+    boolean seeksStrangers;
     /** Its runs hang in the kernel: they can't be parked or killed. */
     boolean stuck;
     /** It renews its lease, but its reads of the slots hang. */
@@ -382,8 +383,9 @@ final class FakeHost {
     void end(VmId vm, EndCause cause) {
         Long run = stuck ? null : running.remove(vm);
         if (run != null) {
+            String detail = cause == EndCause.MIGRATED ? "handed over as run " + migrating.get(vm) : "";
             forget(vm);
-            ended.put(vm, new VmStatus(vm, run, VmState.ENDED, cause, ""));
+            ended.put(vm, new VmStatus(vm, run, VmState.ENDED, cause, detail));
             highestEnded.merge(vm, run, Math::max);
         }
     }

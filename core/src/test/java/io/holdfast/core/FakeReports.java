@@ -80,7 +80,7 @@ record FakeReports(FakeHost fake) {
         boolean silent = status.held() && status.ageMillis() >= fake.lease.lossMillis();
         return fake.olderKeeper
                 ? LeaseLegs.ONE
-                : new LeaseLegs(true, silent, sincePause, fake.full, fake.unboundedWrites);
+                : new LeaseLegs(true, silent, sincePause, fake.full, fake.unboundedWrites, fake.seeksStrangers);
     }
 
     private LeaseStatus lease(DatastoreId datastore, long ageNanos, boolean holds) {

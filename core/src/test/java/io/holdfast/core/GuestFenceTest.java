@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.guests.GuestFence;
+import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.text.Refusal;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Proofs for guests (safety argument, section 3): when an end is declared, and what an order does. */
@@ -35,6 +37,18 @@ class GuestFenceTest {
                 .filter(id -> !id.equals(host.id))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void aRefusedStartAndAHandOverDeclareNoEnd() {
+        GuestFence none = fence();
+        for (Proof proof : List.of(
+                new Proof.ProcessEnded(host.id, 0, DB, 1, EndCause.START_FAILED, Proof.ProcessEnded.How.START_REFUSED),
+                new Proof.ProcessEnded(host.id, 0, DB, 1, EndCause.MIGRATED, Proof.ProcessEnded.How.REPORT))) {
+            assertThat(GuestFence.of(DB, none, world.placement(1).endedBy(List.of(proof)))
+                            .endedRun())
+                    .isZero();
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Request.AdoptRuns.Forgotten;
 import io.holdfast.core.decision.placement.Unverified;
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.health.DiskFinding;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Disk;
@@ -275,6 +276,44 @@ class RestoredInventoryTest {
         adopt(restore(backup));
         assertThat(world.at(4).running).containsEntry(vm(1), 2L);
         assertThat(world.runningOn(vm(1))).isEqualTo(host(4));
+    }
+
+    @Test
+    void soItDoesAfterAnAttemptThatFailed() {
+        StoredState backup = world.database.stored;
+        world.lastPhaseLost = true;
+        done(new Request.MoveVm(vm(1), host(4), true));
+        world.run(5000);
+        world.lastPhaseLost = false;
+        done(new Request.MoveVm(vm(1), host(4), true));
+        world.run(200);
+        adopt(restore(backup));
+        assertThat(world.at(4).running).containsEntry(vm(1), 3L);
+    }
+
+    @Test
+    void soItDoesWhenAStrangerHasHandedItOver() {
+        StoredState backup = hostJoinsAndTakesAVm();
+        world.at(4).managementCut = false;
+        done(new Request.MoveVm(vm(1), host(2), true));
+        world.run(200);
+        adopt(restore(backup), "host4");
+        assertThat(world.at(2).running).containsEntry(vm(1), 3L);
+    }
+
+    @Test
+    void aHostThatStillLooksForStrangersGetsNoVmAndNoEndIsTold() {
+        world.withTwoLegs();
+        stop(1);
+        world.hosts.values().forEach(host -> host.seeksStrangers = true);
+        world.restartManager();
+        world.run(2000);
+        done(new Request.StartVm(vm(1)));
+        world.run(2000);
+        assertThat(world.placement(1).live()).isFalse();
+        assertThat(GuestFences.mayTell(world.state, vm(1))).isFalse();
+        world.hosts.values().forEach(host -> host.seeksStrangers = false);
+        world.until(6000, () -> world.runningOn(vm(1)) != null);
     }
 
     @Test

@@ -49,6 +49,9 @@ public final class StrangerWatch {
     private volatile boolean sweepDue = true;
     private long sweptNanos;
 
+    /** After the peers have changed: so many more steps show the renewal of a stranger. */
+    private volatile int stepsToGo;
+
     StrangerWatch(OwnLease own, Reader area, LongSupplier monotonicNanos) {
         this.own = own;
         this.area = area;
@@ -71,11 +74,17 @@ public final class StrangerWatch {
                 && !hostId.equals(own.identity().hostId());
     }
 
+    /** A stranger may renew a slot that {@link #living} does not name yet. */
+    public boolean seeking() {
+        return sweepDue || stepsToGo > 0;
+    }
+
     /** Gives the time to wait. */
     Duration step() {
         try {
             if (peers != null && own.storageHeld()) {
                 look(SWEEP_NANOS);
+                stepsToGo = Math.max(0, stepsToGo - 1);
             }
         } catch (IOException e) {
             LOG.debug("{}: the slots can't be read: {}", own.identity().datastoreId(), e.getMessage());
@@ -96,6 +105,7 @@ public final class StrangerWatch {
                 read(first, Math.min(SLOTS_AT_A_TIME, LeaseAreaLayout.SLOTS - first));
             }
             sweptNanos = begun;
+            stepsToGo = sweepDue && !strangers.isEmpty() ? 3 : stepsToGo;
             sweepDue = !Objects.equals(known, peers);
             return;
         }

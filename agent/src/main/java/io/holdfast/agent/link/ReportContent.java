@@ -55,6 +55,7 @@ public final class ReportContent {
         Map<String, List<Observation>> seen = new TreeMap<>();
         for (DatastoreLease lease : leases.all()) {
             LeaseStatus.Builder status = lease.status();
+            status.setSeeksStrangers(lease.strangers().seeking());
             space.addTo(status);
             List<Observation> observations = lease.observer().observations();
             observations.stream()

@@ -77,6 +77,22 @@ class StrangerWatchTest {
     }
 
     @Test
+    void itSeeksUntilARenewalOfAStrangerHasShown() throws IOException {
+        renew("late", 249);
+        watch.know(Set.of("peer"));
+        while (watch.seeking()) {
+            renew("late", 249);
+            nanos += watch.step().toNanos();
+        }
+        assertThat(watch.living()).extracting(seen -> seen.subject().hostId()).containsExactly("late");
+
+        watch.know(Set.of("peer", "late"));
+        assertThat(watch.seeking()).isTrue();
+        watch.step();
+        assertThat(watch.seeking()).isFalse();
+    }
+
+    @Test
     void slotThatADeadHostHasLeftIsNeverReportedAndCostsLittle() throws IOException {
         renew("removed", 5);
         watch.know(Set.of());

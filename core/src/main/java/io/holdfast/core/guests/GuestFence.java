@@ -1,5 +1,6 @@
 package io.holdfast.core.guests;
 
+import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.placement.Placement;
@@ -77,8 +78,16 @@ public record GuestFence(
         return new GuestFence(vm, lastRun, endedRun, proof, more, order);
     }
 
-    /** The guest has no process left that could write or take it over. */
+    /**
+     * The guest has no process left that could write or take it over. A start that was refused, and a hand-over, end no
+     * guest: it may live where an old database does not know it. Only an order needs their number.
+     */
     public GuestFence over(long highestRun, List<Proof> proofs) {
+        if (order == null
+                && proofs.getFirst() instanceof Proof.ProcessEnded ended
+                && (ended.how() == Proof.ProcessEnded.How.START_REFUSED || ended.cause() == EndCause.MIGRATED)) {
+            return this;
+        }
         Proof best = proofs.stream().filter(GuestFence::silences).findFirst().orElse(proofs.getFirst());
         return new GuestFence(vm, highestRun, endedRun, proof, strays, order).settled(best);
     }

@@ -9,12 +9,18 @@ package io.holdfast.core.health;
  * @param sincePauseMillis since the storage leg came back from its latest pause; 0: the keeper has seen none
  * @param full the storage has refused the latest renewal because it is full
  * @param unboundedWrites the kernel may hold a write without a bound, and then its run can't be parked
+ * @param seeksStrangers the agent has not read all slots for long enough to tell whether a stranger renews one
  */
 public record LeaseLegs(
-        boolean two, boolean storageSilent, long sincePauseMillis, boolean full, boolean unboundedWrites) {
+        boolean two,
+        boolean storageSilent,
+        long sincePauseMillis,
+        boolean full,
+        boolean unboundedWrites,
+        boolean seeksStrangers) {
     /** Of a keeper that knows no grants. */
-    public static final LeaseLegs ONE = new LeaseLegs(false, false, 0, false, false);
+    public static final LeaseLegs ONE = new LeaseLegs(false, false, 0, false, false, false);
 
     /** Two legs, and nothing wrong. */
-    public static final LeaseLegs TWO = new LeaseLegs(true, false, 0, false, false);
+    public static final LeaseLegs TWO = new LeaseLegs(true, false, 0, false, false, false);
 }

@@ -194,6 +194,14 @@ public record Report(
                 hardware);
     }
 
+    /** Its host renews there, and can't tell yet whether a stranger does. */
+    public boolean seeksStrangers(DatastoreId datastore) {
+        return leases.stream()
+                .anyMatch(lease -> lease.datastore().equals(datastore)
+                        && lease.renews()
+                        && lease.legs().seeksStrangers());
+    }
+
     /** The agent has read the slots of this datastore, and may have left out hosts that renew their leases. */
     public boolean leavesOut(DatastoreId datastore) {
         return observations.stream()

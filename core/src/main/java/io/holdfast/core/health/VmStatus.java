@@ -32,6 +32,15 @@ public record VmStatus(
         leased = List.copyOf(leased);
     }
 
+    /**
+     * The run that got the guest of this {@link EndCause#MIGRATED} one. It is the next, unless an attempt had failed.
+     */
+    public long handedOverAs() {
+        return detail.matches(".* as run \\d{1,18}")
+                ? Long.parseLong(detail.substring(detail.lastIndexOf(' ') + 1))
+                : run + 1;
+    }
+
     /** This status of a run that these leases guard. */
     public VmStatus withLeased(List<DatastoreId> datastores) {
         return new VmStatus(

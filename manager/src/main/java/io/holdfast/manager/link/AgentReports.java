@@ -192,7 +192,8 @@ public final class AgentReports {
                         lease.getStorageSilent(),
                         Math.max(0, lease.getSincePauseMillis()),
                         lease.getFull(),
-                        lease.getUnboundedWrites()),
+                        lease.getUnboundedWrites(),
+                        lease.getSeeksStrangers()),
                 new LeaderInstant(
                         lease.getReadAfter().getEpoch(), lease.getReadAfter().getNanos()),
                 lease.hasNfs() ? mount(lease.getNfs()) : null,

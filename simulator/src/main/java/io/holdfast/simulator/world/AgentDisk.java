@@ -32,6 +32,8 @@ final class AgentDisk {
     final TreeMap<VmId, Long> handingOver = new TreeMap<>();
     /** Highest target run to which a migration from here has been tried or cancelled. */
     final TreeMap<VmId, Long> spentTargets = new TreeMap<>();
+    /** The target run of the last hand-over. */
+    final TreeMap<VmId, Long> handedOverAs = new TreeMap<>();
 
     final TreeMap<DatastoreId, Long> generations = new TreeMap<>();
 

@@ -189,6 +189,7 @@ final class AgentMigrations {
 
                     @Override
                     public void handedOver(Migration migration) {
+                        host.disk.handedOverAs.put(vm, migration.targetRun);
                         host.handedOver(
                                 process,
                                 life,

@@ -95,8 +95,9 @@ final class AgentReports {
 
     private LeaseLegs legs(SimStorage storage, LeaseRule lease, long now) {
         SimHost host = agent.host;
+        boolean seeksStrangers = !host.oldAgent && agent.readBegan[storage.index] == 0;
         if (host.oldKeeper) {
-            return LeaseLegs.ONE;
+            return new LeaseLegs(false, false, 0, false, false, seeksStrangers);
         }
         long sincePause = lease.sincePauseNanos(now);
         return new LeaseLegs(
@@ -104,7 +105,8 @@ final class AgentReports {
                 lease.held(now) && !lease.storageHeld(now),
                 sincePause < 0 ? 0 : Math.max(1, sincePause / MILLI),
                 host.keeper.full[storage.index],
-                storage.unboundedWrites);
+                storage.unboundedWrites,
+                seeksStrangers);
     }
 
     private List<VmStatus> vms() {
@@ -125,7 +127,9 @@ final class AgentReports {
                     end.getValue().run(),
                     VmState.ENDED,
                     end.getValue().cause(),
-                    ""));
+                    end.getValue().cause() == EndCause.MIGRATED
+                            ? "handed over as run " + host.disk.handedOverAs.get(end.getKey())
+                            : ""));
         }
         return result;
     }

@@ -75,6 +75,7 @@ public final class SimAgent extends Actor {
     }
 
     private void forgetObservations() {
+        Arrays.fill(readBegan, 0);
         for (ObserverRule<SlotContent>[] row : seen) {
             Arrays.fill(row, ObserverRule.<SlotContent>unread());
         }

@@ -270,6 +270,7 @@ public final class MigrationSource {
             settle(localRun);
             return Results.failed(id, asked + e.getMessage());
         }
+        // An adoption reads the target's run from the end of this text.
         parts.localRuns()
                 .change(
                         localRun.vmId(),

@@ -67,11 +67,10 @@ final class ForcedRelocation {
                 && turn.frozenWith(vm.id()) == null;
     }
 
-    /** The source of this VM's live move is being killed, and may yet turn out to have handed its guest over. */
-    static boolean mayHaveArrived(StepDraft turn, VmId id, HostId source) {
+    /** The source of this VM's live move has failed, and may yet turn out to have handed its guest over. */
+    static boolean mayHaveArrived(StepDraft turn, VmId id) {
         return turn.recoveries.get(id) instanceof Recovery recovery
-                && ParkedRuns.leaves(turn, id)
-                && recovery.failedHosts().contains(source)
+                && recovery.failover() != null
                 && turn.moves().get(id) instanceof Move move
                 && move.stage() == Move.Stage.MIGRATING
                 && turn.vms().get(id) instanceof Vm vm
@@ -83,10 +82,10 @@ final class ForcedRelocation {
         return turn.recoveries.containsKey(run.vm())
                 && turn.placements().get(run.vm()) instanceof Placement whole
                 && !whole.servingHost().equals(run.host())
-                && mayHaveArrived(turn, run.vm(), whole.servingHost());
+                && mayHaveArrived(turn, run.vm());
     }
 
-    /** The guest was handed over before the kill, so there is nothing to recover. */
+    /** The guest was handed over in time, so there is nothing to recover. */
     static void arrived(StepDraft turn, VmId id) {
         Recovery recovery = Objects.requireNonNull(turn.recoveries.get(id));
         turn.removeRecovery(id);

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
@@ -26,7 +27,8 @@ public final class ForgottenRuns {
             if (health.report() == null && health.suspicion() == null) {
                 return false;
             }
-            allReported &= health.report() != null;
+            allReported &= health.report() instanceof Report report
+                    && vm.datastores().stream().noneMatch(report::seeksStrangers);
         }
         return allReported || slotsShown(turn, vm);
     }

@@ -358,7 +358,7 @@ public final class LiveMigrations {
         }
         Placement placement = Objects.requireNonNull(turn.placements().get(id));
         if (cause == EndCause.MIGRATED
-                && ForcedRelocation.mayHaveArrived(turn, id, ended.host())
+                && ForcedRelocation.mayHaveArrived(turn, id)
                 && !turn.stops.containsKey(RunKey.of(placement))) {
             ForcedRelocation.arrived(turn, id);
         }

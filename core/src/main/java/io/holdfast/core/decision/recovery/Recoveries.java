@@ -154,7 +154,7 @@ public final class Recoveries {
                 id,
                 placement.run(),
                 EndCause.START_FAILED,
-                Proof.ProcessEnded.How.START_REFUSED);
+                refused ? Proof.ProcessEnded.How.START_REFUSED : Proof.ProcessEnded.How.REPORT);
         RunEnds.end(turn, placement, List.of(proof), EndCause.START_FAILED);
         Vm vm = turn.vms().get(id);
         if (recovery == null || vm == null || !turn.recoveries.containsKey(id)) {
@@ -277,7 +277,6 @@ public final class Recoveries {
 
     /** A new leader reads the journal and goes on where the old one stopped. */
     public static void resume(StepDraft turn) {
-        WritesInFlight.resume(turn);
         for (Recovery recovery : turn.recoveries.values()) {
             if (recovery.stage() == Stage.STARTING) {
                 resend(turn, recovery.vm());

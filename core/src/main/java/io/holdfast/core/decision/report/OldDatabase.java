@@ -152,7 +152,7 @@ public final class OldDatabase {
             }
         }
         for (DatastoreId datastore : unexamined) {
-            if (showsAllOthers(turn, host, report, datastore)) {
+            if (showsAllOthers(turn, host, report, datastore) && !report.seeksStrangers(datastore)) {
                 turn.examined = turn.examined.plus(HostCapacity.key(host, datastore));
                 turn.planDue |= !turn.moves().isEmpty();
             }

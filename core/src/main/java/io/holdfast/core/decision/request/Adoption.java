@@ -23,6 +23,7 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LockOut;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.DatastoreId;
@@ -196,13 +197,17 @@ final class Adoption {
                                 turn.name(health.host()));
                     }
                 } else if (status.endCause() == EndCause.MIGRATED) {
-                    handedOver.merge(status.vm(), status.run(), Math::max);
+                    handedOver.merge(status.vm(), status.handedOverAs(), Math::max);
                 }
             }
         }
+        Strangers.slots(turn).stream()
+                .flatMap(slot -> slot.vms().stream())
+                .filter(SlotVm::handedOver)
+                .forEach(source -> handedOver.merge(source.vm(), source.run() + 1, Math::max));
         // Any other half of a move may hold old memory. It is stopped afterwards, as one that is not placed.
         incoming.forEach((vm, target) -> {
-            if (target.run() == handedOver.getOrDefault(vm, -1L) + 1 && target.run() == highest.getOrDefault(vm, 0L)) {
+            if (target.run() == handedOver.getOrDefault(vm, 0L) && target.run() == highest.getOrDefault(vm, 0L)) {
                 found.putIfAbsent(vm, target);
             }
         });
