@@ -77,8 +77,8 @@ public final class Gate {
         return !requireNonNull(turn.placements().get(run.vm())).servingHost().equals(run.host())
                 || DiskWork.underWay(turn, run.vm())
                 || !Grants.parks(turn, run.host())
-                || run.generations().stream()
-                        .anyMatch(lease -> Grants.graceMillis(turn, run.host(), lease.datastore()) > 0);
+                || requireNonNull(turn.vms().get(run.vm())).writableDatastores().stream()
+                        .anyMatch(datastore -> Grants.graceMillis(turn, run.host(), datastore) > 0);
     }
 
     private static boolean asked(StepDraft turn, Vm vm, HostId host) {
