@@ -1,18 +1,16 @@
 package io.holdfast.core;
 
 import io.holdfast.core.guests.ProbeSight;
+import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.Cluster;
-import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
-import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
-import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
@@ -21,19 +19,12 @@ import io.holdfast.core.movement.HostWork;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
-import io.holdfast.core.policy.PolicyTable;
 import io.holdfast.core.recovery.Failover;
 import io.holdfast.core.recovery.FailoverId;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
-import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.text.Message;
-import io.holdfast.core.volumes.Snapshot;
-import io.holdfast.core.volumes.SnapshotId;
-import io.holdfast.core.volumes.SnapshotPlan;
-import io.holdfast.core.volumes.Volume;
-import io.holdfast.core.volumes.VolumeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +39,7 @@ import org.pcollections.TreePSet;
  * Every durable record is written by a method here, so that no change of the state can be forgotten in the list of
  * changes.
  */
-public final class StepDraft {
+public final class StepDraft extends StepView {
     public final Now now;
     private StoredState stored;
     /** This manager has the leadership. */
@@ -172,71 +163,9 @@ public final class StepDraft {
         changes.add(change);
     }
 
-    /**
-     * What the database will hold after this step, without the fail-overs and recoveries that are still being written.
-     */
+    @Override
     public StoredState stored() {
         return stored;
-    }
-
-    public long epoch() {
-        return stored.epoch();
-    }
-
-    public Cluster cluster() {
-        return stored.cluster();
-    }
-
-    public PSortedMap<HostId, Host> hosts() {
-        return stored.hosts();
-    }
-
-    public PSortedMap<HostId, HostFacts> facts() {
-        return stored.facts();
-    }
-
-    public PSortedMap<DatastoreId, Datastore> datastores() {
-        return stored.datastores();
-    }
-
-    public PSortedMap<VolumeId, Volume> volumes() {
-        return stored.volumes();
-    }
-
-    public PSortedMap<SnapshotId, Snapshot> snapshots() {
-        return stored.snapshots();
-    }
-
-    public PSortedMap<VmId, SnapshotPlan> snapshotPlans() {
-        return stored.snapshotPlans();
-    }
-
-    public PSortedMap<VmId, Vm> vms() {
-        return stored.vms();
-    }
-
-    public PSortedMap<RuleId, Rule> rules() {
-        return stored.rules();
-    }
-
-    public PSortedMap<VmId, Placement> placements() {
-        return stored.placements();
-    }
-
-    public PSortedMap<VmId, Move> moves() {
-        return stored.moves();
-    }
-
-    public PSortedMap<HostId, HostWork> hostWork() {
-        return stored.hostWork();
-    }
-
-    public PSortedMap<String, Alarm> alarms() {
-        return stored.alarms();
-    }
-
-    public ClusterSettings settings() {
-        return cluster().settings();
     }
 
     public long nanos() {
@@ -385,18 +314,6 @@ public final class StepDraft {
      * The placement of this very run on this host, if a process of it may be alive; else null. In live migration: the
      * part of it that concerns this host.
      */
-    public @Nullable Placement live(VmId vm, HostId host, long run) {
-        Placement placement = placements().get(vm);
-        Placement here = placement == null ? null : placement.on(host);
-        return here != null && here.live() && here.run() == run ? here : null;
-    }
-
-    /** The part that concerns this host of the placement of a VM that is in {@link #liveOn}. */
-    public Placement liveHere(VmId vm, HostId host) {
-        return Objects.requireNonNull(
-                Objects.requireNonNull(placements().get(vm)).on(host));
-    }
-
     public PSortedSet<VmId> liveOn(HostId host) {
         PSortedSet<VmId> found = liveOn.get(host);
         return found == null ? TreePSet.empty() : found;
@@ -449,6 +366,16 @@ public final class StepDraft {
         health = health.plus(value.host(), value);
     }
 
+    /** The proof that this run's process has ended, as of now. */
+    public Proof.ProcessEnded ended(Placement run, EndCause cause, Proof.ProcessEnded.How how) {
+        return new Proof.ProcessEnded(run.host(), wall(), run.vm(), run.run(), cause, how);
+    }
+
+    /** The host must be suspect. */
+    public Suspicion suspicion(HostId host) {
+        return Objects.requireNonNull(health(host).suspicion());
+    }
+
     /** What is known of a host; never null for a host of the inventory. */
     public HostHealth health(HostId host) {
         HostHealth found = health.get(host);
@@ -459,30 +386,19 @@ public final class StepDraft {
         put(health(host).withSuspicion(suspicion));
     }
 
-    public Host host(HostId host) {
-        return Objects.requireNonNull(hosts().get(host));
-    }
-
-    public String name(HostId host) {
-        Host found = hosts().get(host);
-        return found == null ? host.value() : found.name();
-    }
-
-    public String name(VmId vm) {
-        Vm found = vms().get(vm);
-        return found == null ? vm.value() : found.name();
-    }
-
-    public String name(DatastoreId datastore) {
-        Datastore found = datastores().get(datastore);
-        return found == null ? datastore.value() : found.name();
-    }
-
     public void raise(Message message, String subject, List<String> arguments) {
         Alarm alarm = new Alarm(message, subject, arguments, wall());
         Alarm before = alarms().get(alarm.key());
         if (before == null || !before.arguments().equals(alarm.arguments())) {
             change(new Change.RaiseAlarm(alarm));
+        }
+    }
+
+    /** Raises an alarm and tells of it in the timeline, unless it stands already. */
+    public void announce(Message alarm, String subject, About about, String... arguments) {
+        if (!alarmed(alarm, subject)) {
+            raise(alarm, subject, List.of(arguments));
+            tell(alarm, about, arguments);
         }
     }
 
@@ -496,21 +412,6 @@ public final class StepDraft {
     /** A line in the timeline. */
     public void tell(Message message, About about, String... arguments) {
         change(new Change.AppendTimeline(TimelineEntry.of(wall(), message, about, List.of(arguments))));
-    }
-
-    /** HA does nothing by itself. */
-    public boolean haPaused() {
-        return settings().haMode() != HaMode.ACTIVE;
-    }
-
-    /** What operators ask for waits, too. */
-    public boolean haFrozen() {
-        return settings().haMode() == HaMode.FREEZE;
-    }
-
-    /** The policy table that counts for a VM. */
-    public PolicyTable policy(Vm vm) {
-        return settings().policy().with(vm.ha().policy());
     }
 
     /** Evidence that is not tied to a suspicion. */

@@ -35,6 +35,17 @@ class FencedHostTest {
     }
 
     @Test
+    void soItIsWhenThePowerOffHitsItsNextBoot() {
+        hangs(host);
+        world.until(5000, () -> !world.sent(Command.PowerOff.class).isEmpty());
+        host.managementCut = false;
+        host.reboot(world.nanos);
+        world.feed(new Event.HostConnected(world.now(), host.id, host.hello()));
+        world.until(1000, () -> !host.power);
+        world.until(30_000, () -> host.power);
+    }
+
+    @Test
     void aHostThatLostItsPowerByItselfStaysOff() {
         host.powerOff();
         world.run(60_000);

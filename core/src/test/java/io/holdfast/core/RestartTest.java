@@ -16,6 +16,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * next one has only the database. Every recovery goes on, and none happens twice.
  */
 class RestartTest {
+    /** A host that the new manager has never heard may park. It is waited for while the others come back. */
+    private static final long UNHEARD_MILLIS = 50_000;
+
     enum Fault {
         POWER_CUT(world -> world.at(1).powerOff(), 12_000),
         POWER_CUT_WITHOUT_BMC(
@@ -23,7 +26,7 @@ class RestartTest {
                     world.at(1).bmcDead = true;
                     world.at(1).powerOff();
                 },
-                30_000),
+                UNHEARD_MILLIS),
         STORAGE_LOST(world -> world.at(1).storageCut = true, 20_000),
         HUNG_HOST(
                 world -> {
@@ -31,7 +34,7 @@ class RestartTest {
                     world.at(1).managementCut = true;
                     world.at(1).storageCut = true;
                 },
-                30_000),
+                UNHEARD_MILLIS),
         CRASH(world -> world.at(1).end(world.on(1).getFirst(), EndCause.CRASHED), 6000),
         REBOOT(world -> world.at(1).reboot(world.nanos), 15_000);
 

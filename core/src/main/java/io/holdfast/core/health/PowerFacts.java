@@ -34,6 +34,12 @@ public record PowerFacts(
         return leftOff ? this : new PowerFacts(bmcFailed, signShown, wallMillis, fencedMillis, true);
     }
 
+    /** The BMC has taken a power-off. That of a fence may have hit a boot that the host had only just told of. */
+    public PowerFacts switchedOff(long wallMillis) {
+        boolean fence = wallMillis - fencedMillis <= Bmc.MOST_TIMEOUT_MILLIS;
+        return new PowerFacts(bmcFailed, signShown, fencedMillis, fencedBeforeMillis, leftOff || fence);
+    }
+
     /** The host is on, or is no longer HA's to switch on. */
     public PowerFacts released() {
         return new PowerFacts(bmcFailed, signShown, fencedMillis, fencedBeforeMillis, false);

@@ -2,6 +2,7 @@ package io.holdfast.core.health;
 
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
 import java.util.Comparator;
 import java.util.List;
@@ -192,6 +193,23 @@ public record Report(
                 sent,
                 serviceMemoryBytes,
                 hardware);
+    }
+
+    /** What it says of this run; null: nothing. */
+    public @Nullable VmStatus status(VmId vm, long run) {
+        for (VmStatus status : vms) {
+            if (status.run() == run && status.vm().equals(vm)) {
+                return status;
+            }
+        }
+        return null;
+    }
+
+    /** The guest waits at the target of its move, so no weaker proof of this run's end may come first. */
+    public boolean handedOver(VmId vm, long run) {
+        return status(vm, run) instanceof VmStatus status
+                && status.state() == VmState.ENDED
+                && status.endCause() == EndCause.MIGRATED;
     }
 
     /** Its host renews there, and can't tell yet whether a stranger does. */

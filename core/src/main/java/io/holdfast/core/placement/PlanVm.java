@@ -21,4 +21,9 @@ public record PlanVm(
         List<String> networks,
         RestartPriority priority,
         @Nullable HostId preferred,
-        List<HostId> excluded) {}
+        List<HostId> excluded) {
+    /** This demand with other wishes for its host. */
+    public PlanVm with(@Nullable HostId first, List<HostId> never) {
+        return new PlanVm(id, cpuCores, memoryBytes, datastores, networks, priority, first, never);
+    }
+}

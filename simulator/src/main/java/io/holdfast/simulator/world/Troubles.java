@@ -78,7 +78,8 @@ public final class Troubles {
     void renewed(int host, long began) {
         Record record = records.get(host);
         if (began > record.slotTellsAfter && world.hosts.get(host).agent.works()) {
-            record.handedOver.clear();
+            // A source that is not reaped yet has told nothing.
+            record.handedOver.removeIf(target -> world.hosts.get(host).process(target.vm.id()) == null);
         }
     }
 

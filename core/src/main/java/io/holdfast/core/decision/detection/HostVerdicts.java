@@ -50,7 +50,7 @@ final class HostVerdicts {
         boolean still = patience.still() && (suspicion.verdict() == Verdict.DEAD || !patience.othersReturn());
         Verdict verdict = decide(turn, host, leases, still, patience.lives());
         if (verdict != suspicion.verdict()) {
-            turn.put(host, Objects.requireNonNull(turn.health(host).suspicion()).withVerdict(verdict));
+            turn.put(host, turn.suspicion(host).withVerdict(verdict));
             tell(turn, host, verdict, leases, still);
         }
         if (verdict == Verdict.DEAD || (verdict != null && still)) {
@@ -65,7 +65,7 @@ final class HostVerdicts {
     /** @param still hosts that renew see its leases stand still, so the fault is not on the manager's side alone */
     private static @Nullable Verdict decide(
             StepDraft turn, HostId host, LeaseView leases, boolean still, boolean lives) {
-        Suspicion suspicion = Objects.requireNonNull(turn.health(host).suspicion());
+        Suspicion suspicion = turn.suspicion(host);
         if (SignsOfLife.powerOff(turn, host, leases)) {
             return Verdict.DEAD;
         }
@@ -138,7 +138,7 @@ final class HostVerdicts {
             }
             case MANAGER_SIDE -> {
                 String cluster = turn.cluster().id().value();
-                boolean told = turn.alarms().containsKey(Message.ALARM_MANAGER_SIDE.name() + "/" + cluster);
+                boolean told = turn.alarmed(Message.ALARM_MANAGER_SIDE, cluster);
                 turn.raise(Message.ALARM_MANAGER_SIDE, cluster, List.of());
                 if (!told) {
                     String count = String.valueOf(turn.suspects.size());
@@ -175,26 +175,16 @@ final class HostVerdicts {
 
     /** Rows (fault, ok, …): what is to leave is stopped through the mailbox. */
     private static void affectPartitioned(StepDraft turn, HostId host, LeaseView leases, Patience patience) {
+        boolean fault = leases.businessFault();
         List<Vm> toLeave = new ArrayList<>();
         for (VmId id : turn.liveOn(host)) {
             if (turn.vms().get(id) instanceof Vm vm
-                    && Objects.requireNonNull(turn.placements().get(id))
-                            .servingHost()
-                            .equals(host)
-                    && turn.policy(vm)
-                                    .action(
-                                            true,
-                                            false,
-                                            leases.businessFault() && !vm.nics().isEmpty())
-                            != Action.KEEP) {
+                    && turn.placement(id).servingHost().equals(host)
+                    && turn.policy(vm).action(true, false, fault && !vm.nics().isEmpty()) != Action.KEEP) {
                 toLeave.add(vm);
             }
         }
-        for (VmId id : Gate.pass(turn, host, toLeave, patience::overByPolicy, Verdict.PARTITIONED, List.of())) {
-            if (Recoveries.affect(turn, id, host, Verdict.PARTITIONED, List.of())) {
-                turn.put(Objects.requireNonNull(turn.recoveries.get(id)).leave());
-            }
-        }
+        Gate.evict(turn, host, toLeave, patience::overByPolicy, Verdict.PARTITIONED, List.of());
         if (!turn.haPaused()
                 && turn.liveOn(host).stream()
                         .anyMatch(id -> GuestFences.doomed(turn, id) || ParkedRuns.leaves(turn, id))) {

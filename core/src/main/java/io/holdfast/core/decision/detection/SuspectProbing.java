@@ -12,6 +12,7 @@ import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.Patience;
 import io.holdfast.core.health.Evidence;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.health.PeerSurvey;
@@ -22,13 +23,11 @@ import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.patience.BmcSign;
 import io.holdfast.core.text.Message;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -64,7 +63,7 @@ public final class SuspectProbing {
         for (HostId host : turn.suspects) {
             boolean rests = crowd
                     && turn.health(host).hasVerdict(Verdict.MANAGER_SIDE)
-                    && !peersDue(turn, suspicion(turn, host));
+                    && !peersDue(turn, turn.suspicion(host));
             if (!rests) {
                 pursue(turn, host);
             }
@@ -82,7 +81,7 @@ public final class SuspectProbing {
             turn.put(host, suspicion.withLeaseAlive(leases.lastChangeNanos()));
         }
         if (!leases.businessFault() && !turn.liveOn(host).isEmpty()) {
-            turn.put(host, suspicion(turn, host).withBusiness(turn.nanos()));
+            turn.put(host, turn.suspicion(host).withBusiness(turn.nanos()));
         }
         contradict(turn, host);
         SignsOfLife.tellContradictions(turn, host, leases);
@@ -95,10 +94,6 @@ public final class SuspectProbing {
         askPower(turn, host);
     }
 
-    private static Suspicion suspicion(StepDraft turn, HostId host) {
-        return Objects.requireNonNull(turn.health(host).suspicion());
-    }
-
     /**
      * A sign of life newer than the first read that said off: the BMC errs, or speaks of another machine. None of the
      * row counts, it begins again (safety argument, section 3: a proof needs the power to be off, not a BMC to say so
@@ -106,17 +101,12 @@ public final class SuspectProbing {
      */
     private static void contradict(StepDraft turn, HostId host) {
         HostHealth health = turn.health(host);
-        Suspicion suspicion = suspicion(turn, host);
+        Suspicion suspicion = turn.suspicion(host);
         PowerLadder power = suspicion.power();
         long alive = Math.max(suspicion.aliveNanos(), health.heardNanos());
         if (power.offReads() > 0 && alive > power.firstOffAskedNanos()) {
             turn.put(host, suspicion.withPower(power.contradicted()));
-            FailoverStory.rung(
-                    turn,
-                    host,
-                    ProofAttempt.Kind.POWER_SEEN_OFF,
-                    ProofAttempt.Outcome.ASKED,
-                    Message.RUNG_POWER_CONTRADICTED);
+            FailoverStory.rung(turn, host, Message.RUNG_POWER_CONTRADICTED);
         }
     }
 
@@ -130,7 +120,7 @@ public final class SuspectProbing {
     }
 
     private static void askPeers(StepDraft turn, HostId host) {
-        Suspicion suspicion = suspicion(turn, host);
+        Suspicion suspicion = turn.suspicion(host);
         PeerSurvey peers = suspicion.peers();
         if (!peersDue(turn, suspicion)) {
             return;
@@ -150,26 +140,17 @@ public final class SuspectProbing {
      * each time.
      */
     private static List<HostId> probers(StepDraft turn, HostId host) {
-        List<HostId> after = new ArrayList<>();
-        List<HostId> before = new ArrayList<>();
-        for (HostHealth peer : turn.health.values()) {
-            if (peer.reporting() && after.size() < PROBERS) {
-                int order = peer.host().compareTo(host);
-                if (order > 0) {
-                    after.add(peer.host());
-                } else if (order < 0 && before.size() < PROBERS) {
-                    before.add(peer.host());
-                }
-            }
-        }
-        after.addAll(before);
-        return after.subList(0, Math.min(PROBERS, after.size()));
+        return Stream.of(turn.health.tailMap(host, false), turn.health.headMap(host, false))
+                .flatMap(part -> part.values().stream())
+                .filter(HostHealth::reporting)
+                .map(HostHealth::host)
+                .limit(PROBERS)
+                .toList();
     }
 
     /** A peer has answered. */
     public static void probed(StepDraft turn, Event.PeerProbed event) {
-        HostHealth health = turn.health.get(event.target());
-        Suspicion suspicion = health == null ? null : health.suspicion();
+        Suspicion suspicion = turn.health(event.target()).suspicion();
         if (!turn.leading
                 || suspicion == null
                 || !event.operation().equals(suspicion.peers().pending().get(event.prober()))) {
@@ -240,8 +221,7 @@ public final class SuspectProbing {
         if (turn.leading && turn.hosts().containsKey(event.host())) {
             SignsOfLife.heard(turn, event);
         }
-        HostHealth health = turn.health.get(event.host());
-        Suspicion suspicion = health == null ? null : health.suspicion();
+        Suspicion suspicion = turn.health(event.host()).suspicion();
         if (!turn.leading
                 || suspicion == null
                 || !event.operation().equals(suspicion.power().asked())) {
@@ -267,8 +247,10 @@ public final class SuspectProbing {
 
     /** The BMC has answered a power-off. Nothing is proven by that: the power is read back. */
     public static void powerOffDone(StepDraft turn, Event.PowerOffDone event) {
-        HostHealth health = turn.health.get(event.host());
-        Suspicion suspicion = health == null ? null : health.suspicion();
+        if (turn.leading && event.accepted() && turn.facts().get(event.host()) instanceof HostFacts facts) {
+            turn.put(facts.withPower(facts.power().switchedOff(turn.wall())));
+        }
+        Suspicion suspicion = turn.health(event.host()).suspicion();
         if (!turn.leading
                 || suspicion == null
                 || !event.operation().equals(suspicion.power().offCommand())) {
@@ -276,13 +258,7 @@ public final class SuspectProbing {
         }
         turn.put(event.host(), suspicion.withPower(suspicion.power().switchedOff(event.accepted(), turn.nanos())));
         if (!event.accepted()) {
-            FailoverStory.rung(
-                    turn,
-                    event.host(),
-                    ProofAttempt.Kind.POWER_OFF_COMMAND,
-                    ProofAttempt.Outcome.FAILED,
-                    Message.RUNG_POWER_OFF_FAILED,
-                    event.detail());
+            FailoverStory.rung(turn, event.host(), Message.RUNG_POWER_OFF_FAILED, event.detail());
         }
         pursue(turn, event.host());
     }

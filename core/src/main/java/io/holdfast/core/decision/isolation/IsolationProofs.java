@@ -103,7 +103,7 @@ public final class IsolationProofs {
         }
         for (LeaseGeneration lease : stray.generations()) {
             if (leases.generation(lease.datastore()) > lease.generation() && !Grants.mayWrite(turn, stray.host())) {
-                return ended(turn, stray, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
+                return turn.ended(stray, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
             }
             Proof expired = leaseExpired(turn, stray, lease.datastore(), leases);
             if (expired != null && GuestFence.silences(expired)) {
@@ -233,7 +233,7 @@ public final class IsolationProofs {
                 if (slotVm.vm().equals(placement.vm()) && slotVm.run() == placement.run()) {
                     if (slotVm.ended()) {
                         EndCause cause = slotVm.handedOver() ? EndCause.MIGRATED : EndCause.SELF_FENCED;
-                        return ended(turn, placement, cause, Proof.ProcessEnded.How.LEASE_SLOT);
+                        return turn.ended(placement, cause, Proof.ProcessEnded.How.LEASE_SLOT);
                     }
                     listedAlive = true;
                 }
@@ -241,7 +241,7 @@ public final class IsolationProofs {
             if (seen.observation().generation() > generation
                     && !Grants.mayWrite(turn, placement.host())
                     && (!listedAlive || parkedOutOfReach(turn, placement))) {
-                return ended(turn, placement, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
+                return turn.ended(placement, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
             }
         }
         return null;
@@ -282,11 +282,6 @@ public final class IsolationProofs {
                 }
             }
         }
-    }
-
-    private static Proof.ProcessEnded ended(
-            StepDraft turn, Placement placement, EndCause cause, Proof.ProcessEnded.How how) {
-        return new Proof.ProcessEnded(placement.host(), turn.wall(), placement.vm(), placement.run(), cause, how);
     }
 
     /**
@@ -348,20 +343,13 @@ public final class IsolationProofs {
             return;
         }
         if (!watchdogCounts(turn, host) && !turn.settings().acceptLeaseWithoutWatchdog()) {
-            FailoverStory.rung(
-                    turn,
-                    host,
-                    ProofAttempt.Kind.LEASE_EXPIRED,
-                    ProofAttempt.Outcome.NOT_POSSIBLE,
-                    Message.RUNG_LEASE_NO_WATCHDOG);
+            FailoverStory.rung(turn, host, Message.RUNG_LEASE_NO_WATCHDOG);
             return;
         }
         LeaseView.Seen seen = leases.newest().getFirst();
         FailoverStory.rung(
                 turn,
                 host,
-                ProofAttempt.Kind.LEASE_EXPIRED,
-                ProofAttempt.Outcome.ASKED,
                 Message.RUNG_LEASE_WATCHED,
                 turn.name(seen.observation().datastore()),
                 String.valueOf(seen.observation().unchangedMillis()),

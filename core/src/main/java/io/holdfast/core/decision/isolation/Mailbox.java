@@ -15,7 +15,6 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
@@ -105,14 +104,7 @@ public final class Mailbox {
                         host,
                         datastore,
                         new Command.Mail.StopVm(vm, placement.run())));
-                FailoverStory.rung(
-                        turn,
-                        host,
-                        ProofAttempt.Kind.PROCESS_ENDED,
-                        ProofAttempt.Outcome.ASKED,
-                        Message.RUNG_MAILBOX_ASKED,
-                        turn.name(datastore),
-                        turn.name(vm));
+                FailoverStory.rung(turn, host, Message.RUNG_MAILBOX_ASKED, turn.name(datastore), turn.name(vm));
                 return;
             }
         }

@@ -22,7 +22,6 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.settings.Brake;
 import io.holdfast.core.text.Message;
@@ -55,7 +54,7 @@ public final class PowerFencing {
         this.host = host;
         this.leases = leases;
         this.patience = patience;
-        suspicion = Objects.requireNonNull(turn.health(host).suspicion());
+        suspicion = turn.suspicion(host);
         allowed = !turn.haPaused()
                 && suspicion.verdict() != null
                 && suspicion.verdict() != Verdict.MANAGER_SIDE
@@ -162,23 +161,15 @@ public final class PowerFencing {
             turn.put(facts.withPower(facts.power().fenced(turn.wall())));
         }
         OperationId operation = turn.nextOperation();
-        turn.put(
-                host,
-                Objects.requireNonNull(turn.health(host).suspicion())
-                        .withPower(power.switchOff(operation, turn.nanos())));
+        turn.put(host, turn.suspicion(host).withPower(power.switchOff(operation, turn.nanos())));
         turn.commands.add(new Command.PowerOff(operation, host, bmc));
-        FailoverStory.rung(
-                turn,
-                host,
-                ProofAttempt.Kind.POWER_OFF_COMMAND,
-                ProofAttempt.Outcome.ASKED,
-                Message.RUNG_POWER_OFF_COMMANDED);
+        FailoverStory.rung(turn, host, Message.RUNG_POWER_OFF_COMMANDED);
     }
 
     private static void hold(StepDraft turn, HostId host, int failing) {
         Brake brake = turn.settings().brake();
         String cluster = turn.cluster().id().value();
-        if (!turn.alarms().containsKey(Message.ALARM_BRAKE.name() + "/" + cluster)) {
+        if (!turn.alarmed(Message.ALARM_BRAKE, cluster)) {
             turn.tell(
                     Message.BRAKE_ON,
                     About.CLUSTER,
@@ -187,13 +178,7 @@ public final class PowerFencing {
                     String.valueOf(brake.windowMillis() / 1000));
         }
         turn.raise(Message.ALARM_BRAKE, cluster, List.of());
-        FailoverStory.rung(
-                turn,
-                host,
-                ProofAttempt.Kind.POWER_OFF_COMMAND,
-                ProofAttempt.Outcome.NOT_POSSIBLE,
-                Message.RUNG_POWER_OFF_BRAKED,
-                String.valueOf(failing));
+        FailoverStory.rung(turn, host, Message.RUNG_POWER_OFF_BRAKED, String.valueOf(failing));
     }
 
     /** Hosts that were fenced within the last hour, and those that have just failed: at least the one that waits. */
@@ -228,7 +213,7 @@ public final class PowerFencing {
     /** The alarm goes when nothing is held any more. */
     public static void tick(StepDraft turn) {
         String cluster = turn.cluster().id().value();
-        if (turn.alarms().containsKey(Message.ALARM_BRAKE.name() + "/" + cluster)
+        if (turn.alarmed(Message.ALARM_BRAKE, cluster)
                 && (!braked(turn, failingTogether(turn))
                         || turn.suspects.stream().allMatch(id -> turn.liveOn(id).isEmpty()))) {
             turn.clear(Message.ALARM_BRAKE, cluster);

@@ -20,7 +20,6 @@ import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,9 +130,9 @@ public final class SignsOfLife {
      * it proves nothing and is told nothing.
      */
     public static boolean distrusted(StepDraft turn, HostId host) {
-        return turn.alarms().containsKey(Message.ALARM_POWER_CONTRADICTED.name() + "/" + host.value())
-                || turn.alarms().containsKey(Message.ALARM_BMC_SWAPPED.name() + "/" + host.value())
-                || turn.alarms().containsKey(Message.ALARM_POWER_OFF_HIT.name() + "/" + host.value());
+        return turn.alarmed(Message.ALARM_POWER_CONTRADICTED, host.value())
+                || turn.alarmed(Message.ALARM_BMC_SWAPPED, host.value())
+                || turn.alarmed(Message.ALARM_POWER_OFF_HIT, host.value());
     }
 
     /**
@@ -227,9 +226,6 @@ public final class SignsOfLife {
     }
 
     static void raise(StepDraft turn, Message alarm, HostId host, HostId other) {
-        if (!turn.alarms().containsKey(alarm.name() + "/" + host.value())) {
-            turn.raise(alarm, host.value(), List.of(turn.name(host), turn.name(other)));
-            turn.tell(alarm, About.of(host), turn.name(host), turn.name(other));
-        }
+        turn.announce(alarm, host.value(), About.of(host), turn.name(host), turn.name(other));
     }
 }

@@ -8,7 +8,6 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.health.HostFacts;
-import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LockOut;
 import io.holdfast.core.health.LockOutTry;
@@ -18,13 +17,11 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
-import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +51,7 @@ public final class StorageFencing {
     }
 
     static void send(StepDraft turn, HostId host, Datastore datastore, LeaseView leases) {
-        Suspicion suspicion = Objects.requireNonNull(turn.health(host).suspicion());
+        Suspicion suspicion = turn.suspicion(host);
         OperationId operation = turn.nextOperation();
         remember(turn, host, datastore.id(), leases);
         LockOutTry before = suspicion.lockOuts().get(datastore.id());
@@ -62,13 +59,7 @@ public final class StorageFencing {
         turn.put(host, suspicion.withLockOut(datastore.id(), new LockOutTry(first, turn.nanos(), false, "")));
         turn.commands.add(new Command.LockOut(operation, host, datastore));
         turn.letIns = turn.letIns.minus(key(host, datastore.id()));
-        FailoverStory.rung(
-                turn,
-                host,
-                ProofAttempt.Kind.LOCKED_OUT,
-                ProofAttempt.Outcome.ASKED,
-                Message.RUNG_LOCK_OUT_ASKED,
-                datastore.name());
+        FailoverStory.rung(turn, host, Message.RUNG_LOCK_OUT_ASKED, datastore.name());
     }
 
     private static void remember(StepDraft turn, HostId host, DatastoreId datastore, LeaseView leases) {
@@ -107,8 +98,7 @@ public final class StorageFencing {
      * let in. True: it counted.
      */
     public static boolean done(StepDraft turn, Event.LockOutDone event) {
-        HostHealth health = turn.health.get(event.host());
-        Suspicion suspicion = health == null ? null : health.suspicion();
+        Suspicion suspicion = turn.health(event.host()).suspicion();
         LockOutTry sent = suspicion == null ? null : suspicion.lockOuts().get(event.datastore());
         if (!turn.leading
                 || suspicion == null
@@ -125,14 +115,7 @@ public final class StorageFencing {
                         new LockOutTry(sent.first(), sent.sentNanos(), event.confirmed(), event.detail())));
         if (!event.confirmed()) {
             String datastore = turn.name(event.datastore());
-            FailoverStory.rung(
-                    turn,
-                    event.host(),
-                    ProofAttempt.Kind.LOCKED_OUT,
-                    ProofAttempt.Outcome.FAILED,
-                    Message.RUNG_LOCK_OUT_FAILED,
-                    datastore,
-                    event.detail());
+            FailoverStory.rung(turn, event.host(), Message.RUNG_LOCK_OUT_FAILED, datastore, event.detail());
         }
         return true;
     }

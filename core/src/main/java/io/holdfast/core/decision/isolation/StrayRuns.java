@@ -47,7 +47,7 @@ public final class StrayRuns {
                 turn,
                 host,
                 stray -> RunKey.of(stray).equals(run)
-                        ? ended(turn, stray, EndCause.COMMANDED, Proof.ProcessEnded.How.REPORT)
+                        ? turn.ended(stray, EndCause.COMMANDED, Proof.ProcessEnded.How.REPORT)
                         : null);
     }
 
@@ -75,21 +75,19 @@ public final class StrayRuns {
     private static @Nullable Proof byReport(StepDraft turn, Placement stray, Report report) {
         HostHealth health = turn.health(stray.host());
         if (health.hello() instanceof Hello hello && !hello.bootId().equals(stray.hostBootId())) {
-            return ended(turn, stray, EndCause.NEW_BOOT, Proof.ProcessEnded.How.NEW_BOOT);
+            return turn.ended(stray, EndCause.NEW_BOOT, Proof.ProcessEnded.How.NEW_BOOT);
         }
-        for (VmStatus status : report.vms()) {
-            if (status.vm().equals(stray.vm()) && status.run() == stray.run()) {
-                // One that lives is killed, as any run that is not placed.
-                return status.state() == VmState.ENDED
-                        ? ended(turn, stray, status.endCause(), Proof.ProcessEnded.How.REPORT)
-                        : null;
-            }
+        if (report.status(stray.vm(), stray.run()) instanceof VmStatus status) {
+            // One that lives is killed, as any run that is not placed.
+            return status.state() == VmState.ENDED
+                    ? turn.ended(stray, status.endCause(), Proof.ProcessEnded.How.REPORT)
+                    : null;
         }
         for (LeaseGeneration former : stray.generations()) {
             if (health.lease(former.datastore()) instanceof LeaseStatus lease
                     && lease.held()
                     && lease.generation() > former.generation()) {
-                return ended(turn, stray, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
+                return turn.ended(stray, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
             }
         }
         // Its start may still be on its way. After a stop the agent refuses that.
@@ -98,9 +96,5 @@ public final class StrayRuns {
             turn.stop(stray, true, 0);
         }
         return null;
-    }
-
-    private static Proof ended(StepDraft turn, Placement stray, EndCause cause, Proof.ProcessEnded.How how) {
-        return new Proof.ProcessEnded(stray.host(), turn.wall(), stray.vm(), stray.run(), cause, how);
     }
 }

@@ -11,7 +11,6 @@ import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -166,8 +165,7 @@ public final class MigrationPlanning {
             if (to == null) {
                 Waiting why = Objects.requireNonNull(plan.refused().get(move.vm()));
                 refused(turn, move, whyNoPlace(turn, move, why, targets));
-            } else if (to.equals(
-                    Objects.requireNonNull(turn.placements().get(move.vm())).host())) {
+            } else if (to.equals(turn.placement(move.vm()).host())) {
                 turn.removeMove(move.vm());
             } else {
                 start(turn, move, to, busy, targets);
@@ -181,7 +179,7 @@ public final class MigrationPlanning {
             return RestartPlanning.whyNotStarted(turn, move.vm(), planned);
         }
         if (planned.reason() == Waiting.Reason.START_FAILED_EVERYWHERE) {
-            Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
+            Vm vm = turn.vm(move.vm());
             for (HostId host : targets.barred(vm)) {
                 boolean meant = move.pinned()
                         ? host.equals(move.target())
@@ -206,7 +204,7 @@ public final class MigrationPlanning {
             wait(turn, move, why);
             return;
         }
-        HostId at = Objects.requireNonNull(turn.placements().get(move.vm())).host();
+        HostId at = turn.placement(move.vm()).host();
         turn.tell(
                 Message.MOVE_FAILED,
                 About.of(at, move.vm()),
@@ -291,14 +289,13 @@ public final class MigrationPlanning {
     }
 
     private static boolean staysPaused(StepDraft turn, Move move) {
-        return LiveMigrations.standsStill(
-                        turn, Objects.requireNonNull(turn.placements().get(move.vm())))
+        return LiveMigrations.standsStill(turn, turn.placement(move.vm()))
                 && turn.wall() - move.sinceWallMillis() >= PAUSED_LIMIT_MILLIS;
     }
 
     /** This VM is stopped and started elsewhere. */
     private static boolean cold(StepDraft turn, Move move, LiveTargets targets) {
-        Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
+        Vm vm = turn.vm(move.vm());
         return !vm.ha().liveMigration() || stopsToLeave(turn, move, targets);
     }
 
@@ -327,17 +324,9 @@ public final class MigrationPlanning {
     private static PlanProblem problem(StepDraft turn, TreeMap<VmId, Move> ready, LiveTargets targets) {
         List<PlanVm> vms = new ArrayList<>();
         for (Move move : ready.values()) {
-            Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
-            HostId at = Objects.requireNonNull(turn.placements().get(move.vm())).host();
-            vms.add(new PlanVm(
-                    vm.id(),
-                    vm.cpuCores(),
-                    HostCapacity.demand(turn, vm),
-                    vm.datastores(),
-                    vm.nics().stream().map(Nic::network).toList(),
-                    vm.priority(),
-                    at,
-                    excluded(turn, move, at, targets)));
+            Vm vm = turn.vm(move.vm());
+            HostId at = turn.placement(move.vm()).host();
+            vms.add(HostCapacity.demand(turn, vm, at, excluded(turn, move, at, targets)));
         }
         PlanProblem whole = RestartPlanning.problem(turn, vms);
         List<PlanHost> hosts = new ArrayList<>();
@@ -348,7 +337,7 @@ public final class MigrationPlanning {
     }
 
     private static List<HostId> excluded(StepDraft turn, Move move, HostId at, LiveTargets targets) {
-        Vm vm = Objects.requireNonNull(turn.vms().get(move.vm()));
+        Vm vm = turn.vm(move.vm());
         boolean cold = cold(turn, move, targets);
         List<HostId> result = cold ? HostCapacity.lackMachine(turn, vm) : targets.barred(vm);
         result.remove(at); // Its QEMU may have been replaced under the guest.
@@ -435,9 +424,9 @@ public final class MigrationPlanning {
 
     private static void start(StepDraft turn, Move move, HostId to, Map<HostId, Integer> busy, LiveTargets targets) {
         VmId id = move.vm();
-        HostId from = Objects.requireNonNull(turn.placements().get(id)).host();
-        Host host = Objects.requireNonNull(turn.hosts().get(to));
-        Vm vm = Objects.requireNonNull(turn.vms().get(id));
+        HostId from = turn.placement(id).host();
+        Host host = turn.host(to);
+        Vm vm = turn.vm(id);
         if (cold(turn, move, targets)) {
             turn.leftForWork(from, id);
             Recoveries.cold(turn, id, to, false);

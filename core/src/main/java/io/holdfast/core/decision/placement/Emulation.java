@@ -25,6 +25,6 @@ public final class Emulation {
 
     /** The alarm stands for the last review, so that no plan looks at all hosts for each one. */
     public static boolean barred(StepDraft turn, HostId host) {
-        return !turn.alarms().isEmpty() && turn.alarms().containsKey(Message.ALARM_NO_KVM.name() + "/" + host.value());
+        return turn.alarmed(Message.ALARM_NO_KVM, host.value());
     }
 }

@@ -160,12 +160,13 @@ public final class Grants {
         return facts != null && facts.granted();
     }
 
-    /** The host's keeper parks. It does so also while an older agent elsewhere keeps it from getting grants. */
+    /** The host's keeper parks, or may: an older agent elsewhere keeps even such a host from getting grants. */
     public static boolean parks(StepDraft turn, HostId host) {
         Report report = turn.health(host).report();
         return given(turn, host)
-                || (report != null
-                        && report.leases().stream()
+                || (report == null
+                        ? !noOlderAgent(turn)
+                        : report.leases().stream()
                                 .anyMatch(lease -> lease.legs().two()));
     }
 

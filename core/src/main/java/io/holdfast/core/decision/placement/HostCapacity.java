@@ -16,6 +16,7 @@ import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostNetwork;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
@@ -271,5 +272,12 @@ public final class HostCapacity {
             }
         }
         return result;
+    }
+
+    /** All that a VM asks of a host. */
+    public static PlanVm demand(StepDraft turn, Vm vm, @Nullable HostId first, List<HostId> never) {
+        List<String> networks = vm.nics().stream().map(Nic::network).toList();
+        return new PlanVm(
+                vm.id(), vm.cpuCores(), demand(turn, vm), vm.datastores(), networks, vm.priority(), first, never);
     }
 }

@@ -64,8 +64,7 @@ public final class SharedVolumes {
 
     /** Another VM that may run, and has a writable volume in common with this one; null: none. */
     public static @Nullable Vm running(StepDraft turn, Vm vm) {
-        String alarm = Message.ALARM_VOLUME_SHARED.name() + "/" + vm.id().value();
-        if (turn.alarms().isEmpty() || !turn.alarms().containsKey(alarm)) {
+        if (!turn.alarmed(Message.ALARM_VOLUME_SHARED, vm.id().value())) {
             return null;
         }
         for (Vm other : turn.vms().values()) {

@@ -13,7 +13,6 @@ import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Balancer;
@@ -181,15 +180,7 @@ public final class Balancing {
                 excluded.add(host.id());
             }
         }
-        return new PlanVm(
-                vm.id(),
-                vm.cpuCores(),
-                HostCapacity.demand(turn, vm),
-                vm.datastores(),
-                vm.nics().stream().map(Nic::network).toList(),
-                vm.priority(),
-                null,
-                excluded);
+        return HostCapacity.demand(turn, vm, null, excluded);
     }
 
     /** The line has the id of the target, and only the name of the source. */

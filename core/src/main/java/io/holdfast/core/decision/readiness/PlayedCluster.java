@@ -70,7 +70,7 @@ final class PlayedCluster {
                 hosts.put(health.host(), host);
                 // A start may be younger than the last report.
                 for (VmId vm : turn.liveOn(health.host())) {
-                    Placement placement = requireNonNull(turn.placements().get(vm));
+                    Placement placement = turn.placement(vm);
                     if (!placement.migrating()
                             && report.vms().stream()
                                     .noneMatch(run -> run.vm().equals(vm)

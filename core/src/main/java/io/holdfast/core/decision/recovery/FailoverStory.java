@@ -14,6 +14,7 @@ import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.recovery.Failover;
 import io.holdfast.core.recovery.FailoverId;
+import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
@@ -109,36 +110,17 @@ public final class FailoverStory {
     }
 
     /** The latest outcome of one rung, for the open failover about this host; a rung once proven keeps its outcome. */
-    public static void rung(
-            StepDraft turn,
-            HostId host,
-            ProofAttempt.Kind kind,
-            ProofAttempt.Outcome outcome,
-            Message message,
-            String... arguments) {
-        Failover failover = openFor(turn, host);
-        if (failover != null) {
-            rung(turn, failover.id(), host, kind, outcome, message, arguments);
+    public static void rung(StepDraft turn, HostId host, Message message, String... arguments) {
+        if (openFor(turn, host) instanceof Failover failover) {
+            rung(turn, failover, ProofAttempt.of(host, turn.wall(), message, arguments));
         }
     }
 
-    public static void rung(
-            StepDraft turn,
-            FailoverId id,
-            HostId host,
-            ProofAttempt.Kind kind,
-            ProofAttempt.Outcome outcome,
-            Message message,
-            String... arguments) {
-        Failover failover = turn.failovers.get(id);
-        if (failover == null) {
-            return;
-        }
-        ProofAttempt rung = new ProofAttempt(host, kind, outcome, turn.wall(), message, List.of(arguments));
+    private static void rung(StepDraft turn, Failover failover, ProofAttempt rung) {
         List<ProofAttempt> rungs = new ArrayList<>();
         boolean placed = false;
         for (ProofAttempt present : failover.rungs()) {
-            boolean same = present.kind() == kind && present.host().equals(host);
+            boolean same = present.kind() == rung.kind() && present.host().equals(rung.host());
             if (same && (present.outcome() == ProofAttempt.Outcome.PROVEN || sameOutcome(present, rung))) {
                 return;
             }
@@ -191,6 +173,11 @@ public final class FailoverStory {
         }
     }
 
+    /** What has become of the VM of this recovery. */
+    static void result(StepDraft turn, Recovery of, VmOutcome.Result result, Message why, List<String> arguments) {
+        outcome(turn, of.failover(), of.vm(), outcome -> outcome.withResult(result, why, arguments));
+    }
+
     private static void closeIfDone(StepDraft turn, FailoverId id) {
         Failover failover = turn.failovers.get(id);
         if (failover == null || !failover.vms().stream().allMatch(VmOutcome::done)) {
@@ -216,21 +203,16 @@ public final class FailoverStory {
             return;
         }
         if (turn.host(host).bmc() == null) {
-            rung(
-                    turn,
-                    host,
-                    ProofAttempt.Kind.POWER_SEEN_OFF,
-                    ProofAttempt.Outcome.NOT_POSSIBLE,
-                    Message.RUNG_POWER_NO_BMC);
+            rung(turn, host, Message.RUNG_POWER_NO_BMC);
         } else if (suspicion.power().last() != null) {
             powerRung(turn, host, suspicion.power().last(), "");
         } else {
-            rung(turn, host, ProofAttempt.Kind.POWER_SEEN_OFF, ProofAttempt.Outcome.ASKED, Message.RUNG_POWER_ASKED);
+            rung(turn, host, Message.RUNG_POWER_ASKED);
         }
     }
 
     /** Writes the rung of a proof that has been had into the story that it belongs to. */
-    static void rungProven(StepDraft turn, FailoverId failover, Proof proof) {
+    static void rungProven(StepDraft turn, FailoverId id, Proof proof) {
         ProofAttempt.Kind kind = switch (proof) {
             case Proof.PoweredOff off ->
                 off.how() == Proof.PoweredOff.How.AFTER_COMMAND
@@ -242,28 +224,26 @@ public final class FailoverStory {
             case Proof.LockedOut ignored -> ProofAttempt.Kind.LOCKED_OUT;
         };
         ProofText text = ProofText.of(turn, proof);
-        rung(
-                turn,
-                failover,
-                proof.host(),
-                kind,
-                ProofAttempt.Outcome.PROVEN,
-                text.message(),
-                text.arguments().toArray(String[]::new));
+        if (turn.failovers.get(id) instanceof Failover failover) {
+            var proven = ProofAttempt.Outcome.PROVEN;
+            rung(
+                    turn,
+                    failover,
+                    new ProofAttempt(proof.host(), kind, proven, turn.wall(), text.message(), text.arguments()));
+        }
     }
 
     public static void powerRung(StepDraft turn, HostId host, PowerState power, String detail) {
-        ProofAttempt.Kind kind = ProofAttempt.Kind.POWER_SEEN_OFF;
         switch (power) {
-            case ON -> rung(turn, host, kind, ProofAttempt.Outcome.FAILED, Message.RUNG_POWER_ON);
-            case OFF -> rung(turn, host, kind, ProofAttempt.Outcome.ASKED, Message.RUNG_POWER_ASKED);
-            case UNREACHABLE -> rung(turn, host, kind, ProofAttempt.Outcome.FAILED, Message.RUNG_POWER_NO_ANSWER);
+            case ON -> rung(turn, host, Message.RUNG_POWER_ON);
+            case OFF -> rung(turn, host, Message.RUNG_POWER_ASKED);
+            case UNREACHABLE -> rung(turn, host, Message.RUNG_POWER_NO_ANSWER);
             case WRONG_PASSWORD -> {
-                rung(turn, host, kind, ProofAttempt.Outcome.FAILED, Message.RUNG_POWER_WRONG_PASSWORD);
+                rung(turn, host, Message.RUNG_POWER_WRONG_PASSWORD);
                 String text = Message.RUNG_POWER_WRONG_PASSWORD.asArgument();
                 turn.raise(Message.ALARM_BMC, host.value(), List.of(turn.name(host), text));
             }
-            case ERROR -> rung(turn, host, kind, ProofAttempt.Outcome.FAILED, Message.RUNG_POWER_ERROR, detail);
+            case ERROR -> rung(turn, host, Message.RUNG_POWER_ERROR, detail);
         }
     }
 

@@ -15,7 +15,6 @@ import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Sentence;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -41,18 +40,15 @@ final class ForcedRelocation {
                 .filter(vm -> wanted(turn, vm, turn.liveHere(vm.id(), host)))
                 .toList();
         List<Evidence> evidence = turn.evidence(host, Evidence.Plane.STORAGE, seen, what);
-        List<VmId> killed = new ArrayList<>();
-        for (VmId id : Gate.pass(turn, host, wanted, waited, Verdict.STORAGE_LOST, evidence)) {
-            if (Recoveries.affect(turn, id, host, Verdict.STORAGE_LOST, evidence)) {
-                // This host counts as one that failed to run it: it is not the next one to be tried.
-                turn.put(Objects.requireNonNull(turn.recoveries.get(id))
-                        .forgetFailures()
-                        .startFailed(host, false, new Sentence(seen, List.of(what)).asArgument(), turn.wall())
-                        .to(Stage.ISOLATING, turn.wall())
-                        .leave());
-                turn.stop(turn.liveHere(id, host), true, 0);
-                killed.add(id);
-            }
+        List<VmId> killed = Gate.evict(turn, host, wanted, waited, Verdict.STORAGE_LOST, evidence);
+        for (VmId id : killed) {
+            // This host counts as one that failed to run it: it is not the next one to be tried.
+            turn.put(Objects.requireNonNull(turn.recoveries.get(id))
+                    .forgetFailures()
+                    .startFailed(host, false, new Sentence(seen, List.of(what)).asArgument(), turn.wall())
+                    .to(Stage.ISOLATING, turn.wall())
+                    .leave());
+            turn.stop(turn.liveHere(id, host), true, 0);
         }
         return killed;
     }
@@ -90,10 +86,6 @@ final class ForcedRelocation {
         Recovery recovery = Objects.requireNonNull(turn.recoveries.get(id));
         turn.removeRecovery(id);
         turn.clear(Message.ALARM_VM_DOWN, id.value());
-        FailoverStory.outcome(
-                turn,
-                recovery.failover(),
-                id,
-                outcome -> outcome.withResult(VmOutcome.Result.KEPT, Message.VM_ARRIVED, List.of(turn.name(id))));
+        FailoverStory.result(turn, recovery, VmOutcome.Result.KEPT, Message.VM_ARRIVED, List.of(turn.name(id)));
     }
 }

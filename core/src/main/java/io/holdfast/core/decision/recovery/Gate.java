@@ -72,12 +72,21 @@ public final class Gate {
         return passed;
     }
 
+    /** The same for guests that their host is told to end. Gives those that are leaving it now. */
+    public static List<VmId> evict(
+            StepDraft turn, HostId host, List<Vm> vms, Predicate<Vm> waited, Verdict verdict, List<Evidence> evidence) {
+        List<VmId> leaving = pass(turn, host, vms, waited, verdict, evidence);
+        leaving.removeIf(vm -> !Recoveries.affect(turn, vm, host, verdict, evidence));
+        leaving.forEach(vm -> turn.put(requireNonNull(turn.recoveries.get(vm)).leave()));
+        return leaving;
+    }
+
     /** No guest outlives the expiry of this run's leases: it has none, or its host can't park it. */
     public static boolean endsWithItsLease(StepDraft turn, Placement run) {
-        return !requireNonNull(turn.placements().get(run.vm())).servingHost().equals(run.host())
+        return !turn.placement(run.vm()).servingHost().equals(run.host())
                 || DiskWork.underWay(turn, run.vm())
                 || !Grants.parks(turn, run.host())
-                || requireNonNull(turn.vms().get(run.vm())).writableDatastores().stream()
+                || turn.vm(run.vm()).writableDatastores().stream()
                         .anyMatch(datastore -> Grants.graceMillis(turn, run.host(), datastore) > 0);
     }
 
@@ -85,12 +94,12 @@ public final class Gate {
         return vm.requested() == RequestedState.STOPPED
                 || vm.requested() == RequestedState.DISABLED
                 || GuestFences.of(turn, vm.id()).order() != null
-                || turn.stopsForWork(turn.liveHere(vm.id(), host));
+                || (turn.frozenWith(vm.id()) == null && turn.stopsForWork(turn.liveHere(vm.id(), host)));
     }
 
     /** A restart needs both ends of a live move. So its source goes last, unless the target can tell of its own end. */
     private static boolean otherEndTells(StepDraft turn, VmId vm, HostId host) {
-        HostId target = requireNonNull(turn.placements().get(vm)).host();
+        HostId target = turn.placement(vm).host();
         return target.equals(host) || turn.health(target).reporting();
     }
 

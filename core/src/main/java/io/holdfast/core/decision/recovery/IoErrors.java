@@ -67,19 +67,14 @@ public final class IoErrors {
 
     /** The guest of this VM is known to be paused on an I/O error. */
     static boolean lasts(StepDraft turn, VmId vm) {
-        return !turn.alarms().isEmpty()
-                && (turn.alarms().containsKey(key(Message.ALARM_GUEST_IO_ERROR, vm))
-                        || turn.alarms().containsKey(key(Message.ALARM_GUEST_NO_ROOM, vm)));
+        return turn.alarmed(Message.ALARM_GUEST_IO_ERROR, vm.value())
+                || turn.alarmed(Message.ALARM_GUEST_NO_ROOM, vm.value());
     }
 
     /** The guest runs again, or its run has ended. */
     static void ended(StepDraft turn, VmId vm) {
         turn.clear(Message.ALARM_GUEST_IO_ERROR, vm.value());
         turn.clear(Message.ALARM_GUEST_NO_ROOM, vm.value());
-    }
-
-    private static String key(Message alarm, VmId vm) {
-        return alarm.name() + "/" + vm.value();
     }
 
     /** A paused guest has one of the two alarms. */
@@ -96,8 +91,9 @@ public final class IoErrors {
 
     private static void paused(StepDraft turn, Placement placement) {
         alarm(turn, placement, Message.ALARM_GUEST_IO_ERROR, Message.ALARM_GUEST_NO_ROOM);
-        String key = key(Message.ALARM_GUEST_IO_ERROR, placement.vm());
-        long since = Objects.requireNonNull(turn.alarms().get(key)).sinceWallMillis();
+        long since = Objects.requireNonNull(
+                        turn.alarm(Message.ALARM_GUEST_IO_ERROR, placement.vm().value()))
+                .sinceWallMillis();
         if (turn.wall() - since >= LIMIT_MILLIS && mayLeave(turn, placement)) {
             leave(turn, placement);
         }
@@ -132,7 +128,7 @@ public final class IoErrors {
 
     private static void leave(StepDraft turn, Placement placement) {
         VmId vm = placement.vm();
-        List<Vm> guest = List.of(Objects.requireNonNull(turn.vms().get(vm)));
+        List<Vm> guest = List.of(turn.vm(vm));
         if (!ForcedRelocation.begin(turn, placement.host(), guest, _ -> true, Message.SEEN_IO_ERROR, turn.name(vm))
                 .isEmpty()) {
             turn.leftOnIoError = turn.leftOnIoError.plus(vm, turn.nanos());

@@ -88,7 +88,7 @@ public final class LiveMigrations {
     public static @Nullable Message busy(StepDraft turn, VmId id) {
         Message obstacle = obstacle(turn, id);
         return obstacle == Message.MOVE_NOT_LIVE || obstacle == Message.MOVE_READS_BACKUP
-                ? unsteady(turn, Objects.requireNonNull(turn.placements().get(id)))
+                ? unsteady(turn, turn.placement(id))
                 : obstacle;
     }
 
@@ -103,15 +103,10 @@ public final class LiveMigrations {
 
     /** State of this run as its host last reported it. */
     static VmState state(StepDraft turn, Placement placement) {
-        Report report = turn.health(placement.host()).report();
-        if (report != null) {
-            for (VmStatus status : report.vms()) {
-                if (status.vm().equals(placement.vm()) && status.run() == placement.run()) {
-                    return status.state();
-                }
-            }
-        }
-        return VmState.UNKNOWN;
+        return turn.health(placement.host()).report() instanceof Report report
+                        && report.status(placement.vm(), placement.run()) instanceof VmStatus status
+                ? status.state()
+                : VmState.UNKNOWN;
     }
 
     /** The guest of this run is paused, as its host last reported: QEMU lives, the VM does not run. */
@@ -219,7 +214,7 @@ public final class LiveMigrations {
     public static boolean result(StepDraft turn, Event.CommandResult event) {
         for (Move move : turn.moves().values()) {
             if (event.operation().equals(move.operation())) {
-                answered(turn, move, Objects.requireNonNull(turn.placements().get(move.vm())), event);
+                answered(turn, move, turn.placement(move.vm()), event);
                 return true;
             }
         }
@@ -237,14 +232,15 @@ public final class LiveMigrations {
                     send(turn, move.vm());
                 } else if (fromTarget && event.nothingRunning()) {
                     turn.put(move.failed(event.message()));
-                    neverRan(turn, placement.targetOnly());
+                    RunEnds.told(
+                            turn, placement.targetOnly(), EndCause.START_FAILED, Proof.ProcessEnded.How.START_REFUSED);
                 } else if (fromTarget) {
                     abort(turn, move.failed(event.message()));
                 }
             }
             case MIGRATING -> {
                 if (fromSource && done && event.nothingRunning()) {
-                    handedOver(turn, placement.sourceOnly());
+                    RunEnds.told(turn, placement.sourceOnly(), EndCause.MIGRATED, Proof.ProcessEnded.How.REPORT);
                 } else if (fromSource && !done) {
                     abort(turn, move.failed(whyFailed(turn, move, placement, event.message())));
                 }
@@ -272,29 +268,6 @@ public final class LiveMigrations {
         return StorageLoss.holdsUp(turn, move.vm(), placement.host())
                 ? Message.MOVE_TARGET_NO_STORAGE.asArgument()
                 : said;
-    }
-
-    /** The source's agent has reaped its process after it handed the guest over. */
-    private static void handedOver(StepDraft turn, Placement source) {
-        Proof proof = new Proof.ProcessEnded(
-                source.host(),
-                turn.wall(),
-                source.vm(),
-                source.run(),
-                EndCause.MIGRATED,
-                Proof.ProcessEnded.How.REPORT);
-        RunEnds.end(turn, source, List.of(proof), EndCause.MIGRATED);
-    }
-
-    private static void neverRan(StepDraft turn, Placement target) {
-        Proof proof = new Proof.ProcessEnded(
-                target.host(),
-                turn.wall(),
-                target.vm(),
-                target.run(),
-                EndCause.START_FAILED,
-                Proof.ProcessEnded.How.START_REFUSED);
-        RunEnds.end(turn, target, List.of(proof), EndCause.START_FAILED);
     }
 
     /** The target's run is ended; the VM goes on where it is. */
@@ -341,8 +314,7 @@ public final class LiveMigrations {
     /** One part of a placement with two hosts has no writer any more. Called by {@link RunEnds#end} only. */
     static void settled(StepDraft turn, Placement ended, List<Proof> proofs, @Nullable EndCause cause) {
         VmId id = ended.vm();
-        boolean target = ended.host()
-                .equals(Objects.requireNonNull(turn.placements().get(id)).host());
+        boolean target = ended.host().equals(turn.placement(id).host());
         turn.settle(ended, proofs);
         turn.planDue = true;
         Move move = turn.moves().get(id);
@@ -353,10 +325,10 @@ public final class LiveMigrations {
                 String.valueOf(ended.run()),
                 ProofText.of(turn, proofs.getFirst()).asArgument());
         if (target) {
-            backAtSource(turn, move, Objects.requireNonNull(turn.placements().get(id)));
+            backAtSource(turn, move, turn.placement(id));
             return;
         }
-        Placement placement = Objects.requireNonNull(turn.placements().get(id));
+        Placement placement = turn.placement(id);
         if (cause == EndCause.MIGRATED
                 && ForcedRelocation.mayHaveArrived(turn, id)
                 && !turn.stops.containsKey(RunKey.of(placement))) {
@@ -418,7 +390,7 @@ public final class LiveMigrations {
 
     /** A run is reported that has come from another host and has not been let run yet. */
     public static void incoming(StepDraft turn, Placement here) {
-        Placement placement = Objects.requireNonNull(turn.placements().get(here.vm()));
+        Placement placement = turn.placement(here.vm());
         Move move = turn.moves().get(here.vm());
         boolean wanted = placement.migrating() || (move != null && move.stage() == Move.Stage.RESUMING);
         // What a host said before it heard of this leader may be older than the end of the move.
@@ -433,7 +405,7 @@ public final class LiveMigrations {
     public static void running(StepDraft turn, Placement here) {
         Move move = turn.moves().get(here.vm());
         if (!letGoTooEarly(turn, here) && move != null && move.stage() == Move.Stage.RESUMING) {
-            completed(turn, Objects.requireNonNull(turn.placements().get(here.vm())));
+            completed(turn, turn.placement(here.vm()));
         }
     }
 
@@ -449,7 +421,7 @@ public final class LiveMigrations {
      * contract: that run is ended.
      */
     private static boolean letGoTooEarly(StepDraft turn, Placement here) {
-        Placement placement = Objects.requireNonNull(turn.placements().get(here.vm()));
+        Placement placement = turn.placement(here.vm());
         boolean tooEarly = placement.migrating() && here.host().equals(placement.host());
         if (tooEarly && !turn.stops.containsKey(RunKey.of(here))) {
             turn.stop(here, true, 0);

@@ -94,13 +94,12 @@ public final class ParkedRuns {
         for (Placement run : parked) {
             HostId host = run.host();
             turn.raise(Message.ALARM_PARKED, host.value(), List.of(turn.name(host)));
-            String why = obstacle(
-                    turn, run, renewed, doubt.apply(requireNonNull(turn.vms().get(run.vm()))));
+            String why = obstacle(turn, run, renewed, doubt.apply(turn.vm(run.vm())));
             if (why == null && !WritesInFlight.holdWake(turn, run)) {
                 due.add(turn.liveHere(run.vm(), host));
                 why = WritesInFlight.wakeOverdue(turn, run) ? Phrase.PARKED_WAKE_FAILS.asArgument() : null;
             }
-            long since = requireNonNull(turn.alarms().get(Message.ALARM_PARKED.name() + "/" + host.value()))
+            long since = requireNonNull(turn.alarm(Message.ALARM_PARKED, host.value()))
                     .sinceWallMillis();
             if (why != null && !told && turn.wall() - since >= WritesInFlight.WAKE_MILLIS) {
                 stays(turn, host, run.vm(), why);
@@ -122,7 +121,7 @@ public final class ParkedRuns {
         if ((stop != null && stop.force()) || leaves(turn, here.vm()) || GuestFences.doomed(turn, here.vm())) {
             return Phrase.PARKED_TO_END.asArgument();
         }
-        if (requireNonNull(turn.placements().get(here.vm())).migrating()) {
+        if (turn.placement(here.vm()).migrating()) {
             giveUpMove(turn, here);
             return Phrase.PARKED_TO_END.asArgument();
         }

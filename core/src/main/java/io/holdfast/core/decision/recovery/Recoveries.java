@@ -22,7 +22,6 @@ import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +65,8 @@ public final class Recoveries {
             announceFailover(turn, host, failover.id(), verdict);
         }
         if (present != null && present.failover() != null && !present.failover().equals(failover.id())) {
-            supersede(turn, present, failover.id());
+            List<String> by = List.of(failover.id().value());
+            FailoverStory.result(turn, present, VmOutcome.Result.SUPERSEDED, Message.WHY_SUPERSEDED, by);
         }
         FailoverStory.addVm(turn, failover.id(), VmOutcome.affected(id, host, placement.servingRun()));
         Recovery base = present != null
@@ -94,15 +94,6 @@ public final class Recoveries {
         }
     }
 
-    private static void supersede(StepDraft turn, Recovery recovery, FailoverId by) {
-        FailoverStory.outcome(
-                turn,
-                recovery.failover(),
-                recovery.vm(),
-                outcome ->
-                        outcome.withResult(VmOutcome.Result.SUPERSEDED, Message.WHY_SUPERSEDED, List.of(by.value())));
-    }
-
     /** The host came back, and the run lives on there: nothing was lost. */
     public static void kept(StepDraft turn, VmId vm) {
         Recovery recovery = turn.recoveries.get(vm);
@@ -110,11 +101,7 @@ public final class Recoveries {
             turn.removeRecovery(vm);
             turn.clear(Message.ALARM_VM_DOWN, vm.value());
             turn.tell(Message.VM_KEPT, About.of(vm).in(recovery.failover()), turn.name(vm));
-            FailoverStory.outcome(
-                    turn,
-                    recovery.failover(),
-                    vm,
-                    outcome -> outcome.withResult(VmOutcome.Result.KEPT, Message.VM_KEPT, List.of(turn.name(vm))));
+            FailoverStory.result(turn, recovery, VmOutcome.Result.KEPT, Message.VM_KEPT, List.of(turn.name(vm)));
         }
     }
 
@@ -148,14 +135,11 @@ public final class Recoveries {
     public static void startFailed(StepDraft turn, Placement placement, boolean refused, String error) {
         VmId id = placement.vm();
         Recovery recovery = turn.recoveries.get(id);
-        Proof proof = new Proof.ProcessEnded(
-                placement.host(),
-                turn.wall(),
-                id,
-                placement.run(),
+        RunEnds.told(
+                turn,
+                placement,
                 EndCause.START_FAILED,
                 refused ? Proof.ProcessEnded.How.START_REFUSED : Proof.ProcessEnded.How.REPORT);
-        RunEnds.end(turn, placement, List.of(proof), EndCause.START_FAILED);
         Vm vm = turn.vms().get(id);
         if (recovery == null || vm == null || !turn.recoveries.containsKey(id)) {
             return;
@@ -223,11 +207,7 @@ public final class Recoveries {
         String text = message.asArgument(why.arguments());
         turn.raise(Message.ALARM_VM_DOWN, recovery.vm().value(), List.of(turn.name(recovery.vm()), text));
         turn.tell(Message.VM_WAITS, About.of(recovery.vm()).in(recovery.failover()), turn.name(recovery.vm()), text);
-        FailoverStory.outcome(
-                turn,
-                recovery.failover(),
-                recovery.vm(),
-                outcome -> outcome.withResult(VmOutcome.Result.WAITING, message, why.arguments()));
+        FailoverStory.result(turn, recovery, VmOutcome.Result.WAITING, message, why.arguments());
     }
 
     private static @Nullable Waiting reason(StepDraft turn, Recovery recovery) {
@@ -297,11 +277,7 @@ public final class Recoveries {
         }
         turn.put(recovery.waitFor(waiting, turn.wall()));
         Message message = waiting.reason().message();
-        FailoverStory.outcome(
-                turn,
-                recovery.failover(),
-                recovery.vm(),
-                outcome -> outcome.withResult(VmOutcome.Result.WAITING, message, waiting.arguments()));
+        FailoverStory.result(turn, recovery, VmOutcome.Result.WAITING, message, waiting.arguments());
         boolean sameReason = recovery.waiting() != null && recovery.waiting().reason() == waiting.reason();
         String text = message.asArgument(waiting.arguments());
         turn.raise(Message.ALARM_VM_DOWN, recovery.vm().value(), List.of(turn.name(recovery.vm()), text));
@@ -336,7 +312,7 @@ public final class Recoveries {
             turn.removeMove(id);
         }
         if (byOperator) {
-            Vm vm = Objects.requireNonNull(turn.vms().get(id));
+            Vm vm = turn.vm(id);
             Shutdowns.asked(turn, placement, vm.ha().shutdownGraceMillis(), true);
         } else {
             Shutdowns.needed(turn, placement);

@@ -11,7 +11,6 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Vm;
@@ -172,8 +171,7 @@ public final class RestartPlanning {
                     && !former.host().equals(chosen)) {
                 left.put(vm.id(), List.of(former.host()));
             }
-            List<HostId> hosts =
-                    degradedFor(turn, Objects.requireNonNull(turn.vms().get(vm.id())));
+            List<HostId> hosts = degradedFor(turn, turn.vm(vm.id()));
             if (!hosts.isEmpty()) {
                 degraded.put(vm.id(), hosts);
             }
@@ -231,21 +229,9 @@ public final class RestartPlanning {
         for (PlanVm vm : problem.vms()) {
             List<HostId> excluded = new ArrayList<>(vm.excluded());
             wishes.forEach(wish -> excluded.addAll(wish.getOrDefault(vm.id(), List.of())));
-            vms.add(excluded.size() == vm.excluded().size() ? vm : excluding(vm, excluded));
+            vms.add(excluded.size() == vm.excluded().size() ? vm : vm.with(vm.preferred(), excluded));
         }
         return new PlanProblem(problem.hosts(), vms, problem.running(), problem.rules(), problem.score());
-    }
-
-    private static PlanVm excluding(PlanVm vm, List<HostId> hosts) {
-        return new PlanVm(
-                vm.id(),
-                vm.cpuCores(),
-                vm.memoryBytes(),
-                vm.datastores(),
-                vm.networks(),
-                vm.priority(),
-                vm.preferred(),
-                hosts);
     }
 
     /**
@@ -306,7 +292,7 @@ public final class RestartPlanning {
             return demand;
         }
         excluded.addAll(demand.excluded());
-        return excluding(demand, excluded);
+        return demand.with(demand.preferred(), excluded);
     }
 
     /** Why a VM that is to be started, not moved live, has no place. */
@@ -319,13 +305,7 @@ public final class RestartPlanning {
     }
 
     private static PlanVm onlyOn(StepDraft turn, PlanVm vm, HostId only) {
-        return new PlanVm(
-                vm.id(),
-                vm.cpuCores(),
-                vm.memoryBytes(),
-                vm.datastores(),
-                vm.networks(),
-                vm.priority(),
+        return vm.with(
                 only,
                 turn.hosts().keySet().stream()
                         .filter(host -> !host.equals(only) || vm.excluded().contains(host))
@@ -343,15 +323,7 @@ public final class RestartPlanning {
 
     private static PlanVm demand(StepDraft turn, Vm vm, Recovery recovery) {
         HostId preferred = recovery.plannedHost() != null ? recovery.plannedHost() : recovery.preferredHost();
-        return new PlanVm(
-                vm.id(),
-                vm.cpuCores(),
-                HostCapacity.demand(turn, vm),
-                vm.datastores(),
-                vm.nics().stream().map(Nic::network).toList(),
-                vm.priority(),
-                preferred,
-                excluded(turn, vm, recovery));
+        return HostCapacity.demand(turn, vm, preferred, excluded(turn, vm, recovery));
     }
 
     public static PlanProblem problem(StepDraft turn, List<PlanVm> vms) {
@@ -471,10 +443,7 @@ public final class RestartPlanning {
             if (recovery.stage() == Stage.ISOLATED || recovery.stage() == Stage.PLACED) {
                 demands.put(vm.id(), startDemand(turn, vm, recovery));
             } else if (recovery.stage() == Stage.ISOLATING && provable) {
-                PlanVm away = leaving(
-                        turn,
-                        vm,
-                        Objects.requireNonNull(turn.placements().get(vm.id())).servingHost());
+                PlanVm away = leaving(turn, vm, turn.placement(vm.id()).servingHost());
                 if (recovery.leaving() || recovery.preferredHost() != null) {
                     demands.put(vm.id(), away);
                 } else if (vm.priority().compareTo(lowest) < 0) {
@@ -511,8 +480,7 @@ public final class RestartPlanning {
 
     /** The room that a live move holds is this VM's own, though no plan sees it as free. Null: it has none. */
     private static @Nullable HostId roomAtTarget(StepDraft turn, Vm vm, HostId source) {
-        Host target =
-                turn.host(Objects.requireNonNull(turn.placements().get(vm.id())).host());
+        Host target = turn.host(turn.placement(vm.id()).host());
         return !target.id().equals(source)
                         && HostCapacity.whyNotEligible(turn, target) == null
                         && HostCapacity.capacity(turn, target) instanceof PlanHost there
@@ -524,8 +492,8 @@ public final class RestartPlanning {
 
     private static PlanVm leaving(StepDraft turn, Vm vm, HostId from) {
         PlanVm demand = startDemand(turn, vm, turn.recoveries.get(vm.id()));
-        return excluding(
-                demand,
+        return demand.with(
+                demand.preferred(),
                 Stream.concat(demand.excluded().stream(), Stream.of(from)).toList());
     }
 }

@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 public final class RunEnds {
     private RunEnds() {}
 
+    /** Ends a run by the word of its agent. */
+    public static void told(StepDraft turn, Placement run, EndCause cause, Proof.ProcessEnded.How how) {
+        end(turn, run, List.of(turn.ended(run, cause, how)), cause);
+    }
+
     /**
      * Records that this run has no writer any more, and decides what follows.
      *
@@ -156,11 +161,7 @@ public final class RunEnds {
         Recovery recovery = turn.recoveries.get(vm);
         if (recovery != null) {
             turn.removeRecovery(vm);
-            FailoverStory.outcome(
-                    turn,
-                    recovery.failover(),
-                    vm,
-                    outcome -> outcome.withResult(VmOutcome.Result.NOT_RESTARTED, why, List.of(arguments)));
+            FailoverStory.result(turn, recovery, VmOutcome.Result.NOT_RESTARTED, why, List.of(arguments));
         }
         turn.clear(Message.ALARM_VM_DOWN, vm.value());
         DiskWork.dropped(turn, vm);

@@ -305,7 +305,7 @@ public final class Services {
     private static void alarm(StepDraft turn, Message alarm, Service service, boolean stands) {
         if (!stands) {
             turn.clear(alarm, service.name());
-        } else if (!turn.alarms().containsKey(alarm.name() + "/" + service.name())) {
+        } else if (!turn.alarmed(alarm, service.name())) {
             turn.raise(alarm, service.name(), List.of(service.name(), why(turn, service)));
         }
     }

@@ -18,7 +18,6 @@ import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.text.Message;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,7 @@ public final class Shutdowns {
     }
 
     private static Shutdown byOwnersLeave(StepDraft turn, Placement live) {
-        Vm vm = Objects.requireNonNull(turn.vms().get(live.vm()));
+        Vm vm = turn.vm(live.vm());
         return new Shutdown(
                 live.servingRun(), vm.ha().shutdownGraceMillis(), vm.ha().mayPowerOff(), workedOn(turn, live), 0);
     }
@@ -209,11 +208,13 @@ public final class Shutdowns {
     }
 
     private static void raise(StepDraft turn, Message alarm, Placement run, String detail) {
-        if (!turn.alarms().containsKey(alarm.name() + "/" + run.vm().value())) {
-            String[] arguments = {turn.name(run.vm()), turn.name(run.host()), detail};
-            turn.raise(alarm, run.vm().value(), List.of(arguments));
-            turn.tell(alarm, About.of(run.host(), run.vm()), arguments);
-        }
+        turn.announce(
+                alarm,
+                run.vm().value(),
+                About.of(run.host(), run.vm()),
+                turn.name(run.vm()),
+                turn.name(run.host()),
+                detail);
     }
 
     /** The guest's power was cut because its grace ran out. */
@@ -229,7 +230,7 @@ public final class Shutdowns {
     static boolean ended(StepDraft turn, Placement run, @Nullable EndCause cause) {
         Shutdown order = of(turn, run);
         if (order != null && cause == EndCause.MIGRATED && awaitsMove(turn, run.vm())) {
-            long next = Objects.requireNonNull(turn.placements().get(run.vm())).run();
+            long next = turn.placement(run.vm()).run();
             if (order.forWork()) {
                 leftLive(turn, run.vm());
             } else {

@@ -14,7 +14,6 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -67,7 +66,7 @@ public final class StorageLoss {
                         (mayHangAlone(turn, lease) ? 2L : 1L) * turn.settings().storageWaitMillis());
         List<Vm> guests = new ArrayList<>();
         for (VmId id : turn.liveOn(host)) {
-            Placement whole = Objects.requireNonNull(turn.placements().get(id));
+            Placement whole = turn.placement(id);
             if (turn.vms().get(id) instanceof Vm vm && vm.writableDatastores().contains(lease.datastore())) {
                 if (whole.servingHost().equals(host)) {
                     guests.add(vm);

@@ -13,7 +13,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * Ends alarms by what is known now. A rule that ends its alarm when something changes is not enough: the change may
@@ -49,16 +49,8 @@ public final class AlarmEnds {
                 reports(turn, alarm, (report, network) -> carries(report, network) || removed(turn, report, network));
             case ALARM_NETWORK_DOWN ->
                 allKnown(turn) && !NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), alarm.subject());
-            case ALARM_STORAGE, ALARM_STORAGE_MISSING ->
-                reports(
-                        turn,
-                        alarm,
-                        (report, datastore) -> lease(report, datastore).allMatch(LeaseStatus::renews));
-            case ALARM_FORGED_MAIL ->
-                reports(
-                        turn,
-                        alarm,
-                        (report, datastore) -> lease(report, datastore).noneMatch(LeaseStatus::forgedMail));
+            case ALARM_STORAGE, ALARM_STORAGE_MISSING -> leaseIs(turn, alarm, LeaseStatus::renews);
+            case ALARM_FORGED_MAIL -> leaseIs(turn, alarm, lease -> !lease.forgedMail());
             case ALARM_MANAGER_SIDE -> allKnown(turn) && turn.suspects.size() < 2;
             case ALARM_DATASTORE_DOWN ->
                 allKnown(turn) && !DatastoreOutage.forEverybody(turn, new DatastoreId(alarm.subject()));
@@ -74,11 +66,7 @@ public final class AlarmEnds {
             case ALARM_GUEST_PAUSED -> !PausedGuests.lasts(turn, new VmId(alarm.subject()));
             case ALARM_NO_HUGE_PAGES -> !MissingTuning.lacksHugePages(turn, new VmId(alarm.subject()));
             case ALARM_NO_NETWORK_LIMIT -> !MissingTuning.lacksNetworkLimit(turn, new VmId(alarm.subject()));
-            case ALARM_NFS_UNSAFE ->
-                reports(
-                        turn,
-                        alarm,
-                        (report, datastore) -> lease(report, datastore).allMatch(UnsafeMounts::safe));
+            case ALARM_NFS_UNSAFE -> leaseIs(turn, alarm, UnsafeMounts::safe);
             case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));
             case ALARM_VM_LEFT_OUT -> leftOutEnded(turn, alarm);
@@ -108,9 +96,13 @@ public final class AlarmEnds {
                                         .noneMatch(run -> run.vm().value().equals(vm) && run.state() != VmState.ENDED));
     }
 
-    private static Stream<LeaseStatus> lease(Report report, String datastore) {
-        return report.leases().stream()
-                .filter(lease -> lease.datastore().value().equals(datastore));
+    private static boolean leaseIs(StepDraft turn, Alarm alarm, Predicate<LeaseStatus> well) {
+        return reports(
+                turn,
+                alarm,
+                (report, datastore) -> report.leases().stream()
+                        .filter(lease -> lease.datastore().value().equals(datastore))
+                        .allMatch(well));
     }
 
     private static boolean removed(StepDraft turn, Report report, String network) {

@@ -26,14 +26,13 @@ final class DatastoreOutage {
             turn.raise(Message.ALARM_DATASTORE_NO_ROOM, datastore.value(), List.of(name));
             return;
         }
-        if (turn.alarms().containsKey(Message.ALARM_DATASTORE_DOWN.name() + "/" + datastore.value())) {
+        if (turn.alarmed(Message.ALARM_DATASTORE_DOWN, datastore.value())) {
             return;
         }
         if (!forEverybody(turn, datastore)) {
             turn.raise(Message.ALARM_STORAGE, host.value() + "/" + datastore.value(), List.of(turn.name(host), name));
         } else {
-            turn.raise(Message.ALARM_DATASTORE_DOWN, datastore.value(), List.of(name));
-            turn.tell(Message.ALARM_DATASTORE_DOWN, About.CLUSTER, name);
+            turn.announce(Message.ALARM_DATASTORE_DOWN, datastore.value(), About.CLUSTER, name);
         }
     }
 
@@ -75,11 +74,9 @@ final class DatastoreOutage {
             turn.leases = turn.leases.withNeverHeld(turn.leases.neverHeld().plus(subject, turn.nanos()));
         } else if (turn.now.millisSince(since)
                         >= NEVER_HELD_MILLIS + turn.settings().lease().expiryMillis()
-                && !turn.alarms().containsKey(Message.ALARM_STORAGE_MISSING.name() + "/" + subject)
-                && !turn.alarms().containsKey(Message.ALARM_STORAGE.name() + "/" + subject)
-                && !turn.alarms()
-                        .containsKey(Message.ALARM_DATASTORE_DOWN.name() + "/"
-                                + lease.datastore().value())) {
+                && !turn.alarmed(Message.ALARM_STORAGE_MISSING, subject)
+                && !turn.alarmed(Message.ALARM_STORAGE, subject)
+                && !turn.alarmed(Message.ALARM_DATASTORE_DOWN, lease.datastore().value())) {
             turn.raise(
                     Message.ALARM_STORAGE_MISSING,
                     subject,

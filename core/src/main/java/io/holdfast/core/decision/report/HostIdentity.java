@@ -160,7 +160,7 @@ public final class HostIdentity {
         long first = before != null && goesOn(turn, before) ? before.firstNanos() : turn.nanos();
         turn.claims = turn.claims.plus(host, new LeaderMemory.Claim(first, turn.nanos()));
         HostFacts known = turn.facts().get(host);
-        if (!turn.leading || known == null || turn.alarms().containsKey(key(host))) {
+        if (!turn.leading || known == null || turn.alarmed(Message.ALARM_TWO_MACHINES, host.value())) {
             return;
         }
         // A host that has booted is not called two machines: its former lease has expired before this.
@@ -177,10 +177,6 @@ public final class HostIdentity {
             turn.raise(Message.ALARM_TWO_MACHINES, host.value(), arguments);
             turn.tell(Message.ALARM_TWO_MACHINES, About.of(host), arguments.toArray(String[]::new));
         }
-    }
-
-    private static String key(HostId host) {
-        return Message.ALARM_TWO_MACHINES.name() + "/" + host.value();
     }
 
     /** The alarm goes when the second machine has been quiet for a while; a new leader begins to count anew. */

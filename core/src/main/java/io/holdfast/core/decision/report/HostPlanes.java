@@ -26,7 +26,6 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.policy.Action;
 import io.holdfast.core.text.Message;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -85,31 +84,14 @@ public final class HostPlanes {
             long generation = placement.generationOn(lease.datastore());
             if (generation == 0
                     || lease.generation() <= generation
-                    || listed(report, placement)
-                    || RunReports.handedOver(report, placement)) {
+                    || (report.status(vm, placement.run()) instanceof VmStatus status
+                            && status.state() != VmState.ENDED)
+                    || report.handedOver(vm, placement.run())) {
                 continue;
             }
             Recoveries.affect(turn, vm, host, Verdict.STORAGE_LOST, lostEvidence(turn, host, lease));
-            Proof proof = new Proof.ProcessEnded(
-                    host,
-                    turn.wall(),
-                    vm,
-                    placement.run(),
-                    EndCause.SELF_FENCED,
-                    Proof.ProcessEnded.How.NEW_GENERATION);
-            RunEnds.end(turn, placement, List.of(proof), EndCause.SELF_FENCED);
+            RunEnds.told(turn, placement, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
         }
-    }
-
-    private static boolean listed(Report report, Placement placement) {
-        for (VmStatus status : report.vms()) {
-            if (status.vm().equals(placement.vm())
-                    && status.run() == placement.run()
-                    && status.state() != VmState.ENDED) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static List<Evidence> lostEvidence(StepDraft turn, HostId host, LeaseStatus lease) {
@@ -200,7 +182,7 @@ public final class HostPlanes {
 
     private static void networkDown(StepDraft turn, HostId host, String network, long sinceNanos) {
         String subject = host.value() + "/" + network;
-        boolean isNew = !turn.alarms().containsKey(Message.ALARM_UPLINK.name() + "/" + subject);
+        boolean isNew = !turn.alarmed(Message.ALARM_UPLINK, subject);
         if (isNew) {
             turn.planDue = true;
             turn.raise(Message.ALARM_UPLINK, subject, List.of(turn.name(host), network));
@@ -217,11 +199,8 @@ public final class HostPlanes {
         List<Evidence> evidence = turn.evidence(host, Evidence.Plane.BUSINESS, Message.SEEN_UPLINK_DOWN, network);
         Predicate<Vm> waited =
                 vm -> Patience.over(turn, sinceNanos, turn.settings().patienceMillis(vm.ha()));
-        for (VmId id : Gate.pass(turn, host, toLeave, waited, Verdict.UPLINK_LOST, evidence)) {
-            if (Recoveries.affect(turn, id, host, Verdict.UPLINK_LOST, evidence)) {
-                turn.put(Objects.requireNonNull(turn.recoveries.get(id)).leave());
-                turn.stop(turn.liveHere(id, host), false, GRACE_MILLIS);
-            }
+        for (VmId id : Gate.evict(turn, host, toLeave, waited, Verdict.UPLINK_LOST, evidence)) {
+            turn.stop(turn.liveHere(id, host), false, GRACE_MILLIS);
         }
     }
 

@@ -43,7 +43,6 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.text.Message;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,13 +158,11 @@ public final class HostReports {
     private static void endOlderBoots(StepDraft turn, HostId host, String bootId, Report report) {
         for (VmId vm : turn.liveOn(host)) {
             Placement placement = turn.liveHere(vm, host);
-            if (!placement.hostBootId().equals(bootId) && !RunReports.handedOver(report, placement)) {
+            if (!placement.hostBootId().equals(bootId) && !report.handedOver(vm, placement.run())) {
                 Evidence evidence = new Evidence(
                         host, Evidence.Plane.MANAGEMENT, turn.wall(), 0, Message.SEEN_NEW_BOOT, List.of(bootId));
                 Recoveries.affect(turn, vm, host, Verdict.REBOOTED, List.of(evidence));
-                Proof proof = new Proof.ProcessEnded(
-                        host, turn.wall(), vm, placement.run(), EndCause.NEW_BOOT, Proof.ProcessEnded.How.NEW_BOOT);
-                RunEnds.end(turn, placement, List.of(proof), EndCause.NEW_BOOT);
+                RunEnds.told(turn, placement, EndCause.NEW_BOOT, Proof.ProcessEnded.How.NEW_BOOT);
             }
         }
     }
@@ -344,7 +341,7 @@ public final class HostReports {
         for (VmId vm : turn.liveOn(event.host())) {
             Recovery recovery = turn.recoveries.get(vm);
             if (recovery != null && event.operation().equals(recovery.operation())) {
-                started(turn, Objects.requireNonNull(turn.placements().get(vm)), event);
+                started(turn, turn.placement(vm), event);
                 return;
             }
         }

@@ -38,7 +38,7 @@ final class MissingTuning {
                 && lasts(turn, id, VmStatus::withoutNetworkLimit);
     }
 
-    private static boolean lasts(StepDraft turn, VmId vm, Predicate<VmStatus> lacks) {
+    static boolean lasts(StepDraft turn, VmId vm, Predicate<VmStatus> lacks) {
         Placement placement = turn.placements().get(vm);
         if (placement == null || !placement.live()) {
             return false;

@@ -165,9 +165,7 @@ public final class OldDatabase {
      */
     private static boolean leftOut(StepDraft turn, HostId host, VmId vm) {
         return !turn.hosts().containsKey(host)
-                || (!turn.alarms().isEmpty()
-                        && turn.alarms()
-                                .containsKey(Message.ALARM_VM_LEFT_OUT.name() + "/" + host.value() + "/" + vm.value()));
+                || (turn.alarmed(Message.ALARM_VM_LEFT_OUT, host.value() + "/" + vm.value()));
     }
 
     /** Where few agents report the runs in a slot, each such report is looked at. */

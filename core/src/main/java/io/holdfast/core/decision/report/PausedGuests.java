@@ -1,7 +1,6 @@
 package io.holdfast.core.decision.report;
 
 import io.holdfast.core.StepDraft;
-import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.VmId;
@@ -25,13 +24,7 @@ final class PausedGuests {
 
     /** Its run lives, and its host has not said that it goes on. */
     static boolean lasts(StepDraft turn, VmId vm) {
-        Placement placement = turn.placements().get(vm);
-        if (placement == null || !placement.live()) {
-            return false;
-        }
-        Report report = turn.health(placement.servingHost()).report();
-        return report == null
-                || report.vms().stream().anyMatch(status -> status.vm().equals(vm) && status.state() == VmState.PAUSED);
+        return MissingTuning.lasts(turn, vm, status -> status.state() == VmState.PAUSED);
     }
 
     private static boolean overdue(VmStatus status) {

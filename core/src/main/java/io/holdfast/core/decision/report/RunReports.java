@@ -66,7 +66,10 @@ public final class RunReports {
                     matched++;
                 }
                 if (status.endCause() == EndCause.SUPERSEDED) {
-                    ranTwice(turn, host, status.vm());
+                    // The owner's look has caught a wrong proof. That is over, but a person must look at the disks.
+                    VmId vm = status.vm();
+                    turn.announce(
+                            Message.ALARM_RAN_TWICE, vm.value(), About.of(host, vm), turn.name(vm), turn.name(host));
                 }
                 acknowledge(turn, host, status);
             } else if (placement != null) {
@@ -85,14 +88,6 @@ public final class RunReports {
         }
     }
 
-    /** The owner's look has caught a wrong proof. The mistake is over, but a person must look at the disks. */
-    private static void ranTwice(StepDraft turn, HostId host, VmId vm) {
-        if (!turn.alarms().containsKey(Message.ALARM_RAN_TWICE.name() + "/" + vm.value())) {
-            turn.raise(Message.ALARM_RAN_TWICE, vm.value(), List.of(turn.name(vm), turn.name(host)));
-            turn.tell(Message.ALARM_RAN_TWICE, About.of(host, vm), turn.name(vm), turn.name(host));
-        }
-    }
-
     private static void acknowledge(StepDraft turn, HostId host, VmStatus status) {
         turn.commands.add(
                 new Command.AcknowledgeEnded(turn.nextOperation(), turn.epoch(), host, status.vm(), status.run()));
@@ -107,10 +102,10 @@ public final class RunReports {
         boolean awake = status.state() == VmState.RUNNING || status.state() == VmState.PAUSED;
         if ((status.leased().size() <= 1 && run.leasesStillHeld(turn.health(run.host())))
                 || !(awake || status.state() == VmState.PARKED)
-                || Objects.requireNonNull(turn.placements().get(run.vm())).migrating()) {
+                || turn.placement(run.vm()).migrating()) {
             return run;
         }
-        Vm vm = Objects.requireNonNull(turn.vms().get(run.vm()));
+        Vm vm = turn.vm(run.vm());
         List<DatastoreId> needed = vm.writableDatastores();
         boolean spare = !needed.isEmpty()
                 && status.leased().size() > needed.size()
@@ -186,11 +181,10 @@ public final class RunReports {
             Placement placement = turn.liveHere(vm, host);
             Recovery recovery = turn.recoveries.get(vm);
             boolean starting = recovery != null && recovery.stage() == Stage.STARTING;
-            boolean preparing =
-                    Objects.requireNonNull(turn.placements().get(vm)).migrating()
-                            && turn.moves().containsKey(vm)
-                            && Objects.requireNonNull(turn.moves().get(vm)).stage() == Move.Stage.PREPARING;
-            if (starting || preparing || named(report, placement)) {
+            boolean preparing = turn.placement(vm).migrating()
+                    && turn.moves().containsKey(vm)
+                    && Objects.requireNonNull(turn.moves().get(vm)).stage() == Move.Stage.PREPARING;
+            if (starting || preparing || report.status(vm, placement.run()) != null) {
                 turn.missing = turn.missing.minus(vm);
             } else if (!turn.missing.containsKey(vm)) {
                 turn.missing = turn.missing.plus(vm, turn.nanos());
@@ -199,24 +193,6 @@ public final class RunReports {
                 turn.stop(placement, true, 0);
             }
         }
-    }
-
-    /** The guest waits at the target of its move, so no weaker proof of this run's end may come first. */
-    static boolean handedOver(Report report, Placement run) {
-        return report.vms().stream()
-                .anyMatch(status -> status.vm().equals(run.vm())
-                        && status.run() == run.run()
-                        && status.state() == VmState.ENDED
-                        && status.endCause() == EndCause.MIGRATED);
-    }
-
-    private static boolean named(Report report, Placement placement) {
-        for (VmStatus status : report.vms()) {
-            if (status.vm().equals(placement.vm()) && status.run() == placement.run()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** The agent says that the process has been reaped. */
@@ -229,25 +205,22 @@ public final class RunReports {
             turn.tell(Message.VM_HALTED, About.of(host, vm), turn.name(vm), turn.name(host), reason);
         }
         boolean failedStart = cause == EndCause.START_FAILED || cause == EndCause.CRASHED;
-        boolean migrating = Objects.requireNonNull(turn.placements().get(vm)).migrating();
+        boolean migrating = turn.placement(vm).migrating();
         if (failedStart && !migrating && recovery != null && recovery.stage() == Stage.STARTING) {
             WritesInFlight.ended(turn, vm, cause); // A process that crashed may have written already.
             Recoveries.startFailed(turn, placement, false, detail);
             return;
         }
-        if (!migrating
-                || host.equals(Objects.requireNonNull(turn.placements().get(vm)).servingHost())) {
+        if (!migrating || host.equals(turn.placement(vm).servingHost())) {
             affectByEnd(turn, placement, cause);
         }
-        Proof proof =
-                new Proof.ProcessEnded(host, turn.wall(), vm, placement.run(), cause, Proof.ProcessEnded.How.REPORT);
         if (detail.equals(Shutdowns.KILLED)) {
             Shutdowns.tellKilled(turn, placement);
         }
         if (cause == EndCause.DISKS_FAILED) {
             DiskWork.explain(turn, vm, detail);
         }
-        RunEnds.end(turn, placement, List.of(proof), cause);
+        RunEnds.told(turn, placement, cause, Proof.ProcessEnded.How.REPORT);
         Recovery after = turn.recoveries.get(vm);
         if (cause == EndCause.CRASHED && after != null) {
             Recoveries.crashed(turn, vm);

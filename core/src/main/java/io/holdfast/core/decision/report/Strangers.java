@@ -74,7 +74,7 @@ public final class Strangers {
 
     /** An agent with a certificate of this installation was refused, because no cluster has its host. */
     static void refused(StepDraft turn, HostId host) {
-        if (turn.leads && noticed(turn, host) && !turn.alarms().containsKey(key(host))) {
+        if (turn.leads && noticed(turn, host) && !turn.alarmed(Message.ALARM_STRANGER, host.value())) {
             raise(turn, host, Phrase.STRANGER_DIALS);
         }
     }
@@ -90,10 +90,6 @@ public final class Strangers {
 
     private static void raise(StepDraft turn, HostId host, Phrase sign) {
         turn.raise(Message.ALARM_STRANGER, host.value(), List.of(host.value(), sign.asArgument()));
-    }
-
-    private static String key(HostId host) {
-        return Message.ALARM_STRANGER.name() + "/" + host.value();
     }
 
     /** It has given no sign for a while, or it is in the inventory now. */

@@ -5,7 +5,6 @@ import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
-import java.util.List;
 
 /**
  * The alarm for a run that its host does not end, although the host reports and is told again and again to kill it. No
@@ -20,11 +19,9 @@ public final class StuckStops {
     /** Raises the alarm for each such run. */
     public static void tick(StepDraft turn) {
         turn.stops.forEach((run, stop) -> {
-            String key = Message.ALARM_STOP_STUCK.name() + "/" + run.vm().value();
-            if (stuck(turn, stop) && !turn.alarms().containsKey(key)) {
+            if (stuck(turn, stop)) {
                 String[] names = {turn.name(run.vm()), turn.name(stop.host())};
-                turn.raise(Message.ALARM_STOP_STUCK, run.vm().value(), List.of(names));
-                turn.tell(Message.ALARM_STOP_STUCK, About.of(stop.host(), run.vm()), names);
+                turn.announce(Message.ALARM_STOP_STUCK, run.vm().value(), About.of(stop.host(), run.vm()), names);
             }
         });
     }

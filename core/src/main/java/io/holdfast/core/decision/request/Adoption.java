@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -201,7 +202,10 @@ final class Adoption {
                 }
             }
         }
-        Strangers.slots(turn).stream()
+        // A source that is off, or a stranger, has told it in its slot.
+        turn.health.values().stream()
+                .flatMap(observer -> Stream.ofNullable(observer.report()))
+                .flatMap(report -> report.observations().stream())
                 .flatMap(slot -> slot.vms().stream())
                 .filter(SlotVm::handedOver)
                 .forEach(source -> handedOver.merge(source.vm(), source.run() + 1, Math::max));

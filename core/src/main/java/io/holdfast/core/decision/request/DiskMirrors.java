@@ -51,7 +51,7 @@ final class DiskMirrors {
     }
 
     private static @Nullable Rejected unsafe(StepDraft turn, Volume volume, Mirror mirror, Placement live) {
-        Vm vm = Objects.requireNonNull(turn.vms().get(mirror.vm()));
+        Vm vm = turn.vm(mirror.vm());
         Disk disk = Objects.requireNonNull(DiskMoves.original(vm, replacement(mirror)));
         Rejected needsBackup = VolumeRequests.whole(turn, vm.disks());
         if (needsBackup != null) {
@@ -164,8 +164,7 @@ final class DiskMirrors {
      * host's word: a later generation of any lease in the placement counts as proof that the run has ended.
      */
     private static boolean guard(StepDraft turn, Mirror mirror, LeaseGeneration lease) {
-        boolean known =
-                Objects.requireNonNull(turn.placements().get(mirror.vm())).generationOn(lease.datastore()) != 0;
+        boolean known = turn.placement(mirror.vm()).generationOn(lease.datastore()) != 0;
         if (!known && lease.generation() > 0) {
             turn.guard(mirror.vm(), lease);
         }

@@ -10,7 +10,6 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +71,7 @@ final class DiskMoves {
     /** Gives the VM its new disk. There is no {@link #obstacle}. */
     static void finish(StepDraft turn, Volume volume) {
         if (volume.source() instanceof Volume.Source.Replacement move) {
-            turn.put(moved(Objects.requireNonNull(turn.vms().get(move.vm())), volume, move));
+            turn.put(moved(turn.vm(move.vm()), volume, move));
             SharedVolumes.changed(turn);
         }
     }

@@ -1,7 +1,5 @@
 package io.holdfast.core.decision.request;
 
-import static java.util.Objects.requireNonNull;
-
 import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.Rejected;
@@ -78,7 +76,7 @@ public final class DrillRequests {
     public static @Nullable Rejected withoutConsent(StepDraft turn, Collection<VmId> victims) {
         List<VmId> harmed = new ArrayList<>(victims);
         for (int at = 0; at < harmed.size(); at++) {
-            Vm vm = requireNonNull(turn.vms().get(harmed.get(at)));
+            Vm vm = turn.vm(harmed.get(at));
             if (!vm.tags().contains(CONSENT)) {
                 return refuse(Phrase.DRILL_NO_CONSENT, vm.name());
             }
@@ -97,7 +95,7 @@ public final class DrillRequests {
 
     private static @Nullable Rejected obstacle(StepDraft turn, Collection<VmId> victims) {
         for (VmId id : victims) {
-            Vm vm = requireNonNull(turn.vms().get(id));
+            Vm vm = turn.vm(id);
             if (vm.requested() != RequestedState.STARTED || vm.priority() == RestartPriority.NEVER) {
                 return refuse(Phrase.DRILL_STAYS_DOWN, vm.name());
             }
@@ -116,7 +114,7 @@ public final class DrillRequests {
         if (rejected != null) {
             return rejected;
         }
-        Vm vm = requireNonNull(turn.vms().get(request.vm()));
+        Vm vm = turn.vm(request.vm());
         HostId from = placement.host();
         HostId to = turn.hosts().values().stream()
                 .filter(host -> !host.id().equals(from) && HostCapacity.welcomes(turn, host))

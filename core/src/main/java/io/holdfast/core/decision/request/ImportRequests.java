@@ -21,7 +21,6 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +88,7 @@ final class ImportRequests {
         }
         // Else it would overwrite the record of a VM that is imported later.
         if (indexFree && found.ownershipIndex() >= 0 && found.ownershipIndex() < Vm.OWNERSHIP_RECORDS) {
-            turn.put(Objects.requireNonNull(turn.vms().get(found.id())).withOwnershipIndex(found.ownershipIndex()));
+            turn.put(turn.vm(found.id()).withOwnershipIndex(found.ownershipIndex()));
         }
         HostId host = turn.hosts().firstKey();
         // Another VM may have got its ownership record since.

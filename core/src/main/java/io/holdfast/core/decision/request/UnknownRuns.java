@@ -45,7 +45,7 @@ final class UnknownRuns {
 
     /** A slot counts however long it has stood still: the guest may be parked, and no fence was sought for it. */
     private static boolean mayRun(StepDraft turn, HostId host, VmId vm) {
-        if (turn.alarms().containsKey(Message.ALARM_VM_LEFT_OUT.name() + "/" + host.value() + "/" + vm.value())) {
+        if (turn.alarmed(Message.ALARM_VM_LEFT_OUT, host.value() + "/" + vm.value())) {
             return true;
         }
         Report report = turn.health(host).report();

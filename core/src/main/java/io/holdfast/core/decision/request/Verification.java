@@ -165,7 +165,7 @@ final class Verification {
                 turn.change(new Change.PutVolume(volume.resized(found.sizeBytes())));
             }
         }
-        Vm vm = Objects.requireNonNull(turn.vms().get(id));
+        Vm vm = turn.vm(id);
         turn.put(vm.withDisks(vm.disks().stream()
                 .map(each -> each.equals(disk) ? disk.resized(found.sizeBytes()) : each)
                 .toList()));
