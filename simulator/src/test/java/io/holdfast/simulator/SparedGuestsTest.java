@@ -259,11 +259,80 @@ class SparedGuestsTest {
         harmless(2693, "877624/both-networks-cut@358627+62233:2.1,database-restored@415123+0:0.1");
     }
 
+    @Test
+    void killThatHangsKeepsItsRoom() {
+        harmlessInAPair(9406000328L, "937760/storage-cut@82540+53202:0.0");
+    }
+
+    @Test
+    void guestThatIsHandedOverAfterItsFailoverOpenedGoesOn() {
+        harmlessInAPair(
+                9504000160L,
+                "833055/power-cut@119209+10596:0.0," + "business-cut@294210+22835:1.0,"
+                        + "bmc-says-off@294823+18936:1.0," + "manager-side-cut@305846+24571:0.1");
+    }
+
+    @Test
+    void guestThatALockOutHasCostStartsOnTheChosenHost() {
+        harmlessInAPair(9600001559L, "664130/both-networks-cut@295080+8581:0.0");
+    }
+
+    @Test
+    void leaseOfAnUnpluggedDiskOnNfsEndsNoParkedGuest() {
+        harmlessInAPair(
+                9600002731L,
+                "927204/operator-reboots@299191+47805:0.1," + "operator-unplugs@495261+0:3.1,"
+                        + "rack-switch-down@496093+72103:1.0");
+    }
+
+    @Test
+    void hostThatANewManagerHasNotHeardMayPark() {
+        harmlessInAPair(9610003108L, "915680/storage-cut@52625+20310:0.1," + "database-restored@71915+0:0.1");
+    }
+
+    @Test
+    void adoptionReadsTheHandOverOfASourceThatIsOff() {
+        harmlessInAPair(
+                9620001799L,
+                "698021/operator-confirms-hastily@163010+0:1.1," + "power-off@165165+6660:1.0,"
+                        + "operator-reboots@298580+57883:0.1," + "storage-switch-down@369443+50781:0.0,"
+                        + "database-restored@525483+0:0.0," + "host-replaced@550778+38070:1.1");
+    }
+
+    @Test
+    void rebootOfASilentHostAsksForNoKill() {
+        harmlessInAPair(9626001604L, "679924/rack-switch-down@132870+56692:0.1," + "operator-reboots@133159+43265:0.0");
+    }
+
+    @Test
+    void guestWhoseKillWasLostAndTakenBackIsWoken() {
+        harmlessInAPair(
+                9630007237L,
+                "675721/storage-take-over@111553+26737:1.0," + "host-unseen@112411+54952:0.1,"
+                        + "operator-stops@121547+7535:0.1");
+    }
+
+    @Test
+    void bootThatTheLeaderHasRefusedGetsNoVmFromItsStandby() {
+        harmlessInAPair(
+                9631003292L,
+                "674299/manager-killed@138482+3814:0.1," + "host-replaced@138809+34253:1.1,"
+                        + "host-cloned@140407+78944:1.1," + "host-enrolled@151685+34981:1.1,"
+                        + "manager-stops-after-commit@178633+19275:1.1");
+    }
+
     private static void harmless(long seed, String schedule) {
+        plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
+    }
+
+    private static void harmlessInAPair(long seed, String schedule) {
+        plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule, "--hosts", "2", "--vms", "4");
+    }
+
+    private static void plays(String... arguments) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        int code = Main.run(
-                new String[] {"--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule}, out, out);
+        int code = Main.run(arguments, out, out);
         assertThat(code).as(() -> said.toString(StandardCharsets.UTF_8)).isZero();
     }
 }

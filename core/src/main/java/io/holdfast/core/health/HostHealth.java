@@ -403,4 +403,9 @@ public record HostHealth(
         // Not 0, which would say that its size is unknown.
         return pool == 0 ? facts.memoryBytes() - kept : Math.max(1, facts.memoryBytes() - kept - pool);
     }
+
+    /** It has said Hello in another boot than the stored one. */
+    public boolean ofAnotherBoot(@Nullable HostFacts known) {
+        return hello != null && known != null && !known.bootId().equals(hello.bootId());
+    }
 }

@@ -47,7 +47,10 @@ public final class HostCapacity {
         if (turn.goingDown(host.id())) {
             return "GOING_DOWN";
         }
-        if (!health.reporting() || report == null) {
+        // A standby may have let in a boot that the leader has refused.
+        if (!health.reporting()
+                || report == null
+                || health.ofAnotherBoot(turn.facts().get(host.id()))) {
             return "SILENT";
         }
         if (!report.libvirtConnected() || !report.inventoryComplete()) {

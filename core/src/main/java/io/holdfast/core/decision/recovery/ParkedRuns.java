@@ -16,6 +16,7 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
@@ -117,15 +118,17 @@ public final class ParkedRuns {
     private static @Nullable String obstacle(
             StepDraft turn, Placement here, ToLongFunction<DatastoreId> renewed, @Nullable Phrase doubt) {
         LeaderMemory.Stop stop = turn.stops.get(RunKey.of(here));
-        // A guest that is only asked to shut down must be awake for it.
-        if ((stop != null && stop.force()) || leaves(turn, here.vm()) || GuestFences.doomed(turn, here.vm())) {
+        boolean reports = turn.health(here.host()).suspicion() == null;
+        // A guest that is only asked to shut down must be awake for it. So must one whose kill was lost and taken back.
+        boolean killed =
+                stop != null && stop.force() && (reports || turn.vm(here.vm()).requested() != RequestedState.STARTED);
+        if (killed || leaves(turn, here.vm()) || GuestFences.doomed(turn, here.vm())) {
             return Phrase.PARKED_TO_END.asArgument();
         }
         if (turn.placement(here.vm()).migrating()) {
             giveUpMove(turn, here);
             return Phrase.PARKED_TO_END.asArgument();
         }
-        boolean reports = turn.health(here.host()).suspicion() == null;
         LockOut lockOut = lockOut(turn, here);
         if (lockOut != null) {
             // The storage lets the host in only when nothing of what it locked out is left.

@@ -150,9 +150,7 @@ public final class HostReports {
      * taken VMs since.
      */
     public static boolean ofAnotherBoot(StepDraft turn, HostId host) {
-        Hello hello = turn.health(host).hello();
-        HostFacts known = turn.facts().get(host);
-        return hello != null && known != null && !known.bootId().equals(hello.bootId());
+        return turn.health(host).ofAnotherBoot(turn.facts().get(host));
     }
 
     private static void endOlderBoots(StepDraft turn, HostId host, String bootId, Report report) {
