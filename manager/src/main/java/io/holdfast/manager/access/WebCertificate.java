@@ -79,8 +79,7 @@ public final class WebCertificate {
     private static Presented issued(LazyAuthority authority, List<String> names)
             throws IOException, GeneralSecurityException {
         IssuedCertificate issued = authority.webCertificate(names);
-        // The signing authority alone: a second one is no part of the chain.
-        String chain = issued.certificate() + authority.pem().split("(?=-----BEGIN)", 2)[0];
+        String chain = issued.certificate() + authority.shownPem();
         return new Presented(false, chain, PemKeyStore.of(chain, issued.key()));
     }
 

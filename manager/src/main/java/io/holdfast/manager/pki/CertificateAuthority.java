@@ -1,13 +1,11 @@
 package io.holdfast.manager.pki;
 
 import io.holdfast.manager.store.SealedKeys;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,7 +17,6 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
@@ -32,6 +29,7 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -39,9 +37,11 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
@@ -65,6 +65,11 @@ public final class CertificateAuthority {
 
     /** Name that only supervisors' certificates bear ({@code PeerTls} of the supervisor). */
     private static final String SUPERVISOR_NAME = "supervisor.holdfast";
+
+    /** Key identifiers (RFC 5280). Strict clients demand them, and releases up to 0.2.0 wrote none. */
+    static final String SUBJECT_KEY_ID = "2.5.29.14";
+
+    private static final String AUTHORITY_KEY_ID = "2.5.29.35";
 
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
 
@@ -111,7 +116,20 @@ public final class CertificateAuthority {
         Path keyFile = directory.resolve(file + ".key");
         if (Files.exists(certificateFile) && Files.exists(keyFile)) {
             String pem = Files.readString(certificateFile);
-            if (covers(pem, names, authority)) {
+            X509Certificate present = PemKeyStore.certificates(pem).getFirst();
+            if (covers(present, names, authority)) {
+                if (present.getExtensionValue(AUTHORITY_KEY_ID) == null) {
+                    // The key stays, for clients may have pinned it.
+                    pem = pem(authority
+                            .get()
+                            .certificate(
+                                    MANAGER_NAME,
+                                    present.getPublicKey(),
+                                    LEAF_LIFE,
+                                    names,
+                                    KeyPurposeId.id_kp_serverAuth));
+                    writePrivate(certificateFile, pem);
+                }
                 return new IssuedCertificate(pem, SealedKeys.read(keyFile));
             }
         }
@@ -123,10 +141,8 @@ public final class CertificateAuthority {
         return issued;
     }
 
-    private static boolean covers(String pem, List<String> names, LazyAuthority authority)
+    private static boolean covers(X509Certificate certificate, List<String> names, LazyAuthority authority)
             throws IOException, GeneralSecurityException {
-        var certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
         if (due(certificate, authority.wallMillis())
                 || !signedBy(
                         certificate, PemKeyStore.certificates(authority.pem()).getFirst())) {
@@ -236,16 +252,38 @@ public final class CertificateAuthority {
     static CertificateAuthority create(String commonName, InstantSource clock)
             throws GeneralSecurityException, IOException {
         KeyPair pair = newKeyPair();
-        X500Name subject = name(commonName);
         Instant now = clock.instant();
+        return selfSigned(name(commonName), pair, now.minus(BACKDATE), now.plus(AUTHORITY_LIFE), clock);
+    }
+
+    /**
+     * This authority with a key identifier. Name, key and dates stay, so the old certificate and the new one vouch for
+     * the same certificates. The serial number differs: browsers refuse two certificates that share one.
+     */
+    CertificateAuthority signedAnew() throws GeneralSecurityException {
+        return selfSigned(
+                X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
+                new KeyPair(certificate.getPublicKey(), key),
+                certificate.getNotBefore().toInstant(),
+                certificate.getNotAfter().toInstant(),
+                clock);
+    }
+
+    private static CertificateAuthority selfSigned(
+            X500Name subject, KeyPair pair, Instant begins, Instant ends, InstantSource clock)
+            throws GeneralSecurityException {
         try {
             var builder = new JcaX509v3CertificateBuilder(
                     subject,
                     new BigInteger(120, new SecureRandom()),
-                    Date.from(now.minus(BACKDATE)),
-                    Date.from(now.plus(AUTHORITY_LIFE)),
+                    Date.from(begins),
+                    Date.from(ends),
                     subject,
                     pair.getPublic());
+            SubjectKeyIdentifier own = keyId(pair.getPublic());
+            builder.addExtension(Extension.subjectKeyIdentifier, false, own);
+            builder.addExtension(
+                    Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(own.getKeyIdentifier()));
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             X509CertificateHolder holder =
@@ -281,6 +319,11 @@ public final class CertificateAuthority {
                     Date.from(now.plus(life)),
                     new X500Principal(name(commonName).getEncoded()),
                     subjectKey);
+            builder.addExtension(Extension.subjectKeyIdentifier, false, keyId(subjectKey));
+            builder.addExtension(
+                    Extension.authorityKeyIdentifier,
+                    false,
+                    new AuthorityKeyIdentifier(ownKeyId().getKeyIdentifier()));
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
@@ -292,6 +335,18 @@ public final class CertificateAuthority {
         } catch (CertIOException | OperatorCreationException failure) {
             throw new GeneralSecurityException("The certificate of " + commonName + " could not be made", failure);
         }
+    }
+
+    /** The one that the authority bears, or will bear once it is {@link #signedAnew}. */
+    private SubjectKeyIdentifier ownKeyId() throws IOException, GeneralSecurityException {
+        byte[] borne = certificate.getExtensionValue(SUBJECT_KEY_ID);
+        return borne == null
+                ? keyId(certificate.getPublicKey())
+                : SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(borne));
+    }
+
+    private static SubjectKeyIdentifier keyId(PublicKey key) throws GeneralSecurityException {
+        return new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key);
     }
 
     private static GeneralNames alternativeNames(List<String> namesAndAddresses) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.PublicKey;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster authority in its directory, opened (or made) when the first certificate is asked of it. */
 public final class LazyAuthority {
+    private static final String FIRST_FORM = "ca-first.pem";
+
     private final Path directory;
     private @Nullable CertificateAuthority opened;
 
@@ -60,6 +63,33 @@ public final class LazyAuthority {
     public String pem() throws IOException, GeneralSecurityException {
         Path file = directory.resolve("ca.pem");
         return Files.exists(file) ? Files.readString(file) : get().authorityPem();
+    }
+
+    /** Whether strict clients refuse the signing authority, which an earlier release has made. */
+    public boolean lacksKeyId() throws IOException, GeneralSecurityException {
+        return Files.exists(directory.resolve("ca.pem"))
+                && PemKeyStore.certificates(pem()).getFirst().getExtensionValue(CertificateAuthority.SUBJECT_KEY_ID)
+                        == null;
+    }
+
+    /**
+     * The signing authority as it ends the chain of HTTPS. One that was signed anew is shown in its first form, whose
+     * fingerprint people have noted. Clients verify by their own copy of either form.
+     */
+    public String shownPem() throws IOException, GeneralSecurityException {
+        String signing = pem().split("(?=-----BEGIN)", 2)[0];
+        Path file = directory.resolve(FIRST_FORM);
+        String first = Files.exists(file) ? Files.readString(file) : signing;
+        return publicKey(first).equals(publicKey(signing)) ? first : signing;
+    }
+
+    private static PublicKey publicKey(String pem) throws GeneralSecurityException {
+        return PemKeyStore.certificates(pem).getFirst().getPublicKey();
+    }
+
+    /** Keeps an authority's certificate from before it was signed anew, for {@link #shownPem}. */
+    public synchronized void keepFirstForm(String pem) throws IOException {
+        CertificateAuthority.writePrivate(directory.resolve(FIRST_FORM), pem);
     }
 
     long wallMillis() {

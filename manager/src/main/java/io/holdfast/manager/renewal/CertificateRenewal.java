@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class CertificateRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
     private static final RecordKind<Sealed> KIND = new RecordKind<>("authority", Sealed.class);
+    private static final RecordKind<FirstForm> FIRST_FORM = new RecordKind<>("authority-first", FirstForm.class);
     private static final long IDLE_MILLIS = 5000;
     private static final long CHANGING_MILLIS = 500;
     private static final long RELOAD_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -108,15 +109,20 @@ public final class CertificateRenewal {
     private synchronized void look() throws IOException, GeneralSecurityException, DeposedException {
         long epoch = parts.leadership().epoch();
         AuthorityChange present = read();
+        if (present != null) {
+            putInForce(present);
+        }
+        if (underWay().isEmpty()
+                && parts.leadership().mayAct(epoch)
+                && parts.authority().lacksKeyId()
+                && !parts.settingUp().getAsBoolean()) {
+            present = signAnew();
+            putInForce(present);
+        }
         if (present == null) {
             return;
         }
         String stamp = present.stamp();
-        if (!stamp.equals(inForce)) {
-            parts.authority().adopt(present);
-            parts.authority().reload();
-            inForce = stamp;
-        }
         if (!parts.leadership().mayAct(epoch) || !knowsAllHosts()) {
             return;
         }
@@ -129,6 +135,28 @@ public final class CertificateRenewal {
                 && !parts.settingUp().getAsBoolean()) {
             store(present.next());
         }
+    }
+
+    private void putInForce(AuthorityChange present) throws IOException, GeneralSecurityException {
+        String stamp = present.stamp();
+        if (!stamp.equals(inForce)) {
+            for (FirstForm first : FIRST_FORM.read(parts.ledger()).values()) {
+                parts.authority().keepFirstForm(first.pem());
+            }
+            parts.authority().adopt(present);
+            parts.authority().reload();
+            inForce = stamp;
+        }
+    }
+
+    /** Stored as a finished change: that takes it to all hosts and nodes, also to those of the former release. */
+    private AuthorityChange signAnew() throws IOException, GeneralSecurityException, DeposedException {
+        FirstForm first = new FirstForm(parts.authority().shownPem());
+        parts.ledger().storeAccess(List.of(FIRST_FORM.row("cluster", first)));
+        AuthorityChange next = AuthorityChange.signedAnew(
+                parts.authority().get(), parts.wallMillis().getAsLong());
+        store(next);
+        return next;
     }
 
     /** A new leader that has not loaded its clusters yet would wait for nobody. */
@@ -147,6 +175,9 @@ public final class CertificateRenewal {
     }
 
     private record Sealed(String change) {}
+
+    /** The authority's certificate from before it was signed anew. */
+    private record FirstForm(String pem) {}
 
     private void store(AuthorityChange next) throws DeposedException {
         Sealed kept = new Sealed(parts.box().seal(json.write(next)));

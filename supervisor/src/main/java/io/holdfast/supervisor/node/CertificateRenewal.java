@@ -20,6 +20,8 @@ public final class CertificateRenewal implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
+    private static final String SUBJECT_KEY_ID = "2.5.29.14";
+    private static final String AUTHORITY_KEY_ID = "2.5.29.35";
 
     /** Has the manager's authority sign. */
     public interface Signer {
@@ -65,7 +67,8 @@ public final class CertificateRenewal implements Runnable {
         List<X509Certificate> wanted = PeerTls.certificates(managers);
         long begins = tls.own().getNotBefore().getTime();
         boolean due = wallMillis < begins
-                || wallMillis - begins >= (tls.own().getNotAfter().getTime() - begins) / 3 * 2;
+                || wallMillis - begins >= (tls.own().getNotAfter().getTime() - begins) / 3 * 2
+                || lacksKeyId(wanted.getFirst());
         if (!due && tls.authorities().equals(PeerTls.stamp(wanted, wanted.getFirst()))) {
             return;
         }
@@ -82,6 +85,12 @@ public final class CertificateRenewal implements Runnable {
                 "authorities trusted: {}; the supervisor's certificate ends on {}",
                 wanted.size(),
                 tls.own().getNotAfter().toInstant());
+    }
+
+    /** Strict clients demand it (RFC 5280), and releases up to 0.2.0 wrote none. */
+    private boolean lacksKeyId(X509Certificate authority) {
+        return authority.getExtensionValue(SUBJECT_KEY_ID) != null
+                && tls.own().getExtensionValue(AUTHORITY_KEY_ID) == null;
     }
 
     private static Path beside(Path file) {

@@ -200,4 +200,21 @@ class PeerTlsTest {
         assertThatThrownBy(() -> renewal.look(System.currentTimeMillis())).hasMessageContaining("another authority");
         assertThat(PeerTls.of(files).own()).isEqualTo(tls.own());
     }
+
+    @Test
+    void aCertificateWithoutKeyIdentifiersIsRenewedAtOnce() throws Exception {
+        TestKeys own = TestKeys.make(folder.resolve("former"), "mn1=127.0.0.1");
+        PeerTls.Files files = own.of("mn1");
+        String sign = "cd " + own.folder() + "; printf 'subjectAltName=DNS:supervisor.holdfast\\n%s' >names;"
+                + " openssl x509 -req -in mn1.request -extfile names -CA ca.pem -CAkey ca.key -days 365 -out %s";
+        Programs.check(LIMIT, List.of("sh", "-c", sign.formatted("authorityKeyIdentifier=none", "mn1.pem")));
+        PeerTls tls = PeerTls.of(files);
+        new CertificateRenewal(
+                        tls,
+                        files,
+                        files.authority(),
+                        out -> Programs.check(LIMIT, List.of("sh", "-c", sign.formatted("", out))))
+                .look(System.currentTimeMillis());
+        assertThat(tls.own().getExtensionValue("2.5.29.35")).isNotNull();
+    }
 }
