@@ -124,7 +124,7 @@ public record LeaderMemory(
         }
     }
 
-    /** A host being let in again to a datastore. */
+    /** A host being let in again to a datastore: the first command for that, and when the last one was sent. */
     public record LetIn(OperationId operation, long sentNanos) {}
 
     /** When another machine said Hello under a host's name for the first and for the last time. */

@@ -84,6 +84,20 @@ class FrozenGuestsTest {
     }
 
     @Test
+    void aLockOutThatAnAdoptionOnlyPresumesHoldsNoWake() {
+        world.storageLocksOut();
+        StoredState backup = backupThatGetsOld();
+        everythingAwayAndBack();
+        host.storageCut = true;
+        world.restoreBackup(backup);
+        world.run(5000);
+        world.lost = Command.LetIn.class::isInstance;
+        assertThat(world.request(new Request.AdoptRuns("cluster", List.of()))).isNull();
+        host.storageCut = false;
+        world.until(10_000, () -> host.runs(vm));
+    }
+
+    @Test
     void aLetterThatIsNotObeyedRaisesAnAlarmAndIsWrittenAgain() {
         world.lost = command -> command instanceof Command.WriteMailbox;
         parkedOutOfReach();

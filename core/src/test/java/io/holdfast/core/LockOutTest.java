@@ -73,6 +73,17 @@ class LockOutTest {
     }
 
     @Test
+    void aStorageThatAnswersSlowlyStillLetsTheHostIn() {
+        World slow = World.withDefaults(2, 1, PatienceTest.CEPH);
+        PatienceTest.cut(true, slow.at(1));
+        slow.until(90_000, () -> World.host(2).equals(slow.runningOn(World.vm(1))));
+        slow.lockOutMillis = 10_000;
+        PatienceTest.cut(false, slow.at(1));
+        slow.until(
+                30_000, () -> slow.state.facts().get(World.host(1)).lockOuts().isEmpty());
+    }
+
+    @Test
     void storageThatNobodyCanTellIsNotAsked() {
         host.bmcDead = true;
         host.powerOff();

@@ -160,12 +160,13 @@ public final class StorageFencing {
         LeaderMemory.LetIn sent = turn.letIns.get(key);
         if (sent == null || turn.nanos() - sent.sentNanos() >= AGAIN_NANOS) {
             OperationId operation = turn.nextOperation();
-            turn.letIns = turn.letIns.plus(key, new LeaderMemory.LetIn(operation, turn.nanos()));
+            OperationId first = sent == null ? operation : sent.operation();
+            turn.letIns = turn.letIns.plus(key, new LeaderMemory.LetIn(first, turn.nanos()));
             turn.commands.add(new Command.LetIn(operation, host, datastore));
         }
     }
 
-    /** The storage has answered that the host may use it again. */
+    /** The storage has answered that the host may use it again. A slow one may answer an earlier sending. */
     public static void letInDone(StepDraft turn, Event.LetInDone event) {
         String key = key(event.host(), event.datastore());
         LeaderMemory.LetIn sent = turn.letIns.get(key);
@@ -173,7 +174,8 @@ public final class StorageFencing {
         if (!turn.leading
                 || facts == null
                 || sent == null
-                || !sent.operation().equals(event.operation())
+                || event.operation().epoch() != turn.epoch()
+                || event.operation().compareTo(sent.operation()) < 0
                 || !event.done()) {
             return;
         }

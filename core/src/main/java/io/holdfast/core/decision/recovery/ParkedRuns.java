@@ -129,15 +129,15 @@ public final class ParkedRuns {
             giveUpMove(turn, here);
             return Phrase.PARKED_TO_END.asArgument();
         }
-        LockOut lockOut = lockOut(turn, here);
-        if (lockOut != null) {
+        DatastoreId lacking = here.lacking(renewed);
+        // An adoption only presumes a lock-out. A renewal shows that there is none.
+        if (lockOut(turn, here) instanceof LockOut lockOut && (lacking != null || lockedOut(turn, here))) {
             // The storage lets the host in only when nothing of what it locked out is left.
             if (reports && lockedOut(turn, here)) {
                 turn.stop(here, true, 0);
             }
             return Phrase.PARKED_LOCKED_OUT.asArgument(turn.name(lockOut.datastore()));
         }
-        DatastoreId lacking = here.lacking(renewed);
         if (reports || (lacking == null && doubt == null)) {
             Recoveries.kept(turn, here.vm());
         }
