@@ -9,7 +9,7 @@ import io.holdfast.simulator.world.World;
 
 /**
  * Section 8, 6: no VM is stopped and no host is fenced by force when only the managers' side has failed: the host
- * itself had no fault for long.
+ * itself has power, and had no fault for long.
  */
 public final class NoFenceOnManagerSide implements Invariant {
     private static final long LONG = 120_000_000_000L;
@@ -24,7 +24,7 @@ public final class NoFenceOnManagerSide implements Invariant {
         }
         HostId target = command instanceof Command.WriteMailbox write ? write.target() : command.host();
         SimHost host = world.host(target);
-        if (world.now() - host.lastFaultAt > LONG) {
+        if (host.power() && world.now() - host.lastFaultAt > LONG) {
             throw violated(command + " is sent although " + host.id + " has had no fault of its own");
         }
     }
