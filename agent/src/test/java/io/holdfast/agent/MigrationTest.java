@@ -454,6 +454,17 @@ class MigrationTest {
 
     @Test
     @Order(4)
+    void aSecondOperationForTheSameMoveWaitsForItsEnd() throws Exception {
+        startAndPrepare();
+        send(one, migrate(one, two));
+        one.awaitState(run, VmState.VM_MIGRATING);
+        CommandResult moved = one.ask(migrate(one, two));
+        assertThat(moved.getOutcome()).as(moved.getMessage()).isEqualTo(Outcome.DONE);
+        assertThat(moved.getNothingRunning()).isTrue();
+    }
+
+    @Test
+    @Order(4)
     void cancellingBreaksItOffAndTheGuestRunsOn() throws Exception {
         String operation = beginEndless();
         MemoryCopy first = awaitCopy(copy -> copy.getRemainingBytes() > 0);

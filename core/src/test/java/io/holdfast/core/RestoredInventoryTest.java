@@ -279,7 +279,18 @@ class RestoredInventoryTest {
     }
 
     @Test
-    void soItDoesAfterAnAttemptThatFailed() {
+    void moveThatStillCopiesIsAdoptedAndEndsAtItsTarget() {
+        StoredState backup = world.database.stored;
+        world.copyMillis = 8000;
+        done(new Request.MoveVm(vm(1), host(4), true));
+        world.run(200);
+        adopt(restore(backup));
+        assertThat(world.at(4).running).containsEntry(vm(1), 2L);
+        assertThat(world.runningOn(vm(1))).isEqualTo(host(4));
+    }
+
+    @Test
+    void guestThatWasHandedOverAtASecondAttemptGoesOn() {
         StoredState backup = world.database.stored;
         world.lastPhaseLost = true;
         done(new Request.MoveVm(vm(1), host(4), true));
@@ -292,7 +303,7 @@ class RestoredInventoryTest {
     }
 
     @Test
-    void soItDoesWhenAStrangerHasHandedItOver() {
+    void guestThatAStrangerHasHandedOverGoesOn() {
         StoredState backup = hostJoinsAndTakesAVm();
         world.at(4).managementCut = false;
         done(new Request.MoveVm(vm(1), host(2), true));

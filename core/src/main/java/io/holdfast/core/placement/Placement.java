@@ -146,6 +146,12 @@ public record Placement(
         return new Placement(vm, highestRun + 1, target, bootId, held, List.of(), highestRun + 1, from);
     }
 
+    /** This run as the target of a live move that was found under way. */
+    public Placement from(Placement other) {
+        Source from = new Source(other.run, other.host, other.hostBootId, other.generations);
+        return new Placement(vm, run, host, hostBootId, generations, ended, highestRun, from);
+    }
+
     /** The target's alone: the source is proven to have ended. */
     public Placement targetOnly() {
         return new Placement(vm, run, host, hostBootId, generations, ended, highestRun, null);

@@ -65,6 +65,7 @@ public final class MigrationSource {
     public record OldQemu(boolean live, boolean streams) {}
 
     private static final class Ongoing {
+        final long targetRun;
         final CountDownLatch over = new CountDownLatch(1);
         volatile boolean cancelled;
         volatile long cancelledNanos;
@@ -73,6 +74,10 @@ public final class MigrationSource {
 
         volatile @Nullable CopyWatch watch;
         volatile PeerTunnels.@Nullable Tunnel tunnel;
+
+        Ongoing(long targetRun) {
+            this.targetRun = targetRun;
+        }
 
         /** False: it was cancelled before. */
         synchronized boolean cancel() {
@@ -127,12 +132,21 @@ public final class MigrationSource {
         String id = command.getOperationId();
         String asked = "asked to hand VM " + migrate.getVmId() + " run " + migrate.getRun() + " over from host "
                 + parts.hostId() + " to host " + migrate.getTargetHostId() + " as run " + migrate.getTargetRun() + ": ";
+        // A manager that has adopted this move asks for it under another operation. A refusal would end the target.
+        if (ongoing.get(migrate.getVmId()) instanceof Ongoing its && its.targetRun == migrate.getTargetRun()) {
+            try {
+                its.over.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return Results.failed(id, "the agent is being stopped");
+            }
+        }
         Optional<RunJournal.Entry> ended = ended(migrate.getVmId(), migrate.getRun());
         if (ended.isPresent()) {
             return ended(id, asked, ended.get(), migrate.getTargetRun());
         }
         LocalRun localRun;
-        Ongoing mine = new Ongoing();
+        Ongoing mine = new Ongoing(migrate.getTargetRun());
         try {
             localRun = begin(command, migrate);
             ongoing.put(localRun.vmId(), mine);

@@ -125,7 +125,10 @@ final class HostVerdicts {
             clearManagerSide(turn);
         }
         switch (verdict) {
-            case DEAD -> warn(turn, host, Message.HOST_VERDICT_DEAD, name, whyDead(turn, host));
+            case DEAD -> {
+                Message why = turn.suspicion(host).power().seenOff() ? Message.DEAD_POWER_OFF : Message.DEAD_NO_SIGN;
+                warn(turn, host, Message.HOST_VERDICT_DEAD, name, why.asArgument());
+            }
             case PARTITIONED -> {
                 warn(turn, host, still ? Message.HOST_VERDICT_CUT_OFF : Message.HOST_VERDICT_PARTITIONED, name);
                 if (!still) {
@@ -155,12 +158,6 @@ final class HostVerdicts {
         if (!FailoverStory.mayBeAway(turn, host)) {
             turn.tell(message, About.of(host), arguments);
         }
-    }
-
-    private static String whyDead(StepDraft turn, HostId host) {
-        Suspicion suspicion = turn.health(host).suspicion();
-        boolean off = suspicion != null && suspicion.power().seenOff();
-        return (off ? Message.DEAD_POWER_OFF : Message.DEAD_NO_SIGN).asArgument();
     }
 
     /** The alarm goes when no host has that verdict any more. */

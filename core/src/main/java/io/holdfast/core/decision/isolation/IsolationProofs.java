@@ -195,7 +195,8 @@ public final class IsolationProofs {
         List<Proof> result = new ArrayList<>();
         for (DatastoreId datastore : vm.writableDatastores()) {
             Proof proof = StorageFencing.proof(turn, placement.host(), datastore);
-            if (proof == null && expiryProves(turn, datastore)) {
+            // Not where operations of a dead client may still wait in the storage (section 4, Ceph).
+            if (proof == null && turn.datastores().get(datastore) instanceof Datastore its && its.expiryProves()) {
                 proof = leaseExpired(turn, placement, datastore, leases);
             }
             if (proof == null) {
@@ -204,12 +205,6 @@ public final class IsolationProofs {
             result.add(proof);
         }
         return result;
-    }
-
-    /** Not where operations of a dead client may still wait in the storage (section 4, Ceph). */
-    private static boolean expiryProves(StepDraft turn, DatastoreId id) {
-        Datastore datastore = turn.datastores().get(id);
-        return datastore != null && datastore.expiryProves();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.holdfast.core.Event;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.LeaseStatus;
@@ -58,7 +59,7 @@ public final class StorageFencing {
         OperationId first = before == null ? operation : before.first();
         turn.put(host, suspicion.withLockOut(datastore.id(), new LockOutTry(first, turn.nanos(), false, "")));
         turn.commands.add(new Command.LockOut(operation, host, datastore));
-        turn.letIns = turn.letIns.minus(key(host, datastore.id()));
+        turn.letIns = turn.letIns.minus(HostCapacity.key(host, datastore.id()));
         FailoverStory.rung(turn, host, Message.RUNG_LOCK_OUT_ASKED, datastore.name());
     }
 
@@ -87,10 +88,6 @@ public final class StorageFencing {
         List<LockOut> result = new ArrayList<>(facts.lockOuts());
         result.removeIf(lockOut -> lockOut.datastore().equals(datastore));
         return result;
-    }
-
-    private static String key(HostId host, DatastoreId datastore) {
-        return host.value() + "/" + datastore.value();
     }
 
     /**
@@ -156,7 +153,7 @@ public final class StorageFencing {
     }
 
     private static void command(StepDraft turn, HostId host, Datastore datastore) {
-        String key = key(host, datastore.id());
+        String key = HostCapacity.key(host, datastore.id());
         LeaderMemory.LetIn sent = turn.letIns.get(key);
         if (sent == null || turn.nanos() - sent.sentNanos() >= AGAIN_NANOS) {
             OperationId operation = turn.nextOperation();
@@ -168,7 +165,7 @@ public final class StorageFencing {
 
     /** The storage has answered that the host may use it again. A slow one may answer an earlier sending. */
     public static void letInDone(StepDraft turn, Event.LetInDone event) {
-        String key = key(event.host(), event.datastore());
+        String key = HostCapacity.key(event.host(), event.datastore());
         LeaderMemory.LetIn sent = turn.letIns.get(key);
         HostFacts facts = turn.facts().get(event.host());
         if (!turn.leading

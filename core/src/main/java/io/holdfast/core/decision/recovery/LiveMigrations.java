@@ -297,18 +297,17 @@ public final class LiveMigrations {
     }
 
     static void cancel(StepDraft turn, Placement placement) {
-        Placement.Source source = placement.source();
-        if (source != null) {
-            to(
-                    turn,
-                    new Command.CancelMigration(
-                            turn.nextOperation(),
-                            turn.epoch(),
-                            source.host(),
-                            placement.vm(),
-                            source.run(),
-                            placement.run()));
+        if (placement.migrating()) {
+            cancel(turn, placement.sourceOnly(), placement.run());
         }
+    }
+
+    private static void cancel(StepDraft turn, Placement source, long targetRun) {
+        OperationId operation = turn.nextOperation();
+        to(
+                turn,
+                new Command.CancelMigration(
+                        operation, turn.epoch(), source.host(), source.vm(), source.run(), targetRun));
     }
 
     /** One part of a placement with two hosts has no writer any more. Called by {@link RunEnds#end} only. */
@@ -536,8 +535,8 @@ public final class LiveMigrations {
     }
 
     /**
-     * A new leader gives up the moves that it does not know. An adoption keeps the source of such a move, and may not
-     * know its target. So nobody would let the guest run there.
+     * A new leader gives up the moves that it does not know. An adoption keeps the source alone where it does not know
+     * the target. So nobody would let the guest run there.
      */
     public static void cancelUnknown(StepDraft turn) {
         for (HostHealth health : turn.health.values()) {
@@ -547,15 +546,7 @@ public final class LiveMigrations {
                         && turn.live(status.vm(), health.host(), status.run()) != null
                         && turn.placements().get(status.vm()) instanceof Placement whole
                         && !whole.migrating()) {
-                    to(
-                            turn,
-                            new Command.CancelMigration(
-                                    turn.nextOperation(),
-                                    turn.epoch(),
-                                    health.host(),
-                                    status.vm(),
-                                    status.run(),
-                                    whole.highestRun()));
+                    cancel(turn, whole, whole.highestRun());
                 }
             }
         }

@@ -203,11 +203,17 @@ public final class Recoveries {
     /** The VM stays in its stage, and people are told why. */
     static void tell(StepDraft turn, Recovery recovery, Waiting why) {
         turn.put(recovery.because(why));
+        say(turn, recovery, why, true);
+    }
+
+    private static void say(StepDraft turn, Recovery recovery, Waiting why, boolean isNews) {
         Message message = why.reason().message();
-        String text = message.asArgument(why.arguments());
-        turn.raise(Message.ALARM_VM_DOWN, recovery.vm().value(), List.of(turn.name(recovery.vm()), text));
-        turn.tell(Message.VM_WAITS, About.of(recovery.vm()).in(recovery.failover()), turn.name(recovery.vm()), text);
+        String[] names = {turn.name(recovery.vm()), message.asArgument(why.arguments())};
         FailoverStory.result(turn, recovery, VmOutcome.Result.WAITING, message, why.arguments());
+        turn.raise(Message.ALARM_VM_DOWN, recovery.vm().value(), List.of(names));
+        if (isNews) {
+            turn.tell(Message.VM_WAITS, About.of(recovery.vm()).in(recovery.failover()), names);
+        }
     }
 
     private static @Nullable Waiting reason(StepDraft turn, Recovery recovery) {
@@ -276,15 +282,11 @@ public final class Recoveries {
             return;
         }
         turn.put(recovery.waitFor(waiting, turn.wall()));
-        Message message = waiting.reason().message();
-        FailoverStory.result(turn, recovery, VmOutcome.Result.WAITING, message, waiting.arguments());
-        boolean sameReason = recovery.waiting() != null && recovery.waiting().reason() == waiting.reason();
-        String text = message.asArgument(waiting.arguments());
-        turn.raise(Message.ALARM_VM_DOWN, recovery.vm().value(), List.of(turn.name(recovery.vm()), text));
-        if (!sameReason) {
-            turn.tell(
-                    Message.VM_WAITS, About.of(recovery.vm()).in(recovery.failover()), turn.name(recovery.vm()), text);
-        }
+        say(
+                turn,
+                recovery,
+                waiting,
+                recovery.waiting() == null || recovery.waiting().reason() != waiting.reason());
     }
 
     /** Begins a start that belongs to no failover; while it is held back, it waits with the reason. */

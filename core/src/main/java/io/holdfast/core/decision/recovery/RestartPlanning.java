@@ -287,10 +287,7 @@ public final class RestartPlanning {
 
     /** This demand without the hosts that would misread the VM's disks. */
     private static PlanVm toStart(StepDraft turn, Vm vm, PlanVm demand) {
-        List<HostId> excluded = HostCapacity.tooOld(turn, vm);
-        if (excluded.isEmpty()) {
-            return demand;
-        }
+        List<HostId> excluded = new ArrayList<>(HostCapacity.tooOld(turn, vm));
         excluded.addAll(demand.excluded());
         return demand.with(demand.preferred(), excluded);
     }
@@ -313,10 +310,7 @@ public final class RestartPlanning {
     }
 
     private static List<HostId> excluded(StepDraft turn, Vm vm, Recovery recovery) {
-        List<HostId> more = VmGroups.mayComeBackTo(turn, vm.id());
-        if (more.isEmpty()) {
-            return recovery.failedHosts();
-        }
+        List<HostId> more = new ArrayList<>(VmGroups.mayComeBackTo(turn, vm.id()));
         more.addAll(recovery.failedHosts());
         return more;
     }

@@ -41,16 +41,13 @@ public final class FailingHardware {
     public static List<HardwareFault> of(State state, HostId host) {
         List<HardwareFault> result = new ArrayList<>();
         for (HardwareFault.Kind kind : HardwareFault.Kind.values()) {
-            if (state.alarms().get(key(host.value() + "/" + kind.name())) instanceof Alarm alarm
+            if (state.alarms().get(Message.ALARM_HARDWARE.name() + "/" + host.value() + "/" + kind.name())
+                            instanceof Alarm alarm
                     && Sentence.read(alarm.arguments().get(1)) instanceof Sentence fault) {
                 result.add(new HardwareFault(kind, String.join("", fault.arguments())));
             }
         }
         return result;
-    }
-
-    private static String key(String subject) {
-        return Message.ALARM_HARDWARE.name() + "/" + subject;
     }
 
     /** What the former BMC has told may have been of another machine. */
@@ -81,7 +78,7 @@ public final class FailingHardware {
 
     private static void set(StepDraft turn, HostId host, String kind, @Nullable String fault) {
         String subject = host.value() + "/" + kind;
-        boolean stood = turn.alarms().containsKey(key(subject));
+        boolean stood = turn.alarmed(Message.ALARM_HARDWARE, subject);
         if (fault == null) {
             turn.clear(Message.ALARM_HARDWARE, subject);
         } else {

@@ -102,6 +102,7 @@ final class Adoption {
         // Before forgotten datastores come back: a host has dropped those, and was not locked out of them.
         turn.hosts().values().forEach(host -> letIn(turn, host));
         ForgottenVms forgotten = new ForgottenVms(turn, found.keySet());
+        TreeMap<VmId, Found> targets = new TreeMap<>(incoming);
         // The mere half of a move, of a VM that stays unknown, would make the database old again.
         incoming.keySet().removeIf(vm -> found.containsKey(vm) || turn.vms().containsKey(vm));
         for (Request.AdoptRuns.Forgotten copy : request.forgotten()) {
@@ -130,7 +131,7 @@ final class Adoption {
         for (Vm vm : turn.vms().values()) {
             // By the epoch too: the same backup may be put back twice, and a VM that is off tells no run.
             long floor = Math.max(highest.getOrDefault(vm.id(), 0L), runsBefore(epoch));
-            take(turn, actor, vm, found.get(vm.id()), floor);
+            take(turn, actor, vm, found.get(vm.id()), targets.get(vm.id()), floor);
         }
         forgotten.outdated().forEach((vm, why) -> markOutdated(turn, vm, why, found.containsKey(vm)));
         turn.tell(Message.DATABASE_ADOPTED, About.CLUSTER, actor);
@@ -314,7 +315,8 @@ final class Adoption {
         }
     }
 
-    private static void take(StepDraft turn, String actor, Vm vm, @Nullable Found found, long highest) {
+    private static void take(
+            StepDraft turn, String actor, Vm vm, @Nullable Found found, @Nullable Found target, long highest) {
         Placement before = turn.placements().get(vm.id());
         long next = Math.max(highest, before == null ? 0 : before.highestRun()) + RUNS_FORGOTTEN;
         HostId host = found != null
@@ -323,16 +325,29 @@ final class Adoption {
                         ? before.host()
                         : turn.hosts().keySet().iterator().next();
         Proof word = new Proof.OperatorConfirmed(host, turn.wall(), actor, Message.WHY_ADOPTED.asArgument());
+        turn.removeMove(vm.id());
         if (found == null) {
             String boot = before == null ? "" : before.hostBootId();
             turn.adopt(new Placement(vm.id(), next, host, boot, List.of(), List.of(word), next, null), word);
             Unverified.because(turn, vm, Phrase.DIFFERS_PENDING.asArgument());
         } else {
             GuestFences.forget(turn, vm.id());
-            HostHealth health = turn.health(host);
-            List<LeaseGeneration> generations = Objects.requireNonNull(generations(turn, vm, found));
-            String boot = Objects.requireNonNull(health.hello()).bootId();
-            turn.adopt(new Placement(vm.id(), found.run(), host, boot, generations, List.of(), next, null), word);
+            // A live move goes on, for its hand-over may be quicker than a cancel.
+            boolean moves =
+                    found.state() == VmState.MIGRATING && target != null && generations(turn, vm, target) != null;
+            Placement source = placed(turn, vm, found, next);
+            Placement run = moves
+                    ? placed(turn, vm, Objects.requireNonNull(target), next).from(source)
+                    : source;
+            turn.adopt(run, word);
+            if (moves || found.state() == VmState.INCOMING) {
+                turn.put(Move.wanted(vm.id(), Move.Why.OPERATOR, run.host(), turn.wall())
+                        .to(
+                                moves ? Move.Stage.MIGRATING : Move.Stage.RESUMING,
+                                run.host(),
+                                turn.nextOperation(),
+                                turn.wall()));
+            }
         }
         if (found != null && vm.requested() != RequestedState.STARTED) {
             turn.put(vm.withRequested(RequestedState.STARTED));
@@ -340,12 +355,13 @@ final class Adoption {
             turn.put(vm.withRequested(RequestedState.STOPPED));
             turn.tell(Message.VM_LEFT_STOPPED, About.of(vm.id()), vm.name());
         }
-        turn.removeMove(vm.id());
-        if (found != null && found.state() == VmState.INCOMING) {
-            turn.put(Move.wanted(vm.id(), Move.Why.OPERATOR, host, turn.wall())
-                    .to(Move.Stage.RESUMING, host, turn.nextOperation(), turn.wall()));
-        }
         DiskWork.forget(turn, vm.id());
         RunEnds.drop(turn, vm.id(), Message.WHY_ADOPTED);
+    }
+
+    private static Placement placed(StepDraft turn, Vm vm, Found found, long highest) {
+        List<LeaseGeneration> held = Objects.requireNonNull(generations(turn, vm, found));
+        String boot = Objects.requireNonNull(turn.health(found.host()).hello()).bootId();
+        return new Placement(vm.id(), found.run(), found.host(), boot, held, List.of(), highest, null);
     }
 }
