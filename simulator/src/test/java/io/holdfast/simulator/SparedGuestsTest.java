@@ -321,6 +321,11 @@ class SparedGuestsTest {
                         + "manager-stops-after-commit@178633+19275:1.1");
     }
 
+    @Test
+    void coldMoveOffASilentHostNeedsATarget() {
+        harmlessInAPair(9670008167L, "619683/rack-switch-down@258115+36113:1.1," + "operator-reboots@258239+15009:1.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

@@ -10,6 +10,7 @@ import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -90,11 +91,13 @@ public final class Gate {
                         .anyMatch(datastore -> Grants.graceMillis(turn, run.host(), datastore) > 0);
     }
 
+    /** Work on a host asks its guests to shut down, and not for their end at any price. */
     private static boolean asked(StepDraft turn, Vm vm, HostId host) {
         return vm.requested() == RequestedState.STOPPED
                 || vm.requested() == RequestedState.DISABLED
                 || GuestFences.of(turn, vm.id()).order() != null
-                || (turn.frozenWith(vm.id()) == null && turn.stopsForWork(turn.liveHere(vm.id(), host)));
+                || (turn.stopsForWork(turn.liveHere(vm.id(), host))
+                        && !(vm.shutdown() instanceof Shutdown order && order.forWork()));
     }
 
     /** A restart needs both ends of a live move. So its source goes last, unless the target can tell of its own end. */
