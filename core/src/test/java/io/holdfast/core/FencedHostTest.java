@@ -46,6 +46,16 @@ class FencedHostTest {
     }
 
     @Test
+    void aPowerOnThatCameToNothingIsAnAlarm() {
+        isFenced(host);
+        world.until(30_000, () -> host.power);
+        host.powerOff();
+        world.run(70_000);
+        assertThat(world.sent(Command.PowerOn.class)).hasSize(1);
+        assertThat(world.state.alarms()).containsKey("ALARM_STAYS_OFF/host1");
+    }
+
+    @Test
     void aHostThatLostItsPowerByItselfStaysOff() {
         host.powerOff();
         world.run(60_000);

@@ -119,6 +119,7 @@ public enum Phrase implements Wording {
     POWER_WRONG_PASSWORD("user or password refused", "用户名或密码被拒绝"),
     POWER_ERROR("an error", "返回错误"),
     FENCED_TWICE("it was fenced twice within a day", "一天内已被隔离两次"),
+    FENCED_OFF_AGAIN("it was switched on, and its BMC says off again", "已执行开机，但其 BMC 再次显示关机"),
     FENCED_BY_SETTING("the cluster is set not to switch fenced hosts on", "集群已设置为不自动开启被隔离的主机"),
     FENCED_IN_WORK("it is disabled, or is being worked on", "该主机已停用或正在维护"),
 

@@ -27,10 +27,20 @@ public final class FencedHosts {
     /** The BMC of a suspect has answered. */
     public static void read(StepDraft turn, HostId id, PowerLadder ladder) {
         Host host = turn.host(id);
-        if (!(turn.facts().get(id) instanceof HostFacts facts && facts.power().leftOff())
-                || !(host.bmc() instanceof Bmc bmc && ladder.seenOff())
-                || ((!turn.liveOn(id).isEmpty() || GuestFences.awaited(turn, id))
-                        && turn.wall() - facts.power().fencedMillis() < PROOF_MILLIS)
+        if (!(turn.facts().get(id) instanceof HostFacts facts && host.bmc() instanceof Bmc bmc && ladder.seenOff())) {
+            return;
+        }
+        boolean lately = turn.wall() - facts.power().fencedMillis() < PROOF_MILLIS;
+        if (!facts.power().leftOff()) {
+            // The BMC has done nothing, or a person works on the host. So it is not switched on a second time.
+            if (!lately
+                    && facts.power().fencedMillis() >= turn.suspicion(id).sinceWallMillis()
+                    && !turn.alarmed(Message.ALARM_STAYS_OFF, id.value())) {
+                alarm(turn, id, Phrase.FENCED_OFF_AGAIN.asArgument());
+            }
+            return;
+        }
+        if ((lately && (!turn.liveOn(id).isEmpty() || GuestFences.awaited(turn, id)))
                 || turn.haPaused()
                 || SignsOfLife.distrusted(turn, id)) {
             return;
