@@ -326,6 +326,15 @@ class SparedGuestsTest {
         harmlessInAPair(9670008167L, "619683/rack-switch-down@258115+36113:1.1," + "operator-reboots@258239+15009:1.0");
     }
 
+    @Test
+    void copyOfAFencedHostEndsNoAlarm() {
+        harmlessInAPair(
+                9700040302L,
+                "625257/both-networks-blink@44630+3219:0.0," + "operator-maintenance@45499+24040:0.0,"
+                        + "program-fences@46135+21125:0.0," + "host-cloned@160682+55664:0.1,"
+                        + "manager-killed@284841+10737:1.1");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

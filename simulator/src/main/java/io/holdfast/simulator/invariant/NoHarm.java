@@ -3,6 +3,7 @@ package io.holdfast.simulator.invariant;
 import io.holdfast.core.Change;
 import io.holdfast.core.Command;
 import io.holdfast.core.Request;
+import io.holdfast.core.RunKey;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.AdminState;
@@ -21,6 +22,7 @@ import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.World;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,9 @@ public final class NoHarm implements Invariant {
     private record Choice(HostId host, long nanos) {}
 
     private final Set<VmId> askedVms = new TreeSet<>();
+    /** Runs whose stop was asked for and sent. The network may hold it for long. */
+    private final Set<RunKey> stopped = new HashSet<>();
+
     private final Set<HostId> workedOn = new TreeSet<>();
     private final Set<HostId> confirmed = new TreeSet<>();
     private final Map<VmId, Choice> choices = new TreeMap<>();
@@ -151,6 +156,9 @@ public final class NoHarm implements Invariant {
 
     @Override
     public void commanded(World world, SimManager manager, Command command) {
+        if (command instanceof Command.StopVm stop && askedVms.contains(stop.vm())) {
+            stopped.add(new RunKey(stop.vm(), stop.run()));
+        }
         if (command instanceof Command.PowerOff) {
             forced(world, world.host(command.host()), "a power-off");
         }
@@ -179,7 +187,10 @@ public final class NoHarm implements Invariant {
 
     @Override
     public void guestEnded(World world, SimProcess process, SimHost host, Ending how) {
-        if (!judged.add(process) || process.inDoubt() || asked(world, process.vm.id(), host)) {
+        if (!judged.add(process)
+                || process.inDoubt()
+                || stopped.contains(new RunKey(process.vm.id(), process.run))
+                || asked(world, process.vm.id(), host)) {
             return;
         }
         String guest = process.vm.id() + " run " + process.run + " on " + host.id;

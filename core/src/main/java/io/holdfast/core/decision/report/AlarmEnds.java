@@ -80,8 +80,8 @@ public final class AlarmEnds {
     /** The host of a subject {@code HOST} or {@code HOST/PART} reports, and its report shows that the part is well. */
     private static boolean reports(StepDraft turn, Alarm alarm, BiPredicate<Report, String> well) {
         String[] subject = alarm.subject().split("/", 2);
-        HostHealth health = turn.health.get(new HostId(subject[0]));
-        Report report = health != null && health.reporting() ? health.report() : null;
+        HostHealth health = turn.health(new HostId(subject[0]));
+        Report report = health.reporting() && !HostReports.ofAnotherBoot(turn, health.host()) ? health.report() : null;
         return report != null && well.test(report, subject[subject.length - 1]);
     }
 
