@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 final class VsphereServer {
     private static final List<String> SOURCES = List.of("vcsim.go", "front.go");
 
+    private static final int REQUEST_MILLIS = 100;
+
     private final Process process;
     private final Map<String, Object> login;
 
@@ -48,7 +50,14 @@ final class VsphereServer {
         process = builder.redirectError(lab.paths().log().resolve("vcsim.log").toFile())
                 .start();
         String[] said = answer().split(" ", -1);
-        login = Map.of("url", "https://" + said[0], "thumbprint", said[1], "user", "reader", "password", "s<&>t");
+        login = new TreeMap<>(
+                Map.of("url", "https://" + said[0], "thumbprint", said[1], "user", "reader", "password", "s<&>t"));
+        ask("latency", REQUEST_MILLIS);
+    }
+
+    void changePassword(String password) {
+        ask("password", password);
+        login.put("password", password);
     }
 
     /** The body of a request: the login, and these fields. */

@@ -112,34 +112,163 @@ func snapshots(vm *simulator.VirtualMachine) int {
 	return len(vm.Snapshot.RootSnapshotList)
 }
 
-func store() *simulator.Datastore { return simulator.Map.Any("Datastore").(*simulator.Datastore) }
+// The files of all datastores lie in one folder.
+var folder string
 
-func file(name string) string { return filepath.Join(store().Info.GetDatastoreInfo().Url, name) }
+func file(name string) string { return filepath.Join(folder, name) }
+
+const usual, vmfs6, vsan = "LocalDS_0", "VMFS6", "vsanDatastore"
+
+var datastores = map[string]*types.ManagedObjectReference{}
+
+// Beside the simulator's own. "pooled" belongs to a cluster of Storage DRS.
+func addDatastores() {
+	own := simulator.Map.Any("Datastore").(*simulator.Datastore)
+	folder, datastores[usual] = own.Info.GetDatastoreInfo().Url, &own.Self
+	for name, kind := range map[string]string{vmfs6: "VMFS", vsan: "vsan", "SSD+HDD": "NFS", "pooled": "NFS"} {
+		store := new(simulator.Datastore)
+		store.Self = types.ManagedObjectReference{Type: "Datastore", Value: fmt.Sprint("datastore-90", len(datastores))}
+		store.Name, store.Summary.Type, store.Info, store.Parent = name, kind, new(types.DatastoreInfo), own.Parent
+		if name == vmfs6 {
+			store.Info = &types.VmfsDatastoreInfo{Vmfs: &types.HostVmfsVolume{MajorVersion: 6}}
+		} else if name == "pooled" {
+			store.Parent = &types.ManagedObjectReference{Type: "StoragePod", Value: "group-p1"}
+		}
+		datastores[name] = &store.Self
+		simulator.Map.Put(store)
+	}
+}
+
+// The VM that has a file, such as "[datastore] web.vmdk", and the kind of that file.
+func owner(path string) (*simulator.VirtualMachine, string) {
+	for _, each := range simulator.Map.All("VirtualMachine") {
+		for _, listed := range each.(*simulator.VirtualMachine).LayoutEx.File {
+			if listed.Name == path {
+				return each.(*simulator.VirtualMachine), listed.Type
+			}
+		}
+	}
+	return nil, ""
+}
+
+func disks(vm *simulator.VirtualMachine) (found []*types.VirtualDisk) {
+	for _, device := range vm.Config.Hardware.Device {
+		if disk, is := device.(*types.VirtualDisk); is {
+			found = append(found, disk)
+		}
+	}
+	return found
+}
+
+func backing(disk *types.VirtualDisk) *types.VirtualDiskFlatVer2BackingInfo {
+	return disk.Backing.(*types.VirtualDiskFlatVer2BackingInfo)
+}
+
+// Puts all files of a VM on a datastore, and lists them. On vSAN a disk is an object, and has no flat file.
+func place(vm *simulator.VirtualMachine, datastore, ending string) {
+	layout := new(types.VirtualMachineFileLayoutEx)
+	list := func(name, kind string) int32 {
+		content, err := os.Stat(file(name))
+		must(err)
+		layout.File = append(layout.File, types.VirtualMachineFileLayoutExFileInfo{Key: int32(len(layout.File)),
+			Name: "[" + datastore + "] " + name, Type: kind, Size: content.Size()})
+		return int32(len(layout.File) - 1)
+	}
+	must(os.WriteFile(file(vm.Name+"-1.log"), make([]byte, 1<<20), 0600))
+	list(vm.Name+"-1.log", "log")
+	for _, disk := range disks(vm) {
+		its := backing(disk)
+		stem := strings.TrimSuffix(strings.SplitN(its.FileName, "] ", 2)[1], ".vmdk")
+		its.FileName, its.Datastore, its.BackingObjectId = "["+datastore+"] "+stem+".vmdk", datastores[datastore], ""
+		keys := []int32{list(stem+".vmdk", "diskDescriptor")}
+		if datastore == vsan {
+			its.BackingObjectId = its.Uuid
+		} else {
+			must(os.Rename(file(stem+flat), file(stem+ending)))
+			keys = append(keys, list(stem+ending, "diskExtent"))
+		}
+		layout.Disk = append(layout.Disk, types.VirtualMachineFileLayoutExDiskLayout{Key: disk.Key,
+			Chain: []types.VirtualMachineFileLayoutExDiskUnit{{FileKey: keys}}})
+	}
+	vm.LayoutEx, vm.Config.ChangeVersion = layout, time.Now().String()
+}
+
+// The simulator has no disk contents, so a disk gets this raw file as its flat one, as ESXi keeps it.
+func fill(disk *types.VirtualDisk, stem, raw string) {
+	os.Remove(file(stem + flat))
+	must(os.Symlink(raw, file(stem+flat)))
+	must(os.WriteFile(file(stem+".vmdk"), []byte("# Disk DescriptorFile\n"), 0600))
+	content, err := os.Stat(raw)
+	must(err)
+	its := &types.VirtualDiskFlatVer2BackingInfo{Uuid: time.Now().String(), ContentId: "first", DiskMode: "persistent"}
+	its.FileName = "[] " + stem + ".vmdk"
+	disk.Backing, disk.CapacityInKB, disk.CapacityInBytes = its, content.Size()>>10, content.Size()
+}
 
 var cards int
 
-// The simulator has no disk contents, so a VM gets this raw file as its flat one, as ESXi keeps it.
+func card(connected bool) *types.VirtualE1000 {
+	cards++
+	made := new(types.VirtualE1000)
+	made.Key, made.MacAddress = int32(4000+cards), fmt.Sprintf("00:0c:29:00:00:%02x", cards)
+	made.Connectable = &types.VirtualDeviceConnectInfo{StartConnected: connected, Connected: connected}
+	return made
+}
+
 func give(vm *simulator.VirtualMachine, raw string) *types.VirtualDiskFlatVer2BackingInfo {
-	os.Remove(file(vm.Name + flat))
-	must(os.Symlink(raw, file(vm.Name+flat)))
-	must(os.WriteFile(file(vm.Name+".vmdk"), []byte("# Disk DescriptorFile\n"), 0600))
-	content, err := os.Stat(raw)
-	must(err)
-	backing := new(types.VirtualDiskFlatVer2BackingInfo)
-	backing.FileName = "[" + store().Name + "] " + vm.Name + ".vmdk"
+	disks(vm)[0].Key = 2000 // The first place on SCSI.
+	fill(disks(vm)[0], vm.Name, raw)
 	for index, device := range vm.Config.Hardware.Device {
-		if disk, is := device.(*types.VirtualDisk); is {
-			disk.Backing, disk.CapacityInKB, disk.CapacityInBytes = backing, content.Size()>>10, content.Size()
-		} else if shared, is := device.(*types.VirtualE1000); is {
-			cards++
-			card := *shared
-			card.MacAddress = fmt.Sprintf("00:0c:29:00:00:%02x", cards)
-			vm.Config.Hardware.Device[index] = &card
+		if shared, is := device.(*types.VirtualE1000); is {
+			own := card(true)
+			own.Backing, own.DeviceInfo = shared.Backing, shared.DeviceInfo
+			vm.Config.Hardware.Device[index] = own
 		}
 	}
 	vm.Config.Hardware.MemoryMB, vm.Guest.ToolsRunningStatus = 128, "guestToolsRunning"
-	vm.Summary.Storage.Committed = 1 << 20
-	return backing
+	vm.Summary.Storage.Committed, vm.Config.ExtraConfig = 1<<20, nil
+	place(vm, usual, flat)
+	return backing(disks(vm)[0])
+}
+
+// Gives a VM one more device or setting.
+func equip(vm *simulator.VirtualMachine, what string, more []string) {
+	add := func(device types.BaseVirtualDevice, key int32, label string) {
+		device.GetVirtualDevice().Key, device.GetVirtualDevice().DeviceInfo = key, &types.Description{Label: label}
+		vm.Config.Hardware.Device = append(vm.Config.Hardware.Device, device)
+	}
+	switch what {
+	case "disk": // key, file; the key 3000 is the first place on IDE
+		disk := new(types.VirtualDisk)
+		fill(disk, vm.Name+"_"+more[0], more[1])
+		if more[0] == "3000" {
+			disk.ControllerKey, disk.UnitNumber = 200, types.NewInt32(0)
+		}
+		add(disk, int32(number(more[0])), "Hard disk 2")
+		place(vm, usual, flat)
+	case "boot": // key of a disk
+		vm.Config.BootOptions = &types.VirtualMachineBootOptions{BootOrder: []types.BaseVirtualMachineBootOptionsBootableDevice{
+			&types.VirtualMachineBootOptionsBootableCdromDevice{},
+			&types.VirtualMachineBootOptionsBootableDiskDevice{DeviceKey: int32(number(more[0]))}}}
+	case "unplugged":
+		unplugged := card(false)
+		unplugged.Backing = &types.VirtualEthernetCardNetworkBackingInfo{
+			VirtualDeviceDeviceBackingInfo: types.VirtualDeviceDeviceBackingInfo{DeviceName: "retired"}}
+		add(unplugged, 4000, "Network adapter 0")
+	case "tpm":
+		vm.Config.Firmware = "efi"
+		add(new(types.VirtualTPM), 11000, "Virtual TPM")
+	case "serial":
+		add(new(types.VirtualSerialPort), 9000, "Serial port 1")
+	case "nested":
+		vm.Config.NestedHVEnabled = yes
+	case "option": // key, value
+		vm.Config.ExtraConfig = append(vm.Config.ExtraConfig, &types.OptionValue{Key: more[0], Value: more[1]})
+	case "mode": // of its first disk
+		backing(disks(vm)[0]).DiskMode = more[0]
+	default:
+		panic("unknown equipment " + what)
+	}
 }
 
 func small(number int, name, text string) (*simulator.VirtualMachine, *types.VirtualDiskFlatVer2BackingInfo) {
@@ -179,8 +308,27 @@ func obey(words []string, f *front, client *govmomi.Client) any {
 		f.bytesPerSecond = number(words[1])
 	case "break": // after so many bytes, for so many milliseconds
 		f.outages = append(f.outages, outage{number(words[1]), time.Duration(number(words[2])) * time.Millisecond})
-	case "ranges": // yes or no
-		f.noRanges = words[1] == "no"
+	case "ranges": // yes, no, or unannounced
+		f.ranges = words[1]
+	case "latency": // milliseconds for each request
+		f.latency = time.Duration(number(words[1])) * time.Millisecond
+	case "fail": // status, for so many requests for disks
+		f.failsWith, f.failures = int(number(words[1])), number(words[2])
+	case "move": // VM, datastore, and perhaps another ending for its flat files
+		place(named(words[1]), words[2], append(words, flat)[3])
+	case "equip": // VM, and see there
+		equip(named(words[1]), words[2], words[3:])
+	case "lack": // a privilege
+		f.lacks = words[1]
+	case "password": // the new one
+		f.password = words[1]
+	case "expire": // all sessions
+		for cookie := range f.sessions {
+			f.sessions[cookie] = false
+		}
+	case "refused": // sign-ins since the last question
+		defer func() { f.refused = 0 }()
+		return f.refused
 	case "served": // bytes of disks since the last question
 		defer func() { f.served = 0 }()
 		return f.served
@@ -200,6 +348,7 @@ func main() {
 	must(model.Create())
 	cluster := simulator.Map.Any("ClusterComputeResource").(*simulator.ClusterComputeResource)
 	configure(cluster.ConfigurationEx.(*types.ClusterConfigInfoEx))
+	addDatastores()
 	shop, disk := small(0, "old shop", "the shop's system")
 	shop.Config.Firmware, shop.Config.GuestId = "efi", "windows9Server64Guest"
 	small(1, "ledger", "the ledger")
@@ -209,7 +358,8 @@ func main() {
 	must(err)
 	listener, err := net.Listen("tcp", os.Args[1]+":0")
 	must(err)
-	f := &front{Listener: listener, behind: model.Service.ServeMux, open: map[net.Conn]bool{}}
+	f := &front{Listener: listener, behind: model.Service.ServeMux, open: map[net.Conn]bool{},
+		ranges: "yes", password: password, sessions: map[string]bool{}}
 	shown := certificate(os.Args[1])
 	server := &http.Server{Handler: f, ConnState: f.track, ErrorLog: log.New(io.Discard, "", 0)}
 	go server.Serve(tls.NewListener(f, &tls.Config{Certificates: []tls.Certificate{shown}}))
@@ -218,6 +368,9 @@ func main() {
 		switch order := lines.Text(); order {
 		case "poweredOn", "poweredOff", "snapshot": // A new state of "old shop", without an event.
 			shop.Config.ChangeVersion = time.Now().String()
+			if order == "poweredOn" {
+				disk.ContentId = shop.Config.ChangeVersion
+			}
 			shop.Runtime.PowerState, disk.Parent = types.VirtualMachinePowerState(order), nil
 			if order == "snapshot" {
 				shop.Runtime.PowerState, disk.Parent = "poweredOff", new(types.VirtualDiskFlatVer2BackingInfo)
