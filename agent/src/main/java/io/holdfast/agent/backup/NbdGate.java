@@ -45,12 +45,12 @@ final class NbdGate implements AutoCloseable {
     private static final int PIECE = 64 << 10;
 
     /** These are from NBD's protocol description, "fixed newstyle negotiation". */
-    private static final long SERVER_MARK = 0x4e42444d41474943L;
+    static final long SERVER_MARK = 0x4e42444d41474943L;
 
-    private static final long OPTION_MARK = 0x49484156454f5054L;
-    private static final long REPLY_MARK = 0x3e889045565a9L;
+    static final long OPTION_MARK = 0x49484156454f5054L;
+    static final long REPLY_MARK = 0x3e889045565a9L;
     private static final int GREETING_BYTES = 18;
-    private static final int FIXED_NEWSTYLE_WITHOUT_ZEROES = 3;
+    static final int FIXED_NEWSTYLE_WITHOUT_ZEROES = 3;
     private static final int EXPORT_NAME = 1;
     private static final int START_TLS = 5;
     private static final int ACKNOWLEDGED = 1;

@@ -10,6 +10,7 @@ import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.agent.vm.live.Devices;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.RemoteDisk;
 import io.holdfast.protocol.agent.RestoreDisk;
 import io.holdfast.protocol.agent.ServedDisk;
 import io.holdfast.protocol.agent.StartVm;
@@ -42,14 +43,12 @@ final class ServedDisks {
     private static final long WAITS_FOR_RUN_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long STANDS_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long POLL_MILLIS = 250;
-    /** A guest that boots from vSphere shares one connection with the copy, so the copy is slow at first. */
-    private static final long HEAD_START_NANOS = TimeUnit.SECONDS.toNanos(45);
-
-    private static final int HEAD_START_MIB_PER_SECOND = 2;
     /** QEMU connects to a new server only after a read has failed, and then pauses for up to 16 s between attempts. */
     private static final int TRIES_TO_CONNECT = 6;
 
+    /** An agent of release 0.2 has begun a copy from vSphere slowly. */
     private static final Pattern SLOWED = Pattern.compile("bandwidth=[1-9]");
+
     private static final Pattern COPIED = Pattern.compile("cur=(\\d+)\\s+end=(\\d+)");
 
     private final VmCommands.Parts vms;
@@ -70,15 +69,9 @@ final class ServedDisks {
         /** Copy jobs that were begun since the last progress, or since the server's start. */
         private int tries;
 
-        private long startedNanos = System.nanoTime() - HEAD_START_NANOS;
-
         private volatile long movedNanos = System.nanoTime();
         private volatile double share;
         private volatile String problem = "";
-
-        boolean boots() {
-            return System.nanoTime() - startedNanos < HEAD_START_NANOS;
-        }
     }
 
     ServedDisks(VmCommands.Parts vms, Virsh virsh, Path folders, Path cache) {
@@ -163,7 +156,6 @@ final class ServedDisks {
             }
             copy.keptUntilNanos = System.nanoTime() + WAITS_FOR_RUN_NANOS;
             copy.movedNanos = System.nanoTime();
-            copy.startedNanos = System.nanoTime() - (order.hasRemote() ? 0 : HEAD_START_NANOS);
             copy.tries = 0;
             copy.problem = "";
         } finally {
@@ -174,12 +166,19 @@ final class ServedDisks {
     /** A server must not go on with a login that is replaced or withdrawn. */
     private static void take(BackupServer server, ServedDisk order) throws IOException, InterruptedException {
         boolean other = server.order()
-                .filter(former -> !former.getRemote().equals(order.getRemote()))
+                .filter(former -> !source(former).equals(source(order)))
                 .isPresent();
         server.take(order);
+        if (order.hasRemote()) {
+            RemoteServer.session(server.folder(), order.getRemote()).hear();
+        }
         if (other) {
             server.stop();
         }
+    }
+
+    private static RemoteDisk source(ServedDisk order) {
+        return order.getRemote().toBuilder().clearLoginRefused().build();
     }
 
     /** Gives a disk that is served here another login. The next look starts its server. */
@@ -260,7 +259,7 @@ final class ServedDisks {
         String job = virsh.run("blockjob", uuid, file, "--raw");
         Matcher copied = COPIED.matcher(job);
         if (copied.find()) {
-            if (order.hasRemote() && !copy.boots() && SLOWED.matcher(job).find()) {
+            if (order.hasRemote() && SLOWED.matcher(job).find()) {
                 virsh.run("blockjob", uuid, file, "--bandwidth=0");
             }
             double share = Double.parseDouble(copied.group(1)) / Math.max(1, Double.parseDouble(copied.group(2)));
@@ -273,6 +272,9 @@ final class ServedDisks {
         } else if (needs(uuid, server)) {
             if (copy.tries >= TRIES_TO_CONNECT) {
                 copy.problem = "QEMU can't read the source, or can't write to the datastore; it tries again";
+            }
+            if (order.hasRemote() && RemoteServer.problem(server.folder()) instanceof String why && !why.isEmpty()) {
+                copy.problem = why;
             }
             if (copy.tries >= 2 * TRIES_TO_CONNECT) {
                 // After a prune, only a new mount finds the data.
@@ -291,11 +293,7 @@ final class ServedDisks {
             if (new DirtyBitmaps(vms.hypervisor(), uuid, "").copiesBack()) {
                 copy.movedNanos = System.nanoTime();
             } else {
-                if (copy.boots()) {
-                    virsh.run("blockpull", uuid, file, "--bandwidth=" + HEAD_START_MIB_PER_SECOND);
-                } else {
-                    virsh.run("blockpull", uuid, file);
-                }
+                virsh.run("blockpull", uuid, file);
                 copy.tries++;
             }
         }
