@@ -1449,6 +1449,7 @@ paths:
                 password: {type: string, description: Never stored}
                 thumbprint: {type: string, description: SHA-256 of a certificate that the management node does not trust}
                 startAtOnce: {type: boolean, description: That one may run}
+                estimate: {type: boolean, description: 'Time the link for some seconds, and tell how long the copy of that one takes'}
                 vm: {type: string, description: 'Only this one, with its networks. Refused if it cannot be imported'}
       responses:
         '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/VsphereVm'}}}}}}}
@@ -3780,6 +3781,16 @@ components:
         name: {type: string}
         'off': {type: boolean, description: vSphere knows that it is powered off}
         networks: {type: array, items: {type: string}}
+        notes: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What stays behind, and what else to know beforehand'}
+        estimate: {$ref: '#/components/schemas/CopyEstimate'}
+    CopyEstimate:
+      type: object
+      description: How long the copy of the disks will take
+      required: [millis, bytesPerSecond, measured]
+      properties:
+        millis: {type: integer, format: int64}
+        bytesPerSecond: {type: integer, format: int64}
+        measured: {type: boolean, description: 'The manager has timed a file. False: none was large enough, and a gigabit link is assumed'}
     VsphereSetting:
       type: object
       required: [name, vsphere, holdfast]
@@ -3867,6 +3878,7 @@ components:
       properties:
         ready: {type: boolean}
         refusal: {$ref: '#/components/schemas/Text', description: What speaks against all of them together}
+        estimate: {$ref: '#/components/schemas/CopyEstimate'}
         vms:
           type: array
           items:
@@ -3878,6 +3890,7 @@ components:
               name: {type: string}
               startsAtOnce: {type: boolean}
               sizeBytes: {type: integer, format: int64}
+              notes: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What stays behind, and what else to know beforehand'}
               refusal: {$ref: '#/components/schemas/Text'}
     DiskExport:
       type: object
@@ -3909,6 +3922,7 @@ components:
         percent: {type: integer, description: Of this step}
         warning: {$ref: '#/components/schemas/Text', description: Why the finished VM has no new drivers}
         note: {$ref: '#/components/schemas/Text', description: 'What holds it up, or what its cancellation has left'}
+        notes: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What stays behind in vSphere. Only in the answer that begins it'}
         failure: {$ref: '#/components/schemas/Text'}
         taskId: {type: string, description: Only in an answer that begins a task}
     OperatingSystem:

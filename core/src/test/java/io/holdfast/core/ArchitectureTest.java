@@ -163,6 +163,7 @@ class ArchitectureTest {
                 "ALARM_SYSLOG",
                 "ALARM_COPY_NO_ROOM",
                 "ALARM_IMPORT_SOURCE_RAN",
+                "ALARM_IMPORT_HELD_UP",
                 "ALARM_COPY_FAILED",
                 "ALARM_DEFINITIONS_STALE",
                 "ALARM_ROLE_GIVEN_TO_GROUP",

@@ -68,8 +68,8 @@ class VsphereCutOverTest extends VsphereRig {
         vsphere.ask("ranges", "no");
         assertThat(atOnce().code()).isEqualTo("vsphere-no-ranges");
         vsphere.ask("ranges", "yes");
-        agents.repository.noRemote = "nbdkit is missing";
-        assertThat(atOnce().body().toString()).contains("vsphere-host-cannot-read", "nbdkit is missing");
+        agents.repository.noRemote = "no route to the host";
+        assertThat(atOnce().body().toString()).contains("vsphere-host-cannot-read", "no route to the host");
         agents.repository.noRemote = "";
         assertThat(begin(", 'startAtOnce': true, 'installDrivers': true").code())
                 .isEqualTo("vsphere-at-once-drivers");
@@ -86,7 +86,7 @@ class VsphereCutOverTest extends VsphereRig {
 
     @Test
     void anOriginalWhoseDiskCannotBeReadIsPoweredOnAgain() {
-        vsphere.ask("lose", "web");
+        vsphere.ask("fail", 500, 1000);
         accepted(atOnce());
 
         assertThat(until(IMPORT, "/state", "failed")).contains("vsphere-disk-unread", "runs in vSphere again");

@@ -73,10 +73,10 @@ class WaveTest extends VsphereRig {
     @Test
     void whenOneVmFailsToComeNoneStartsAndAllOriginalsRunAgain() {
         accepted(plan(VMS, ""));
-        vsphere.ask("lose", "web");
+        vsphere.ask("fail", 500, 1000);
         accepted(act("cut-over"));
 
-        assertThat(until(WAVE, "/stage", "planned")).contains("web has not come");
+        assertThat(until(WAVE, "/stage", "planned")).contains("has not come");
         assertThat(vsphere.deeds())
                 .containsExactly(
                         "ShutdownGuest:web", "ShutdownGuest:ledger", "PowerOnVM_Task:ledger", "PowerOnVM_Task:web");

@@ -525,6 +525,8 @@ public enum Message implements Wording {
             ERROR,
             "The original of {0} was started or changed in vSphere while its disks were being copied. The copy is stopped, and the guest pauses at the first block that it lacks. Choose one of the two: see \"If the original is started\" in the manual.",
             "{0} 的磁盘仍在复制时，其原虚拟机在 vSphere 中被启动或修改。复制已停止，客户机读到缺少的数据块时将暂停。请在两者中保留一个：见手册中的 \"If the original is started\"。"),
+    ALARM_IMPORT_HELD_UP(
+            ERROR, "The import of {0} is held up, and keeps what it has copied. {1}", "{0} 的导入受阻，已复制的数据仍然保留。{1}"),
     ALARM_COPY_FAILED(
             WARNING,
             "Volume {0} on datastore {1} could not be made. A virtual machine that needs it does not start meanwhile. The volume shows the reason. Mend that, or delete {2} to give the copy up.",

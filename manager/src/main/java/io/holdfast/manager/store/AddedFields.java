@@ -37,6 +37,8 @@ final class AddedFields {
             Field.of(Repository.class, "bucketLookup", "\"\""),
             Field.of(BackupStatus.class, "firstMillis", "0"),
             Field.of(BackupStatus.class, "unfrozen", "false"),
+            Field.of(ofFeature("vsphere.VsphereVm$FlatDisk"), "uuid", "\"\""),
+            Field.of(ofFeature("vsphere.Original$Baseline"), "contents", "\"\""),
             Field.of(Volume.class, "template", "null"),
             Field.of(Volume.Source.Copy.class, "snapshot", "null"),
             Field.of(Forgotten.class, "datastores", "[]"),
@@ -86,6 +88,15 @@ final class AddedFields {
                             + "\"leftOff\":false}"));
 
     private AddedFields() {}
+
+    /** By its name, because the store must not depend on a feature. */
+    private static Class<?> ofFeature(String record) {
+        try {
+            return Class.forName("io.holdfast.manager." + record, false, AddedFields.class.getClassLoader());
+        } catch (ClassNotFoundException renamed) {
+            throw new IllegalStateException(renamed);
+        }
+    }
 
     /** @param value from the record's JSON, in which the fields of earlier lines stand already */
     record Field(Class<?> record, String name, Function<ObjectNode, JsonNode> value) {

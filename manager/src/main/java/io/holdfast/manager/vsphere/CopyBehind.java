@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class CopyBehind {
     private static final long LOOK_MILLIS = 500;
     private static final int LOOKS_PER_WATCH = 6;
+    private static final int LOOKS_PER_PLACE = 30;
     private static final int LOOKS_PER_EVENTS = 120;
 
     private final Imports.Parts parts;
@@ -32,6 +33,13 @@ final class CopyBehind {
     private final Map<VolumeId, List<Object>> told = new HashMap<>();
 
     private @Nullable Words unwatched;
+    private @Nullable Words refused;
+    /** A host can't go on. */
+    private boolean stands;
+    /** The login was tried since the copy last moved. */
+    private boolean tried;
+
+    private long doneBytes;
 
     CopyBehind(Imports.Parts parts, ClusterLoop loop, String id) {
         this.parts = parts;
@@ -58,36 +66,55 @@ final class CopyBehind {
                 }
                 shown.accept(progress(volumes));
                 if (look % LOOKS_PER_WATCH == 0) {
-                    watch(session, volumes, look % LOOKS_PER_EVENTS == 0);
+                    watch(session, volumes, look);
                 }
                 parts.frame().workers().sleep(LOOK_MILLIS);
             }
         } finally {
             parts.alarms().clear(id);
+            parts.heldUp().clear(id);
         }
     }
 
     private Progress progress(List<Volume> volumes) {
         long done = 0;
         Words trouble = unwatched;
+        stands = false;
         for (Volume volume : volumes) {
             VolumeMaker.Progress made = parts.maker().progress(volume.id());
             done += volume.sizeBytes() / 100 * (!volume.overlay() ? 100 : made == null ? 0 : made.percent());
             if (made != null && made.failure() instanceof ProblemException failure) {
                 trouble = Words.of(failure);
+                stands = true;
             }
         }
+        tried &= done <= doneBytes;
+        doneBytes = Math.max(doneBytes, done);
         return Progress.running(TaskText.COPYING_BEHIND.of())
                 .at(done, volumes.stream().mapToLong(Volume::sizeBytes).sum())
-                .noting(trouble);
+                .noting(refused == null ? trouble : refused);
     }
 
-    private void watch(VsphereSession session, List<Volume> volumes, boolean events) throws InterruptedException {
+    private void watch(VsphereSession session, List<Volume> volumes, long look) throws InterruptedException {
         try {
             if (parts.records().order(id).orElse(null) instanceof ImportOrder order) {
-                tell(order, volumes);
-                parts.remotes().watch(session, order, events);
+                // A new leader must learn first whether the login is refused.
+                if (look > 0) {
+                    tell(order, volumes);
+                }
+                parts.remotes().watch(session, order, look % LOOKS_PER_EVENTS == 0);
                 tell(parts.records().order(id).orElse(order), volumes);
+                if (stands && !tried) {
+                    // A host's session may have ended before this one.
+                    parts.records()
+                            .signIns()
+                            .open(login(order), session.workers())
+                            .close();
+                    tried = true;
+                }
+                if (look % LOOKS_PER_PLACE == 0) {
+                    parts.remotes().follow(session, id);
+                }
             }
             unwatched = null;
         } catch (ProblemException failed) {
@@ -95,6 +122,10 @@ final class CopyBehind {
         } catch (StorageException later) {
             unwatched = Words.ofArgument(String.valueOf(later.getMessage()));
         }
+    }
+
+    private VsphereLogin login(ImportOrder order) {
+        return order.source().login().open(parts.frame().box());
     }
 
     /** A start bears the login of its moment. A host hears of a later one here. */
@@ -109,10 +140,19 @@ final class CopyBehind {
         } else {
             parts.alarms().clear(id);
         }
+        refused = parts.records().signIns().refused(login(order))
+                ? VsphereText.LOGIN_REFUSED.of(original.login().user())
+                : null;
+        if (refused == null) {
+            parts.heldUp().clear(id);
+        } else {
+            parts.heldUp()
+                    .raise(Message.ALARM_IMPORT_HELD_UP, id, List.of(order.vm().name(), refused.asArgument()));
+        }
         for (Volume volume : volumes) {
             State state = loop.state();
             if (volume.overlay() && OverlayRuns.writer(state, volume) instanceof OverlayRuns.Writer writer) {
-                List<Object> news = List.of(original.login(), original.trust(), writer.run());
+                List<Object> news = List.of(original, refused == null, writer.run());
                 if (!news.equals(told.get(volume.id())) && parts.remotes().renew(state, volume)) {
                     told.put(volume.id(), news);
                     parts.maker().retry(volume.id());

@@ -148,26 +148,19 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
     /**
      * Throws unless these VMs could all run here soon after their shutdown.
      *
-     * @param takenBytes what each takes in vSphere
+     * @param sources have passed the {@link Preflight}
      */
-    void requireStart(State state, VsphereClient client, Map<ImportOrder, Long> takenBytes)
-            throws InterruptedException {
+    void requireStart(State state, Map<ImportOrder, VsphereVm> sources) throws InterruptedException {
         List<Request> requests = new ArrayList<>();
         Map<Datastore, Long> needed = new HashMap<>();
-        Set<String> ranged = new HashSet<>();
-        for (ImportOrder order : takenBytes.keySet()) {
+        for (ImportOrder order : sources.keySet()) {
             requests.addAll(adding(order));
             requests.add(new Request.StartVm(order.vm().id()));
             long whole = order.volumes().stream().mapToLong(Volume::sizeBytes).sum();
-            double share = (double) Objects.requireNonNull(takenBytes.get(order)) / Math.max(1, whole);
+            double share = (double) Objects.requireNonNull(sources.get(order)).takenBytes() / Math.max(1, whole);
             order.volumes()
                     .forEach(volume -> needed.merge(
                             VolumeRoutes.datastore(state, volume), (long) (share * volume.sizeBytes()), Long::sum));
-            for (VsphereVm.FlatDisk disk : order.atOnce() ? order.source().disks() : List.<VsphereVm.FlatDisk>of()) {
-                if (ranged.add(disk.datastore())) {
-                    long _ = client.probeRanges(order.source().datacenterPath(), disk.datastore(), disk.descriptor());
-                }
-            }
         }
         // QEMU's copy stops at no limit, and a full datastore pauses every guest there.
         needed.forEach((datastore, bytes) -> {
@@ -184,18 +177,20 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
                 new AdmissionControl(readiness).preview(later, vm);
             }
         }
-        probeHosts(state, takenBytes.keySet());
+        probeHosts(state, sources);
     }
 
-    private void probeHosts(State state, Set<ImportOrder> orders) throws InterruptedException {
+    private void probeHosts(State state, Map<ImportOrder, VsphereVm> sources) throws InterruptedException {
         Set<DatastoreId> probed = new HashSet<>();
-        for (ImportOrder order : orders) {
+        for (Map.Entry<ImportOrder, VsphereVm> each : sources.entrySet()) {
+            ImportOrder order = each.getKey();
             if (order.atOnce() && probed.add(order.volumes().getFirst().datastore())) {
                 parts.remotes()
                         .probe(
                                 state,
                                 VolumeRoutes.datastore(state, order.volumes().getFirst()),
-                                order.source());
+                                order.source(),
+                                each.getValue().files().descriptors().getFirst());
             }
         }
     }

@@ -26,10 +26,15 @@ public final class ImportRecords {
 
     private final Records records;
     private final SecretBox box;
+    private final SignIns signIns = new SignIns();
 
     public ImportRecords(Ledger ledger, LeadershipView leadership, SecretBox box) {
         records = new Records(ledger, leadership::epoch, List.of(ORDER, WAVE));
         this.box = box;
+    }
+
+    SignIns signIns() {
+        return signIns;
     }
 
     Collection<ImportOrder> orders() {
@@ -59,13 +64,27 @@ public final class ImportRecords {
         order(id).ifPresent(order -> put(id, order.with(how.apply(order.source()))));
     }
 
+    /** Gives a new login to all imports, and to all waves under way, that have the former account. */
+    synchronized void replace(StoredLogin former, StoredLogin next) {
+        for (ImportOrder order : List.copyOf(orders())) {
+            if (order.source().login().sameAccount(former)) {
+                change(order.id(), now -> now.with(next));
+            }
+        }
+        for (Wave wave : List.copyOf(waves())) {
+            if (!wave.orders().isEmpty() && wave.login().sameAccount(former)) {
+                boolean _ = replace(wave.name(), wave, wave.with(next));
+            }
+        }
+    }
+
     /** Where the disk under an overlay lies; null: that is not known. Never throws. */
     public @Nullable RemoteDisk remote(Volume volume) {
         try {
             ImportOrder order = orderOf(volume).orElseThrow();
             int index = order.volumes().stream().map(Volume::id).toList().indexOf(volume.id());
             VsphereVm.FlatDisk disk = order.source().disks().get(index);
-            return order.source().remote(disk.datastore(), disk.file(), box);
+            return order.source().remote(disk.place(), box, signIns);
         } catch (NoSuchElementException | StorageException unknown) {
             LOG.error("The import of volume {} can't be read: {}", volume.name(), unknown.getMessage());
             return null;

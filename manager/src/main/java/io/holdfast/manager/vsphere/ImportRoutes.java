@@ -18,6 +18,7 @@ import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
@@ -66,7 +67,7 @@ final class ImportRoutes {
     /** Its operations. */
     List<Route> routes() {
         return List.of(
-                Route.post("/vsphere/vms/preview", ImportRoutes::vms),
+                Route.post("/vsphere/vms/preview", this::vms),
                 Route.post("/vsphere/rules/preview", this::rules),
                 Route.get("/imports", this::list),
                 Route.post("/imports", this::beginFromVsphere),
@@ -77,21 +78,29 @@ final class ImportRoutes {
                 Route.post("/imports/{import}/actions/resume", this::resume));
     }
 
-    private static void vms(Context context) {
+    private void vms(Context context) {
         Fields fields = Fields.of(context.body());
         VsphereLogin login = VsphereLogin.of(fields);
         String vm = fields.text("vm", "");
         ImportOrder.Release release = release(fields);
+        boolean estimates = fields.flag("estimate", false);
         fields.end();
         try (VsphereInventory inventory = new VsphereInventory(login)) {
-            List<Api.VsphereVm> items = vm.isEmpty() ? inventory.items() : List.of(shown(inventory.vm(vm), release));
+            List<Api.VsphereVm> items =
+                    vm.isEmpty() ? inventory.items() : List.of(shown(inventory, vm, release, estimates));
             Answers.json(context, new Api.ListVsphereVmsAnswer().items(items));
         }
     }
 
-    private static Api.VsphereVm shown(VsphereVm vm, ImportOrder.Release release) {
-        vm.require(release);
-        return vm.shown();
+    /** A wave may yet copy it in full, so the server need not serve parts of its files. */
+    private Api.VsphereVm shown(
+            VsphereInventory inventory, String asked, ImportOrder.Release release, boolean estimates) {
+        VsphereVm vm = inventory.vm(asked);
+        Api.VsphereVm shown =
+                vm.shown().notes(Preflight.texts(new Preflight(inventory.client()).pass(vm, release, false)));
+        return estimates
+                ? shown.estimate(new CopyEstimate(inventory.client(), frame.workers()).of(List.of(vm)))
+                : shown;
     }
 
     private static ImportOrder.Release release(Fields fields) {
@@ -141,7 +150,8 @@ final class ImportRoutes {
         boolean atOnce = release == ImportOrder.Release.SHUT_DOWN;
         try (VsphereInventory inventory = new VsphereInventory(login)) {
             VsphereVm source = inventory.vm(vm);
-            source.require(release);
+            List<Words> notes = new Preflight(inventory.client()).pass(source, release, atOnce);
+            plans.parts().records().signIns().allow(login);
             Api.NewVm definition =
                     source.definition(name, _ -> datastore, networks).folder(folder);
             State state = loop.state();
@@ -152,9 +162,9 @@ final class ImportRoutes {
                     ImportPlans.withDevices(definition, diskBus, nicModel),
                     new ImportPlans.Way(Doorkeeper.name(context), release, atOnce, atOnce, drivers, virtioWin));
             if (atOnce) {
-                plans.requireStart(state, inventory.client(), Map.of(order, source.takenBytes()));
+                plans.requireStart(state, Map.of(order, source));
             }
-            begin(context, loop, order);
+            begin(context, loop, order, notes);
         }
     }
 
@@ -191,7 +201,8 @@ final class ImportRoutes {
                         conversion,
                         null,
                         ImportOrder.Release.OFF,
-                        false));
+                        false),
+                List.of());
     }
 
     /** The import deletes the volume in the end, so it takes none that was made here. */
@@ -223,7 +234,7 @@ final class ImportRoutes {
         Answers.json(context, new Api.PreviewDriversAnswer().host(host));
     }
 
-    private synchronized void begin(Context context, ClusterLoop loop, ImportOrder order) {
+    private synchronized void begin(Context context, ClusterLoop loop, ImportOrder order, List<Words> notes) {
         if (frame.writes().replayed(context)) {
             return; // It was sent twice at once.
         }
@@ -232,7 +243,8 @@ final class ImportRoutes {
             throw ProblemException.of(ProblemText.BUSY);
         }
         imports.begin(loop, order, (task, progress) -> {
-            Answer answer = new Answer(202, view(task.subject(), progress).toString());
+            Api.Import begun = view(task.subject(), progress).notes(notes.isEmpty() ? null : Preflight.texts(notes));
+            Answer answer = new Answer(202, begun.toString());
             frame.writes()
                     .submit(
                             context,
@@ -253,20 +265,40 @@ final class ImportRoutes {
         ImportOrder order = records.order(found.task().id())
                 .orElseThrow(() ->
                         VsphereText.NOT_WATCHED.refusal(found.task().subject().name()));
-        StoredLogin proven = login == null ? order.source().login() : proven(login, order.source());
-        records.change(order.id(), now -> now.with(proven).with(vouched ? Original.Trust.VOUCHED_FOR : now.trust()));
-        order.volumes().forEach(volume -> plans.parts().maker().retry(volume.id()));
+        Original proven = login == null ? order.source() : proven(login, order.source(), vouched);
+        records.change(order.id(), now -> {
+            Original placed = login == null ? now : now.at(proven.datacenterPath(), proven.disks());
+            return placed.with(vouched ? Original.Trust.VOUCHED_FOR : now.trust());
+        });
+        if (login != null) {
+            records.replace(order.source().login(), proven.login());
+        }
+        records.signIns().allow(proven.login().open(frame.box()));
+        imports.nudge();
         Writes.answer(context, new Answer(202, view(found).toString()));
     }
 
-    /** Another server could have another VM under the same id. */
-    private StoredLogin proven(VsphereLogin login, Original original) {
+    /** Another server could have another VM under the same id. A person may vouch for disks that have new UUIDs. */
+    private Original proven(VsphereLogin login, Original original, boolean vouched) {
         try (VsphereInventory inventory = new VsphereInventory(login)) {
-            if (!inventory.vm(original.id()).disks().equals(original.disks())) {
-                throw VsphereText.CHANGED.refusal(original.name());
+            VsphereInventory.Listed listed = inventory.find(original.id());
+            VsphereDisks now = new VsphereDisks(inventory
+                    .client()
+                    .object(VsphereVm.TYPE, listed.id(), VsphereDisks.PROPERTIES.toArray(String[]::new)));
+            boolean known = original.disks().stream().allMatch(disk -> now.find(disk) != null);
+            if (!known
+                    && !(vouched
+                            && listed.name().equals(original.name())
+                            && sizes(now.flat()).equals(sizes(original.disks())))) {
+                throw VsphereText.OTHER_DISKS.refusal(original.name());
             }
-            return StoredLogin.of(login, inventory.client().certificate(), frame.box());
+            return original.with(StoredLogin.of(login, inventory.client().certificate(), frame.box()))
+                    .at(inventory.datacenterPath(listed), known ? now.followed(original.disks()) : now.flat());
         }
+    }
+
+    private static List<Long> sizes(List<VsphereVm.FlatDisk> disks) {
+        return disks.stream().map(VsphereVm.FlatDisk::sizeBytes).toList();
     }
 
     /** The latest under each name, oldest first. */

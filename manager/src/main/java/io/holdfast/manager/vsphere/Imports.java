@@ -44,7 +44,8 @@ final class Imports implements Follower {
             VolumeWorks works,
             VolumeMaker maker,
             GuestConverter converter,
-            StandingAlarms alarms) {}
+            StandingAlarms alarms,
+            StandingAlarms heldUp) {}
 
     private final Parts parts;
     private final Frame frame;
@@ -59,6 +60,14 @@ final class Imports implements Follower {
 
     boolean busy() {
         return jobs.values().stream().filter(job -> !job.order().atOnce()).count() >= MOST_RUNNING;
+    }
+
+    /** Has all that is held up try again now. */
+    void nudge() {
+        for (VmImport job : jobs.values()) {
+            job.nudge();
+            job.order().volumes().forEach(volume -> parts.maker().retry(volume.id()));
+        }
     }
 
     /** Throws while another import is to make a VM of the same name, or has its original. */
@@ -127,6 +136,8 @@ final class Imports implements Follower {
     private void run(VmImport job) throws InterruptedException {
         try {
             boolean _ = frame.tasks().end(job.order().id(), job.run());
+        } catch (Perseverance.Deposed deposed) {
+            // The next leader goes on.
         } finally {
             jobs.remove(job.order().id());
         }

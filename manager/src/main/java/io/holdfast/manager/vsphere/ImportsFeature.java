@@ -19,6 +19,7 @@ public final class ImportsFeature {
                 volumes.works(),
                 volumes.maker(),
                 new GuestConverter(frame.calls(), frame.sessions()),
+                frame.alarms().standing(),
                 frame.alarms().standing());
         Imports imports = new Imports(parts);
         ImportPlans plans = new ImportPlans(parts, readiness);

@@ -21,8 +21,10 @@ record Original(
         boolean shutDown,
         @Nullable Baseline baseline,
         Trust trust) {
-    /** How it was when its disks came to rest. See {@link VsphereClient#lastStart}. */
-    record Baseline(String changeVersion, long lastStart) {}
+    /**
+     * How it was when its disks came to rest. See {@link VsphereClient#lastStart} and {@link VsphereDisks#contents}.
+     */
+    record Baseline(String changeVersion, long lastStart, String contents) {}
 
     /** Whether its disks are read. */
     enum Trust {
@@ -49,10 +51,17 @@ record Original(
         return new Original(other, id, name, datacenterPath, disks, shutDown, baseline, trust);
     }
 
+    Original at(String datacenter, List<VsphereVm.FlatDisk> moved) {
+        return new Original(login, id, name, datacenter, moved, shutDown, baseline, trust);
+    }
+
     /** One of its files, for a host. */
-    RemoteDisk remote(String datastore, String file, SecretBox box) {
+    RemoteDisk remote(VsphereFiles.Place place, SecretBox box, SignIns signIns) {
+        List<String> paths = VsphereFiles.paths(datacenterPath, place);
         return RemoteDisk.newBuilder()
-                .setUrl(login.url() + VsphereClient.path(datacenterPath, datastore, file))
+                .setUrl(login.url() + paths.getLast())
+                .setVcenterUrl(paths.size() > 1 ? login.url() + paths.getFirst() : "")
+                .setLoginRefused(signIns.refused(login.open(box)))
                 .setUser(login.user())
                 .setPassword(login.open(box).password())
                 .setCertificate(login.certificate())

@@ -1,6 +1,8 @@
 package io.holdfast.manager.vsphere;
 
 import io.holdfast.manager.problem.ProblemException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -113,47 +115,103 @@ record OriginalVm(VsphereSession session, Original original) {
         throw VsphereText.REFUSES.refusal(method, task);
     }
 
+    /** Its disks as they are now. */
+    VsphereDisks disks() throws InterruptedException {
+        return new VsphereDisks(read(VsphereDisks.PROPERTIES.toArray(String[]::new)));
+    }
+
     /** Throws unless it is off, with the disks that were planned. */
     Original.Baseline baseline() throws InterruptedException {
-        VsphereData vm = read("config");
-        if (!VsphereVm.off(vm)) {
+        VsphereDisks now = disks();
+        if (!VsphereVm.off(now.vm())) {
             throw VsphereText.RUNS.refusal(original.name());
         }
-        if (!VsphereVm.disksOf(vm.property("config")).equals(original.disks())) {
+        var _ = now.plain();
+        if (!now.are(original.disks())) {
             throw VsphereText.CHANGED.refusal(original.name());
         }
-        return new Original.Baseline(vm.property("config").text("changeVersion"), lastStart());
+        return baseline(now);
+    }
+
+    private Original.Baseline baseline(VsphereDisks now) throws InterruptedException {
+        return new Original.Baseline(now.vm().property("config").text("changeVersion"), lastStart(), now.contents());
+    }
+
+    /** What is stored of it, with its disks where they lie now. Storage DRS also moves a VM that is off. */
+    Original followed() throws InterruptedException {
+        VsphereDisks now = disks();
+        if (original.trust() == Original.Trust.WATCHED && now.replace(original.disks())) {
+            return original.with(Original.Trust.SPOILT);
+        }
+        Original moved = original.at(original.datacenterPath(), now.followed(original.disks()));
+        // A move counts as a change in vSphere, but the vCenter's events tell that the VM has not run.
+        if (!moved.equals(original)
+                && original.baseline() instanceof Original.Baseline before
+                && before.lastStart() >= 0
+                && VsphereVm.off(now.vm())
+                && baseline(now) instanceof Original.Baseline after
+                && after.lastStart() == before.lastStart()) {
+            return moved.with(after);
+        }
+        return moved;
     }
 
     private long lastStart() throws InterruptedException {
         return session.ask(client -> client.lastStart(original.id()));
     }
 
+    private VsphereFiles files(VsphereClient client) {
+        return new VsphereFiles(client, original.datacenterPath());
+    }
+
     /** Throws unless parts of each disk can be read now. */
     void requireReadable() throws InterruptedException {
         for (VsphereVm.FlatDisk disk : original.disks()) {
-            long length =
-                    session.ask(client -> client.probeRanges(original.datacenterPath(), disk.datastore(), disk.file()));
-            if (length != disk.sizeBytes()) {
-                throw VsphereText.DISK_UNREAD.refusal(disk.file(), length + " B");
-            }
+            boolean _ = session.ask(client -> {
+                files(client).require(disk.place(), disk.sizeBytes(), true);
+                return true;
+            });
         }
     }
 
-    /** For the end of a full copy, which nobody depends on yet: so any change counts. */
+    InputStream open(int disk, long offset) throws InterruptedException {
+        return session.ask(client -> files(client).open(original.disks().get(disk), offset));
+    }
+
+    /** Whether a BIOS can boot from this disk. */
+    boolean boots(int disk) throws InterruptedException {
+        return session.ask(client -> {
+            try (InputStream content =
+                    files(client).beginning(original.disks().get(disk).place(), VsphereBoot.SECTOR)) {
+                return VsphereBoot.boots(content.readNBytes(VsphereBoot.SECTOR));
+            } catch (IOException failed) {
+                throw client.unreachable(failed);
+            }
+        });
+    }
+
+    /** For a full copy, which nobody depends on yet: so any change counts that may have touched a disk. */
     void requireUnchanged(ImportOrder.Release release) throws InterruptedException {
-        VsphereData vm = read("config");
-        boolean same = release == ImportOrder.Release.SNAPSHOT
-                ? !snapshot().isEmpty()
-                : VsphereVm.off(vm)
-                        && vm.property("config")
-                                .text("changeVersion")
-                                .equals(Objects.requireNonNull(original.baseline())
-                                        .changeVersion())
-                        && VsphereVm.disksOf(vm.property("config")).equals(original.disks());
-        if (!same) {
+        if (original.trust() == Original.Trust.VOUCHED_FOR) {
+            return;
+        }
+        if (original.trust() == Original.Trust.SPOILT
+                || hasRun(release, true)
+                || (release != ImportOrder.Release.SNAPSHOT && !asAtRest())) {
             throw VsphereText.CHANGED.refusal(original.name());
         }
+    }
+
+    private boolean asAtRest() throws InterruptedException {
+        VsphereDisks now = disks();
+        if (!now.vm().property(VsphereVm.CONNECTION).text().equals("connected")) {
+            throw VsphereText.HOST_AWAY.refusal(original.name());
+        }
+        Original.Baseline before = Objects.requireNonNull(original.baseline());
+        return VsphereVm.off(now.vm())
+                && now.are(original.disks())
+                && (now.vm().property("config").text("changeVersion").equals(before.changeVersion())
+                        || (!before.contents().isEmpty() && before.contents().equals(now.contents())));
     }
 
     /**

@@ -38,9 +38,9 @@ public final class RemoteDisks implements VolumeMaker.RemoteOverlays {
     }
 
     /** Throws unless the hosts of the datastore can read a file of this VM. */
-    void probe(State state, Datastore datastore, Original original) throws InterruptedException {
-        VsphereVm.FlatDisk disk = original.disks().getFirst();
-        RemoteDisk file = original.remote(disk.datastore(), disk.descriptor(), frame.box());
+    void probe(State state, Datastore datastore, Original original, VsphereFiles.Place place)
+            throws InterruptedException {
+        RemoteDisk file = original.remote(place, frame.box(), records.signIns());
         for (Host host : HostCalls.allReaching(state, datastore).stream()
                 .limit(PROBED_HOSTS)
                 .toList()) {
@@ -101,6 +101,7 @@ public final class RemoteDisks implements VolumeMaker.RemoteOverlays {
     /** With the login that the import has at each sign-in. */
     VsphereSession session(String order, Duration patience) {
         return new VsphereSession(
+                records.signIns(),
                 () -> records.order(order)
                         .orElseThrow(() -> VsphereText.NOT_WATCHED.refusal(order))
                         .source()
@@ -124,6 +125,14 @@ public final class RemoteDisks implements VolumeMaker.RemoteOverlays {
             if (!failed.code().equals(VsphereText.GONE.code())) {
                 throw failed;
             }
+        }
+    }
+
+    /** Stores where the disks of the original lie now. What a person has changed meanwhile stays. */
+    void follow(VsphereSession session, String order) throws InterruptedException {
+        Original read = records.order(order).map(ImportOrder::source).orElse(null);
+        if (read != null && new OriginalVm(session, read).followed() instanceof Original now && !now.equals(read)) {
+            records.change(order, stored -> stored.equals(read) ? now : stored);
         }
     }
 

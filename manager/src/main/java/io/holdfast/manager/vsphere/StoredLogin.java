@@ -16,6 +16,10 @@ record StoredLogin(String url, String thumbprint, String user, String sealedPass
         return new VsphereLogin(url, thumbprint, user, box.open(sealedPassword));
     }
 
+    boolean sameAccount(StoredLogin other) {
+        return url.equals(other.url) && user.equals(other.user);
+    }
+
     StoredLogin withoutPassword() {
         return new StoredLogin(url, thumbprint, user, "", "");
     }

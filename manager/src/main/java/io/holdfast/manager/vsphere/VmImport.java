@@ -2,6 +2,7 @@ package io.holdfast.manager.vsphere;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.commit.Commits;
@@ -9,6 +10,7 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.tasks.Follower;
 import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.Task;
@@ -17,7 +19,10 @@ import io.holdfast.manager.volumes.GuestConverter;
 import io.holdfast.manager.volumes.VolumeMaker;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +57,10 @@ final class VmImport implements Follower {
     private final ImportOrder order;
     private final boolean resumed;
     private final VsphereSession session;
+    /** For steps whose failures {@link #perseverance} judges. */
+    private final VsphereSession impatient;
+
+    private final Perseverance perseverance;
     private volatile Progress progress;
     /** Empty: nobody has cancelled it. */
     private volatile String cancelledBy = "";
@@ -70,6 +79,16 @@ final class VmImport implements Follower {
         committing = resumed && loop.state().vms().containsKey(order.vm().id());
         progress = Progress.running((order.original() == null ? TaskText.DRIVERS : TaskText.COPYING).of())
                 .at(0, 100);
+        impatient = parts.remotes().session(order.id(), Duration.ZERO);
+        perseverance = new Perseverance(parts, loop, order, resumed, this::heldUp);
+    }
+
+    private void heldUp(Words why) {
+        progress = progress.noting(why);
+    }
+
+    void nudge() {
+        perseverance.nudge();
     }
 
     ImportOrder order() {
@@ -108,23 +127,23 @@ final class VmImport implements Follower {
     }
 
     private Progress bring() throws InterruptedException {
-        try {
+        try (impatient) {
             beginCopy();
-            Made made = withDrivers(order.original() == null ? List.of() : copy());
-            if (endCopy()) {
-                throw new CancellationException();
-            }
+            Made made = order.original() == null ? withDrivers(order.vm(), List.of()) : fromVsphere();
             List<Request> requests = new ArrayList<>(made.volumes());
             order.later().forEach(volume -> requests.add(new Request.AddVolume(volume)));
             requests.add(new Request.AddVm(made.vm()));
             if (order.start()) {
                 requests.add(new Request.StartVm(made.vm().id()));
             }
-            store(requests);
+            boolean _ = perseverance.bear(() -> commit(requests));
             made.spare().forEach(this::discard);
             return progress.endedAs(Progress.Stage.DONE, made.warning() == null ? null : Words.of(made.warning()));
         } catch (RuntimeException | InterruptedException broken) {
             boolean wanted = endCopy();
+            if (broken instanceof Perseverance.Deposed deposed) {
+                throw deposed;
+            }
             if (loop.state().vms().containsKey(order.vm().id())) {
                 return Progress.DONE; // A commit of unknown outcome has added it after all.
             }
@@ -139,11 +158,30 @@ final class VmImport implements Follower {
         }
     }
 
+    /** A refusal, such as that of a name that was taken meanwhile, leaves the import open to be cancelled. */
+    private boolean commit(List<Request> requests) {
+        if (loop.state().vms().containsKey(order.vm().id())) {
+            return endCopy(); // A commit of unknown outcome has added it after all.
+        }
+        if (endCopy()) {
+            throw new CancellationException();
+        }
+        try {
+            order.volumes().forEach(this::requireKept);
+            store(requests);
+            return true;
+        } catch (ProblemException | StorageException failed) {
+            beginCopy();
+            throw failed;
+        }
+    }
+
     private synchronized void beginCopy() {
         if (!cancelledBy.isEmpty()) {
             throw new CancellationException();
         }
         copier = Thread.currentThread();
+        committing = false;
     }
 
     /** Whether the import was cancelled in time. */
@@ -162,29 +200,101 @@ final class VmImport implements Follower {
         return new OriginalVm(session, original());
     }
 
-    /** Gives what makes the volumes ready. */
-    private List<Request> copy() throws InterruptedException {
-        add(order.volumes());
+    /** With its disks where they lie now. */
+    private OriginalVm found() throws InterruptedException {
+        parts.remotes().follow(impatient, order.id());
+        return new OriginalVm(impatient, original());
+    }
+
+    private Made fromVsphere() throws InterruptedException {
         // Before the shutdown, because the guest is down from then on.
-        awaitOverlays();
+        bear(() -> {
+            add(order.volumes());
+            awaitOverlays();
+        });
         if (original().baseline() == null) {
             release();
         }
         if (order.atOnce()) {
-            there().requireReadable();
-            return List.of();
+            bear(() -> found().requireReadable());
         }
+        Vm vm = perseverance.bear(this::withBootSectorFirst);
+        return withDrivers(vm, order.atOnce() ? List.of() : copy());
+    }
+
+    private interface Deed {
+        void run() throws InterruptedException;
+    }
+
+    private void bear(Deed deed) throws InterruptedException {
+        boolean _ = perseverance.bear(() -> {
+            deed.run();
+            return true;
+        });
+    }
+
+    /** SeaBIOS tries only the first of its disks. */
+    private Vm withBootSectorFirst() throws InterruptedException {
+        Hardware hardware = order.vm().hardware();
+        if (hardware.firmware() != Hardware.Firmware.BIOS
+                || hardware.bootDisks().size() < 2) {
+            return order.vm();
+        }
+        OriginalVm there = found();
+        Set<String> booting = new HashSet<>();
+        for (int disk = 0; disk < order.volumes().size(); disk++) {
+            if (there.boots(disk)) {
+                booting.add(VsphereBoot.id(disk));
+            }
+        }
+        List<String> sorted = hardware.bootDisks().stream()
+                .sorted(Comparator.comparing(disk -> !booting.contains(disk)))
+                .toList();
+        return order.vm().but().hardware(hardware.withBootDisks(sorted)).build();
+    }
+
+    /** Gives what makes the volumes ready. */
+    private List<Request> copy() throws InterruptedException {
         List<Request> requests = new ArrayList<>();
-        FullCopy copy = new FullCopy(parts.frame(), loop, parts.works().broken(), this::original);
         for (Volume volume : order.volumes()) {
-            requests.add(copy.copy(
-                    requests.size(),
-                    volume,
-                    resumed,
-                    watcher(sizeBytes(order.volumes().subList(0, requests.size())))));
+            int disk = requests.size();
+            long before = sizeBytes(order.volumes().subList(0, disk));
+            FullCopy copy = new FullCopy(parts.frame(), loop, parts.works().broken(), volume, resumed);
+            requests.add(perseverance.bear(() -> {
+                requireKept(volume);
+                return copy.send(
+                        original().login().url(),
+                        offset -> unchanged().open(disk, offset),
+                        bytes -> copied(before + bytes));
+            }));
         }
-        there().requireUnchanged(order.release());
+        bear(() -> {
+            if (original().trust() != Original.Trust.VOUCHED_FOR) {
+                var _ = unchanged();
+            }
+        });
         return requests;
+    }
+
+    private OriginalVm unchanged() throws InterruptedException {
+        OriginalVm there = found();
+        there.requireUnchanged(order.release());
+        return there;
+    }
+
+    /** An interrupt ends only a wait, and a fast copy may never wait. */
+    private void copied(long bytes) {
+        if (!cancelledBy.isEmpty()) {
+            throw new CancellationException();
+        }
+        perseverance.reached(bytes);
+        progress = Progress.running(TaskText.COPYING.of()).at(bytes, sizeBytes(order.volumes()));
+    }
+
+    private void requireKept(Volume volume) {
+        if (!(loop.state().volumes().get(volume.id()) instanceof Volume now) || now.stage() == Volume.Stage.DELETING) {
+            throw TaskText.VOLUME_GONE.refusal();
+        }
     }
 
     private void add(List<Volume> volumes) {
@@ -221,13 +331,13 @@ final class VmImport implements Follower {
     private void release() throws InterruptedException {
         if (order.release() == ImportOrder.Release.SNAPSHOT) {
             there().takeSnapshot();
-            parts.records().change(order.id(), now -> now.with(new Original.Baseline("", -1)));
+            parts.records().change(order.id(), now -> now.with(new Original.Baseline("", -1, "")));
             return;
         }
         if (order.release() == ImportOrder.Release.SHUT_DOWN && !there().off()) {
             shutDown();
         }
-        Original.Baseline baseline = there().baseline();
+        Original.Baseline baseline = perseverance.bear(() -> found().baseline());
         parts.records().change(order.id(), now -> now.with(baseline));
     }
 
@@ -256,43 +366,25 @@ final class VmImport implements Follower {
         }
     }
 
-    private FullCopy.Watcher watcher(long before) {
-        return new FullCopy.Watcher() {
-            /** An interrupt ends only a wait, and a fast copy may never wait. */
-            @Override
-            public void copied(long bytes) {
-                if (!cancelledBy.isEmpty()) {
-                    throw new CancellationException();
-                }
-                progress = Progress.running(TaskText.COPYING.of()).at(before + bytes, sizeBytes(order.volumes()));
-            }
-
-            @Override
-            public void heldUp(Words why) {
-                progress = progress.noting(why);
-            }
-        };
-    }
-
     /** A conversion that fails does not cost the copy: the VM then comes as it was. */
-    private Made withDrivers(List<Request> copied) throws InterruptedException {
+    private Made withDrivers(Vm plain, List<Request> copied) throws InterruptedException {
         GuestConverter.Order drivers = order.drivers();
         if (drivers == null) {
-            return new Made(copied, order.vm(), List.of(), null);
+            return new Made(copied, plain, List.of(), null);
         }
         Progress converting = Progress.running(TaskText.DRIVERS.of());
         progress = converting.at(0, 100);
         try {
             add(drivers.targets());
             Vm vm = parts.converter()
-                    .convert(loop.state(), order.vm(), drivers, done -> progress = converting.at(done, 100));
+                    .convert(loop.state(), plain, drivers, done -> progress = converting.at(done, 100));
             List<Request> finished = drivers.targets().stream()
                     .<Request>map(made -> new Request.FinishVolume(made.id(), made.format(), made.sizeBytes(), ""))
                     .toList();
             return new Made(finished, vm, order.volumes(), GuestConverter.lacking(vm));
         } catch (ProblemException failed) {
-            LOG.warn("{} gets no drivers: {}", order.vm().name(), failed.getMessage());
-            return new Made(copied, order.vm(), drivers.targets(), failed);
+            LOG.warn("{} gets no drivers: {}", plain.name(), failed.getMessage());
+            return new Made(copied, plain, drivers.targets(), failed);
         }
     }
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -31,12 +31,10 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import javax.xml.XMLConstants;
 
-/** Speaks to a vCenter by the vSphere Web Services API, version 6.5, which later ones speak too. */
+/** Speaks to a vCenter by the vSphere Web Services API, version 6.5 or 6.7, which later ones speak too. */
 final class VsphereClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int DEEPEST_FOLDER = 50;
-    private static final int PARTIAL = 206;
-    private static final int BAD_GATEWAY = 502;
     private static final int LARGEST_ANSWER_BYTES = 16 << 20;
 
     /** A cluster's ClusterConfigInfoEx, and the names of its VMs and hosts by their managed object ids. */
@@ -46,6 +44,8 @@ final class VsphereClient implements AutoCloseable {
     private final SSLSocketFactory tls;
     private final boolean pinned;
     private final VsphereData service;
+    private final String session;
+    private String version = "6.5";
     private String cookie = "";
     /** Of the server, as PEM. */
     private String certificate = "";
@@ -54,6 +54,11 @@ final class VsphereClient implements AutoCloseable {
      * Signs in. The password goes only to a server whose certificate is trusted. Every failure is a ProblemException.
      */
     VsphereClient(VsphereLogin login) {
+        this(login, () -> {});
+    }
+
+    /** @param refused hears it if the server does not take the password */
+    VsphereClient(VsphereLogin login, Runnable refused) {
         address = login.url();
         pinned = !login.thumbprint().isEmpty();
         try {
@@ -62,11 +67,46 @@ final class VsphereClient implements AutoCloseable {
             throw VsphereText.UNTRUSTED.refusal(address, unusable);
         }
         service = call("RetrieveServiceContent", "ServiceInstance", "ServiceInstance", "");
-        call(
+        // A server hides what the client's version does not know, and 6.5 knows no TPM.
+        if (service.text("about", "apiVersion").matches("(6\\.[7-9]|[7-9]|\\d\\d)(\\..*)?")) {
+            version = "6.7";
+        }
+        VsphereData answer = send(
                 "Login",
                 "SessionManager",
                 service.text("sessionManager"),
                 tag("userName", login.user()) + tag("password", login.password()));
+        if (answer.at("Fault", "detail", "InvalidLoginFault").present()) {
+            refused.run();
+        }
+        session = result("Login", answer).text("key");
+    }
+
+    SSLSocketFactory tls() {
+        return tls;
+    }
+
+    String address() {
+        return address;
+    }
+
+    ProblemException unreachable(Object why) {
+        return VsphereText.UNREACHABLE.refusal(address, why);
+    }
+
+    /** Those of these privileges that the user lacks for a VM; none if the server does not tell. */
+    List<String> lacking(String vm, List<String> privileges) {
+        String asked = reference("entity", "VirtualMachine", vm)
+                + tag("sessionId", session)
+                + privileges.stream().map(id -> tag("privId", id)).collect(Collectors.joining());
+        List<String> granted = send(
+                        "HasPrivilegeOnEntity", "AuthorizationManager", service.text("authorizationManager"), asked)
+                .at("HasPrivilegeOnEntityResponse")
+                .texts("returnval");
+        return IntStream.range(0, Math.min(granted.size(), privileges.size()))
+                .filter(index -> granted.get(index).equals("false"))
+                .mapToObj(privileges::get)
+                .toList();
     }
 
     /** Names by their ids. */
@@ -106,59 +146,6 @@ final class VsphereClient implements AutoCloseable {
         return certificate;
     }
 
-    /** Where the datastore browser has a file. */
-    static String path(String datacenterPath, String datastore, String file) {
-        return "/folder/" + encoded(file) + "?dcPath=" + encoded(datacenterPath) + "&dsName=" + encoded(datastore);
-    }
-
-    /** Opens a disk's flat file from this byte on, through the datastore browser, as virt-v2v does. */
-    InputStream open(String datacenterPath, VsphereVm.FlatDisk disk, long offset) throws IOException {
-        HttpsURLConnection connection = connect(path(datacenterPath, disk.datastore(), disk.file()));
-        if (offset > 0) {
-            connection.setRequestProperty("Range", "bytes=" + offset + "-");
-        }
-        int status = connection.getResponseCode();
-        long length = connection.getContentLengthLong();
-        boolean rest = status == PARTIAL
-                && ("bytes " + offset + "-" + (disk.sizeBytes() - 1) + "/" + disk.sizeBytes())
-                        .equals(connection.getHeaderField("Content-Range"));
-        if (!rest && (status != 200 || (length >= 0 && length != disk.sizeBytes()))) {
-            connection.disconnect();
-            throw unread(disk.file(), status, "HTTP " + status + ", " + length + " B");
-        }
-        InputStream content = connection.getInputStream();
-        // A server without ranges sends it all again.
-        content.skipNBytes(rest ? 0 : offset);
-        return content;
-    }
-
-    /** Gives the length of a file of which the server serves parts. */
-    long probeRanges(String datacenterPath, String datastore, String file) {
-        try {
-            HttpsURLConnection connection = connect(path(datacenterPath, datastore, file));
-            connection.setRequestProperty("Range", "bytes=1-2");
-            int status = connection.getResponseCode();
-            String range = String.valueOf(connection.getHeaderField("Content-Range"));
-            connection.disconnect();
-            if (status != PARTIAL && status != 200) {
-                throw unread(file, status, "HTTP " + status);
-            }
-            if (status != PARTIAL || !range.matches("bytes 1-2/\\d{1,18}")) {
-                throw VsphereText.NO_RANGES.refusal(address);
-            }
-            return Long.parseLong(range.substring(range.indexOf('/') + 1));
-        } catch (IOException failed) {
-            throw VsphereText.UNREACHABLE.refusal(address, failed);
-        }
-    }
-
-    /** A vCenter answers so while it restarts, or while it lacks the ESXi host. */
-    private ProblemException unread(String file, int status, String how) {
-        return status >= BAD_GATEWAY
-                ? VsphereText.UNREACHABLE.refusal(address, how)
-                : VsphereText.DISK_UNREAD.refusal(file, how);
-    }
-
     /** The key of the last event that tells of a start of this VM; -1: the server can't tell, as a bare ESXi. */
     long lastStart(String vm) {
         String kinds = Stream.of("VmPoweredOnEvent", "DrsVmPoweredOnEvent", "VmRestartedOnAlternateHostEvent")
@@ -174,12 +161,6 @@ final class VsphereClient implements AutoCloseable {
                         .max()
                         .orElse(0)
                 : -1;
-    }
-
-    private static String encoded(String path) {
-        return URLEncoder.encode(path, StandardCharsets.UTF_8)
-                .replace("+", "%20")
-                .replace("%2F", "/");
     }
 
     /** Objects of a type below a container, by their ids. */
@@ -221,7 +202,10 @@ final class VsphereClient implements AutoCloseable {
     }
 
     VsphereData call(String method, String type, String id, String arguments) {
-        VsphereData body = send(method, type, id, arguments);
+        return result(method, send(method, type, id, arguments));
+    }
+
+    private static VsphereData result(String method, VsphereData body) {
         if (body.at("Fault", "detail", "ManagedObjectNotFoundFault").present()) {
             throw VsphereText.GONE.refusal(body.text("Fault", "detail", "ManagedObjectNotFoundFault", "obj"));
         }
@@ -244,7 +228,7 @@ final class VsphereClient implements AutoCloseable {
         }
     }
 
-    private HttpsURLConnection connect(String path) throws IOException {
+    HttpsURLConnection connect(String path) throws IOException {
         HttpsURLConnection connection =
                 (HttpsURLConnection) URI.create(address + path).toURL().openConnection();
         connection.setSSLSocketFactory(tls);
@@ -263,7 +247,7 @@ final class VsphereClient implements AutoCloseable {
     private VsphereData post(String envelope) throws IOException {
         HttpsURLConnection connection = connect("/sdk");
         connection.setRequestProperty("Content-Type", "text/xml; charset=utf-8");
-        connection.setRequestProperty("SOAPAction", "urn:vim25/6.5");
+        connection.setRequestProperty("SOAPAction", "urn:vim25/" + version);
         connection.setDoOutput(true);
         try (OutputStream out = connection.getOutputStream()) {
             certificate = pem(connection.getServerCertificates()[0]);

@@ -42,13 +42,26 @@ record VsphereData(@Nullable Element element) {
 
     /** Every member of this name: vSphere writes a list as repeated members. */
     List<VsphereData> all(String name) {
+        return members().stream().filter(member -> member.name().equals(name)).toList();
+    }
+
+    List<VsphereData> members() {
         List<VsphereData> found = new ArrayList<>();
         for (Node node = element == null ? null : element.getFirstChild(); node != null; node = node.getNextSibling()) {
-            if (node instanceof Element member && name.equals(member.getLocalName())) {
+            if (node instanceof Element member) {
                 found.add(new VsphereData(member));
             }
         }
         return found;
+    }
+
+    String name() {
+        return element == null ? "" : element.getLocalName();
+    }
+
+    /** Of the managed object that this refers to. */
+    String kind() {
+        return element == null ? "" : element.getAttribute("type");
     }
 
     /** The member of this name whose own member {@code key} has this text. */

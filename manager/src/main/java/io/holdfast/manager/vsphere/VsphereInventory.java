@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.manager.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ final class VsphereInventory implements AutoCloseable {
 
     private final VsphereClient client;
     private final List<Listed> all = new ArrayList<>();
+    private final Map<String, String> datacenterPaths = new HashMap<>();
     private @Nullable Map<String, String> portGroups;
 
     VsphereInventory(VsphereLogin login) {
@@ -44,18 +46,28 @@ final class VsphereInventory implements AutoCloseable {
         return all.stream().map(Listed::item).toList();
     }
 
-    /** Reads the VM of this name or managed object id. */
-    VsphereVm vm(String asked) {
+    /** The VM of this name or managed object id. */
+    Listed find(String asked) {
         List<Listed> found = all.stream()
                 .filter(vm -> vm.id().equals(asked) || vm.name().equals(asked))
                 .toList();
         if (found.size() != 1) {
             throw VsphereText.WHICH_VM.refusal(asked, found.size());
         }
+        return found.getFirst();
+    }
+
+    String datacenterPath(Listed vm) {
+        return datacenterPaths.computeIfAbsent(vm.datacenter(), client::path);
+    }
+
+    /** Reads the VM of this name or managed object id. */
+    VsphereVm vm(String asked) {
+        Listed found = find(asked);
         if (portGroups == null) {
             portGroups = client.names("Network");
         }
-        return new VsphereVm(client, found.getFirst(), portGroups);
+        return new VsphereVm(client, found, datacenterPath(found), portGroups);
     }
 
     @Override

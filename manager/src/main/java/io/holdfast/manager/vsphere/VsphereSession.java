@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
 final class VsphereSession implements AutoCloseable {
     private static final long PAUSE_MILLIS = 500;
 
+    private final SignIns signIns;
     private final Supplier<VsphereLogin> login;
     private final Workers workers;
     private final Duration patience;
     private @Nullable VsphereClient client;
 
     /** @param patience with a server that can't be reached */
-    VsphereSession(Supplier<VsphereLogin> login, Workers workers, Duration patience) {
+    VsphereSession(SignIns signIns, Supplier<VsphereLogin> login, Workers workers, Duration patience) {
+        this.signIns = signIns;
         this.login = login;
         this.workers = workers;
         this.patience = patience;
@@ -37,7 +39,7 @@ final class VsphereSession implements AutoCloseable {
         while (true) {
             VsphereClient former = client;
             try {
-                VsphereClient present = former == null ? new VsphereClient(login.get()) : former;
+                VsphereClient present = former == null ? signIns.open(login.get(), workers) : former;
                 client = present;
                 return question.apply(present);
             } catch (ProblemException failed) {

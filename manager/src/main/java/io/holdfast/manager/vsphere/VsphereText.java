@@ -58,9 +58,58 @@ enum VsphereText {
     DISK_KIND(
             "Disk {0} is encrypted, shared, or no plain file. Copy it to a plain disk in vSphere first.",
             "磁盘 {0} 已加密、被共享或不是普通文件。请先在 vSphere 中将其复制为普通磁盘。"),
-    DISK_UNREAD(
-            "vSphere does not deliver {0} ({1}). The user needs low level file operations. From vSAN, import an OVA file.",
-            "vSphere 未提供 {0}（{1}）。该用户需要“低级别文件操作”权限；vSAN 上的虚拟机请用 OVA 文件导入。"),
+    DISK_OBJECT(
+            "Disk {0} lies on vSAN or vVols, where it has no file to read. Migrate it to VMFS or NFS in vSphere first, or import an OVA file.",
+            "磁盘 {0} 位于 vSAN 或 vVols 上，没有可读取的文件。请先在 vSphere 中将其迁移到 VMFS 或 NFS，或改用 OVA 文件导入。"),
+    DISK_UNREAD("vSphere does not deliver {0} ({1}): {2}", "vSphere 未提供 {0}（{1}）：{2}"),
+    FILE_MISSING(
+            "there is no such file. Look at the disk in vSphere; it must lie on VMFS or NFS.",
+            "该文件不存在。请在 vSphere 中检查该磁盘，它必须位于 VMFS 或 NFS 上。"),
+    FILE_FORBIDDEN(
+            "the user needs the datastore privileges Browse datastore and Low level file operations.",
+            "该用户需要数据存储的“浏览数据存储”和“低级别文件操作”权限。"),
+    FILE_LOCKED(
+            "the file is locked, or its host fails. See whether a VM or a backup uses it.",
+            "该文件被锁定，或其主机出现故障。请检查是否有虚拟机或备份正在使用它。"),
+    FILE_SIZE(
+            "the file has {0} bytes, which is not the size of the disk. Copy it to a plain disk in vSphere first.",
+            "该文件有 {0} 字节，与磁盘容量不符。请先在 vSphere 中将其复制为普通磁盘。"),
+    OTHER_DISKS(
+            "{0} has other disks on this server than those that are being copied. Check the server. If they are the same data under new UUIDs, resume with the login and --unchanged.",
+            "{0} 在该服务器上的磁盘与正在复制的磁盘不同。请核对服务器。如果数据相同而只是 UUID 变了，请提供登录信息并加上 --unchanged 继续。"),
+    HOST_AWAY("The vCenter has lost the host of {0}. Connect that host again.", "vCenter 与 {0} 所在的主机失联。请重新连接该主机。"),
+    LOGIN_REFUSED(
+            "vSphere has refused the password of {0}. It is tried only once an hour, so that the account is not locked. Give the present login with holdfast import resume.",
+            "vSphere 拒绝了 {0} 的密码。为避免账户被锁定，每小时只重试一次。请用 holdfast import resume 提供当前的登录信息。"),
+    PRIVILEGE(
+            "The user lacks these privileges for {0}: {1}. Grant them in vSphere.",
+            "该用户对 {0} 缺少以下权限：{1}。请在 vSphere 中授予。"),
+    TEST_LOCKED(
+            "{0} can't be tested while it runs: {1} lies on VMFS 6 or is independent, so it stays locked under a snapshot. Clone the VM in vSphere, and test a wave of the clone.",
+            "{0} 运行时无法测试：{1} 位于 VMFS 6 上或属于独立磁盘，创建快照后仍被锁定。请在 vSphere 中克隆该虚拟机，再用克隆机组成的批次进行测试。"),
+    NO_POWER_ON("The user may not power it on. If the import fails, power it on yourself.", "该用户无权将其开机。如果导入失败，请自行开机。"),
+    STORAGE_DRS(
+            "Storage DRS may move its disks during the copy, and the guest may pause then. Turn Storage DRS off for this VM.",
+            "Storage DRS 可能在复制期间迁移其磁盘，届时客户机可能暂停。请对该虚拟机关闭 Storage DRS。"),
+    NO_BOOT_ORDER(
+            "It has several disks, and vSphere names no boot order. A disk that can boot comes first. To choose another: holdfast vm set --boot-disk.",
+            "它有多块磁盘，而 vSphere 未给出启动顺序。可启动的磁盘将排在最前。如需另选：holdfast vm set --boot-disk。"),
+    CARD_LEFT_OUT(
+            "The card {0} ({1}) is not connected at power-on in vSphere, so it is left out.",
+            "网卡 {0}（{1}）在 vSphere 中未设为开机时连接，因此不会导入。"),
+    CARD_PLUGGED_IN(
+            "The card {0} is disconnected now, but vSphere connects it at power-on. So it is connected here.",
+            "网卡 {0} 当前已断开，但 vSphere 会在开机时连接它，因此它在本平台将处于连接状态。"),
+    UEFI_ENTRIES("UEFI's boot entries stay behind.", "UEFI 启动项不会导入。"),
+    NEW_TPM(
+            "It gets a new, empty TPM. Suspend BitLocker before the shutdown, or have its recovery key.",
+            "将使用全新的空 TPM。请在关机前暂停 BitLocker，或备好恢复密钥。"),
+    NO_TPM("The TPM stays behind, because it needs UEFI here.", "TPM 不会导入，因为本平台的 TPM 需要 UEFI。"),
+    DISC(
+            "The disc {0} stays behind. Upload it as an image, and put it into the drive.",
+            "光盘 {0} 不会导入。请将其作为镜像上传，再放入光驱。"),
+    DEVICES("These devices stay behind: {0}.", "以下设备不会导入：{0}。"),
+    SETTINGS("These settings stay behind: {0}.", "以下设置不会导入：{0}。"),
     NETWORKS(
             "{0} has cards in the networks {1}. Name one network here for each card.",
             "{0} 的网卡位于网络 {1}。请为每块网卡指定一个本平台的网络。"),
@@ -81,8 +130,8 @@ enum VsphereText {
             "Drivers can't be installed in a VM that starts at once. Install them in vSphere first, or copy the VM in full.",
             "立即启动的虚拟机无法安装驱动。请先在 vSphere 中安装，或完整复制该虚拟机。"),
     HOST_CANNOT_READ(
-            "Host {0} can't read from vSphere: {1}. Each host needs nbdkit and curl, and must reach the server by the name in its certificate.",
-            "主机 {0} 无法从 vSphere 读取：{1}。每台主机都需要 nbdkit 和 curl，并且必须能通过证书中的名称访问该服务器。"),
+            "Host {0} can't read from vSphere: {1}. Each host must reach the server by HTTPS.",
+            "主机 {0} 无法从 vSphere 读取：{1}。每台主机都必须能通过 HTTPS 访问该服务器。"),
     NO_SPACE(
             "Datastore {0} can't spare the {1} GiB that these disks take in vSphere. Make room, or choose another one.",
             "数据存储 {0} 腾不出这些磁盘在 vSphere 中占用的 {1} GiB。请清理空间，或另选数据存储。"),
@@ -148,8 +197,11 @@ enum VsphereText {
     }
 
     ProblemException refusal(Object... arguments) {
-        Words words = of(arguments);
-        return ProblemException.refused(code(), words.english(), words.chinese());
+        return refusing(of(arguments));
+    }
+
+    static ProblemException refusing(Words words) {
+        return ProblemException.refused(words.code(), words.english(), words.chinese());
     }
 
     /** Whole sentences, one after the other, under the code of the first. */

@@ -1,14 +1,13 @@
 package io.holdfast.manager.vsphere;
 
 import io.holdfast.api.Api;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.DisplayNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A VM of vSphere whose disks can be copied. Every refusal is a {@link ProblemException}. */
@@ -18,14 +17,15 @@ final class VsphereVm {
     static final String CONNECTION = "runtime.connectionState";
     private static final String TOOLS = "guest.toolsRunningStatus";
     private static final String TAKEN = "summary.storage.committed";
-    private static final String FLAT = "-flat.vmdk";
-    private static final Pattern DESCRIPTOR = Pattern.compile("\\[(.+?)] (.+)\\.vmdk");
 
-    /** The file that holds a disk's bytes as the guest sees them. */
-    record FlatDisk(String datastore, String file, long sizeBytes) {
-        /** The small file beside it, which vSphere serves also while the VM runs. */
-        String descriptor() {
-            return file.substring(0, file.length() - FLAT.length()) + ".vmdk";
+    /**
+     * The file that holds a disk's bytes as the guest sees them.
+     *
+     * @param uuid stays when the file moves; empty: not known
+     */
+    record FlatDisk(String datastore, String file, long sizeBytes, String uuid) {
+        VsphereFiles.Place place() {
+            return new VsphereFiles.Place(datastore, file);
         }
     }
 
@@ -37,16 +37,46 @@ final class VsphereVm {
     private final List<String> networks;
 
     /** @param portGroups names by their ids */
-    VsphereVm(VsphereClient client, VsphereInventory.Listed listed, Map<String, String> portGroups) {
+    VsphereVm(
+            VsphereClient client,
+            VsphereInventory.Listed listed,
+            String datacenterPath,
+            Map<String, String> portGroups) {
         this.listed = listed;
-        datacenterPath = client.path(listed.datacenter());
-        properties = client.object(TYPE, listed.id(), POWER, CONNECTION, TOOLS, TAKEN, "config");
+        this.datacenterPath = datacenterPath;
+        properties = client.object(TYPE, listed.id(), POWER, CONNECTION, TOOLS, TAKEN, "config", "layoutEx");
         config = properties.property("config");
-        disks = disksOf(config);
+        disks = files().plain();
         networks = cards(config).stream()
+                .filter(VsphereVm::plugged)
                 .map(card -> portGroups.getOrDefault(
                         card.text("backing", "port", "portgroupKey"), card.text("backing", "deviceName")))
                 .toList();
+    }
+
+    String id() {
+        return listed.id();
+    }
+
+    String name() {
+        return listed.name();
+    }
+
+    String datacenterPath() {
+        return datacenterPath;
+    }
+
+    VsphereDisks files() {
+        return new VsphereDisks(properties);
+    }
+
+    private VsphereBoot boot() {
+        return new VsphereBoot(config, files().devices());
+    }
+
+    /** What stays behind. */
+    List<Words> notes() {
+        return new VsphereNotes(config, boot()).all();
     }
 
     /** This VM as the list shows it, with the networks of its cards. */
@@ -54,7 +84,7 @@ final class VsphereVm {
         return listed.item().networks(networks);
     }
 
-    /** Of its cards. */
+    /** Of the cards that come along. */
     List<String> networks() {
         return networks;
     }
@@ -99,7 +129,7 @@ final class VsphereVm {
         return disks;
     }
 
-    private static Stream<VsphereData> devices(VsphereData config) {
+    static Stream<VsphereData> devices(VsphereData config) {
         return config.at("hardware").all("device").stream()
                 .sorted(Comparator.comparingLong(device -> device.number("key")));
     }
@@ -110,31 +140,13 @@ final class VsphereVm {
                 .toList();
     }
 
-    static List<FlatDisk> disksOf(VsphereData config) {
-        return devices(config)
-                .filter(device -> device.type().equals("VirtualDisk"))
-                .map(VsphereVm::flat)
-                .toList();
+    /** People unplug the card of a VM whose addresses another machine has taken over. */
+    static boolean plugged(VsphereData card) {
+        return !card.text("connectable", "startConnected").equals("false");
     }
 
-    private static FlatDisk flat(VsphereData disk) {
-        VsphereData backing = disk.at("backing");
-        String name = backing.text("fileName");
-        // The flat file would lack everything that was written since the snapshot.
-        if (backing.at("parent").present()) {
-            throw VsphereText.SNAPSHOT.refusal(name);
-        }
-        Matcher file = DESCRIPTOR.matcher(name);
-        if (!file.matches()
-                || !backing.type().equals("VirtualDiskFlatVer2BackingInfo")
-                || backing.at("keyId").present()
-                || backing.text("sharing").equals("sharingMultiWriter")) {
-            throw VsphereText.DISK_KIND.refusal(name);
-        }
-        return new FlatDisk(
-                file.group(1),
-                file.group(2) + FLAT,
-                Math.max(disk.number("capacityInBytes"), disk.number("capacityInKB") << 10));
+    static boolean uefi(VsphereData config) {
+        return config.text("firmware").equals("efi");
     }
 
     /**
@@ -142,11 +154,12 @@ final class VsphereVm {
      *
      * @param name empty: as in vSphere
      * @param datastores the one here for each of vSphere
-     * @param chosen the network of each card; empty: networks of the same names
+     * @param chosen the network of each card, or of each that comes along; empty: networks of the same names
      */
     Api.NewVm definition(String name, UnaryOperator<String> datastores, List<String> chosen) {
         List<String> here = chosen.isEmpty() ? networks : chosen;
-        if (here.size() != networks.size()) {
+        boolean ofAllCards = here.size() == cards(config).size();
+        if (here.size() != networks.size() && !ofAllCards) {
             throw VsphereText.NETWORKS.refusal(listed.name(), networks);
         }
         Api.NewVm body = new Api.NewVm()
@@ -166,16 +179,36 @@ final class VsphereVm {
                         .sizeBytes(disk.sizeBytes()))
                 .toList();
         List<Api.Nic> nics = new ArrayList<>();
-        for (VsphereData card : cards(config)) {
-            nics.add(new Api.Nic().network(here.get(nics.size())).mac(card.text("macAddress")));
+        List<VsphereData> cards = cards(config);
+        for (int slot = 0; slot < cards.size(); slot++) {
+            if (plugged(cards.get(slot))) {
+                nics.add(new Api.Nic()
+                        .network(here.get(ofAllCards ? slot : nics.size()))
+                        .mac(cards.get(slot).text("macAddress")));
+            }
         }
-        String uefi = config.flag("bootOptions", "efiSecureBootEnabled") ? "secure-boot" : "uefi";
         return body.disks(newDisks.isEmpty() ? null : newDisks)
                 .nics(nics.isEmpty() ? null : nics)
-                .hardware(new Api.NewHardware()
-                        .firmware(config.text("firmware").equals("efi") ? uefi : "bios")
-                        .windows(config.text("guestId").startsWith("win"))
-                        .diskBus("sata")
-                        .nicModel("e1000e"));
+                .hardware(hardware());
+    }
+
+    private Api.NewHardware hardware() {
+        String uefi = config.flag("bootOptions", "efiSecureBootEnabled") ? "secure-boot" : "uefi";
+        Api.NewHardware hardware = new Api.NewHardware()
+                .firmware(uefi(config) ? uefi : "bios")
+                .windows(config.text("guestId").startsWith("win"))
+                .diskBus("sata")
+                .nicModel("e1000e");
+        if (uefi(config) && VsphereNotes.tpm(config)) {
+            hardware.tpm(true);
+        }
+        VsphereBoot boot = boot();
+        if (!boot.kinds().isEmpty()) {
+            hardware.bootOrder(boot.kinds());
+        }
+        if (disks.size() > 1) {
+            hardware.bootDisks(boot.order().stream().map(VsphereBoot::id).toList());
+        }
+        return hardware;
     }
 }

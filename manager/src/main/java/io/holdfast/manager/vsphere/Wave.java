@@ -103,6 +103,13 @@ record Wave(
                 why == null ? failure : VsphereText.both(failure, why));
     }
 
+    Wave with(StoredLogin other) {
+        List<ImportOrder> all = orders.stream()
+                .map(order -> order.with(order.source().with(other)))
+                .toList();
+        return new Wave(name, cluster, other, plan, stage, sinceMillis, all, moves, testedMillis, failure);
+    }
+
     Wave with(Move move, Step step, long now) {
         Map<Step, Long> millis = new TreeMap<>(move.millis());
         millis.put(step, now);

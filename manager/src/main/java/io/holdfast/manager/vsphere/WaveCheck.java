@@ -25,14 +25,23 @@ final class WaveCheck {
     private final ClusterLoop loop;
     private final Wave wave;
     private final String actor;
-    private final Map<ImportOrder, Long> orders = new LinkedHashMap<>();
+    private final Map<ImportOrder, VsphereVm> orders = new LinkedHashMap<>();
     private final List<Wave.Move> moves = new ArrayList<>();
     private final List<Api.WaveCheck.VmsItem> lines = new ArrayList<>();
     private @Nullable ProblemException first;
     private @Nullable ProblemException ofAll;
+    private Api.@Nullable CopyEstimate estimate;
 
-    /** @param test for the copies that a test boots, in the place of the VMs */
-    WaveCheck(ImportPlans plans, Imports imports, ClusterLoop loop, Wave wave, String actor, boolean test)
+    /** What the check is for. */
+    enum Purpose {
+        /** For a person, who also wants to know how long the copy takes. */
+        REPORT,
+        /** The copies that a test boots stand in the place of the VMs. */
+        TEST,
+        CUT_OVER
+    }
+
+    WaveCheck(ImportPlans plans, Imports imports, ClusterLoop loop, Wave wave, String actor, Purpose purpose)
             throws InterruptedException {
         this.plans = plans;
         this.imports = imports;
@@ -45,6 +54,9 @@ final class WaveCheck {
                     login,
                     inventory.client().certificate(),
                     plans.parts().frame().box());
+            plans.parts().records().signIns().allow(login);
+            boolean test = purpose == Purpose.TEST;
+            Preflight preflight = new Preflight(inventory.client());
             State later = loop.state();
             Map<String, Integer> groups = wave.plan().groups();
             for (WavePlan.Member member : wave.plan().vms()) {
@@ -54,11 +66,19 @@ final class WaveCheck {
                 try {
                     VsphereVm source = inventory.vm(member.vm());
                     ImportOrder order = order(later, source, source.original(present), member, test);
+                    List<Words> notes = new ArrayList<>(preflight.pass(
+                            source,
+                            test ? ImportOrder.Release.SNAPSHOT : ImportOrder.Release.SHUT_DOWN,
+                            order.atOnce()));
+                    if (preflight.againstTest(source) instanceof Words why) {
+                        notes.add(why);
+                    }
                     later = ImportPlans.after(later, ImportPlans.adding(order));
-                    orders.put(order, source.takenBytes());
+                    orders.put(order, source);
                     moves.add(new Wave.Move(
                             member.vm(), group, order.vm().name(), order.vm().id(), order.id(), Map.of()));
                     lines.add(line.name(order.vm().name())
+                            .notes(Preflight.texts(notes))
                             .startsAtOnce(order.atOnce())
                             .sizeBytes(order.volumes().stream()
                                     .mapToLong(Volume::sizeBytes)
@@ -68,14 +88,19 @@ final class WaveCheck {
                     lines.add(line.refusal(Words.of(refused).text()));
                 }
             }
-            checkTogether(inventory.client());
+            checkTogether();
+            if (purpose == Purpose.REPORT && !orders.isEmpty()) {
+                estimate = new CopyEstimate(
+                                inventory.client(), plans.parts().frame().workers())
+                        .of(orders.values());
+            }
         }
     }
 
-    private void checkTogether(VsphereClient client) throws InterruptedException {
+    private void checkTogether() throws InterruptedException {
         try {
             if (!orders.isEmpty()) {
-                plans.requireStart(loop.state(), client, orders);
+                plans.requireStart(loop.state(), orders);
             }
         } catch (ProblemException refused) {
             ofAll = refused;
@@ -126,6 +151,7 @@ final class WaveCheck {
         return new Api.WaveCheck()
                 .ready(first == null && ofAll == null)
                 .vms(lines)
+                .estimate(estimate)
                 .refusal(ofAll == null ? null : Words.of(ofAll).text());
     }
 

@@ -45,7 +45,9 @@ final class WaveRoutes {
                 Route.post(
                         "/waves/{wave}/preview",
                         context -> Answers.json(
-                                context, check(context, find(context), false).view())),
+                                context,
+                                check(context, find(context), WaveCheck.Purpose.REPORT)
+                                        .view())),
                 Route.post("/waves/{wave}/actions/test", context -> begin(context, Wave.Stage.TEST_COPYING)),
                 Route.post("/waves/{wave}/actions/end-test", this::endTest),
                 Route.post("/waves/{wave}/actions/cut-over", context -> begin(context, Wave.Stage.SHUTTING_DOWN)),
@@ -129,14 +131,15 @@ final class WaveRoutes {
         Writes.answer(context, new Answer(204, ""));
     }
 
-    private WaveCheck check(Context context, Wave wave, boolean test) throws InterruptedException {
+    private WaveCheck check(Context context, Wave wave, WaveCheck.Purpose purpose) throws InterruptedException {
         require(wave, Wave.Stage.PLANNED);
-        return new WaveCheck(plans, imports, loop(wave), wave, Doorkeeper.name(context), test);
+        return new WaveCheck(plans, imports, loop(wave), wave, Doorkeeper.name(context), purpose);
     }
 
     private void begin(Context context, Wave.Stage first) throws InterruptedException {
         Wave wave = find(context);
-        Wave begun = check(context, wave, first.test()).begin(first, frame.wallMillis());
+        WaveCheck.Purpose purpose = first.test() ? WaveCheck.Purpose.TEST : WaveCheck.Purpose.CUT_OVER;
+        Wave begun = check(context, wave, purpose).begin(first, frame.wallMillis());
         replace(wave.name(), wave, begun);
         accept(context, begun);
     }

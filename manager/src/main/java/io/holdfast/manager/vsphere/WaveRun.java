@@ -53,7 +53,8 @@ final class WaveRun {
         this.loop = loop;
         this.wave = wave;
         frame = parts.frame();
-        session = new VsphereSession(() -> wave.login().open(frame.box()), frame.workers(), PATIENCE);
+        session = new VsphereSession(
+                parts.records().signIns(), () -> wave.login().open(frame.box()), frame.workers(), PATIENCE);
     }
 
     /** Looks for waves that have work to do, while this manager leads. */
