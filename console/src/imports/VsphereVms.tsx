@@ -4,6 +4,7 @@ import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { DeviceFields, type Devices } from "./DeviceFields";
+import { Forecast } from "./Forecast";
 import type { Login } from "./LoginFields";
 import { type Target, TargetForm } from "./TargetForm";
 
@@ -16,7 +17,8 @@ export function VsphereVms({ login, vms }: { login: Login; vms: Schemas["Vsphere
   const [asked, setAsked] = useState<Order>();
   const chosen = useMutation({
     mutationFn: async (which: { vm: string; startAtOnce: boolean }) =>
-      unwrap("vm", await client.POST("/vsphere/vms/preview", { body: { ...login, ...which } })).items[0],
+      unwrap("vm", await client.POST("/vsphere/vms/preview", { body: { ...login, ...which, estimate: true } }))
+        .items[0],
   });
   const begin = useMutation({
     mutationFn: async (order: Order) =>
@@ -57,6 +59,7 @@ export function VsphereVms({ login, vms }: { login: Login; vms: Schemas["Vsphere
         onChange={(vm) => choose(vm, startAtOnce)}
       />
       {error ? <Alert type="error" showIcon message={error.message} /> : null}
+      {source ? <Forecast source={source} /> : null}
       {source ? (
         <TargetForm<Devices>
           key={`${source.id} ${startAtOnce}`}

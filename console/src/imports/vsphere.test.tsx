@@ -13,9 +13,10 @@ vi.mock("../api/store", async (real) => ({
 
 const login = { url: "https://vc", user: "u", password: "p", thumbprint: "" };
 const cluster = reference("lab");
+const estimate = { millis: 7_200_000, bytesPerSecond: 50 << 20, measured: true };
 
 it("a start at once takes a VM that runs, a shared directory and no drivers, and asks first", async () => {
-  const vms = [{ id: "vm-1", name: "shop", off: false }];
+  const vms = [{ id: "vm-1", name: "shop", off: false, notes: [text("A new TPM", "新的 TPM")], estimate }];
   const writes = managerAnswers({
     "POST /vsphere/vms/preview": { items: vms },
     "GET /datastores": {
@@ -33,11 +34,12 @@ it("a start at once takes a VM that runs, a shared directory and no drivers, and
   await press("Start at once");
   await press("shop");
   fireEvent.mouseDown(await screen.findByLabelText("Datastore"));
+  for (const shown of ["A new TPM", /will take about 2 h/]) expect(screen.getByText(shown)).toBeTruthy();
   expect(screen.queryAllByText("san")).toEqual([]);
   expect(screen.queryByText("Install virtio drivers")).toBeNull();
   await press("Import");
   await screen.findByText(/never powered off by force.*Keep the original off/);
-  expect(writes).toEqual([["POST /vsphere/vms/preview", { ...login, vm: "vm-1", startAtOnce: true }]]);
+  expect(writes).toEqual([["POST /vsphere/vms/preview", { ...login, vm: "vm-1", startAtOnce: true, estimate: true }]]);
   await press("Start at once");
   await waitFor(() => expect(writes[1]).toMatchObject(["POST /imports", { startAtOnce: true, datastore: "nfs" }]));
 });

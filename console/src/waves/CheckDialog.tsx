@@ -4,6 +4,7 @@ import { client, type Schemas, unwrap } from "../api/client";
 import { Lit } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { CopyDuration } from "../imports/Forecast";
 import { byGroup, pathOf, type Wave } from "./waves";
 
 /** What speaks against the cut-over of a wave, VM by VM. */
@@ -44,6 +45,7 @@ function Findings({ check }: { check: Schemas["WaveCheck"] }) {
         title={t(check.ready ? "waves.ready" : "waves.notReady")}
         description={check.refusal && formats.text(check.refusal.text)}
       />
+      <CopyDuration estimate={check.estimate} />
       <Table
         rowKey="vm"
         size="small"
@@ -58,11 +60,15 @@ function Findings({ check }: { check: Schemas["WaveCheck"] }) {
             title: t("waves.finding"),
             className: "wrap",
             width: "45%",
-            render: (_, { refusal, startsAtOnce }) =>
+            render: (_, { refusal, startsAtOnce, notes }) =>
               refusal ? (
                 <Lit light="fault" word={t("waves.refused")} notes={[formats.text(refusal.text)]} />
               ) : (
-                <Lit light="ok" word={t(startsAtOnce ? "waves.startsAtOnce" : "waves.startsLater")} />
+                <Lit
+                  light="ok"
+                  word={t(startsAtOnce ? "waves.startsAtOnce" : "waves.startsLater")}
+                  notes={(notes ?? []).map((note) => formats.text(note.text))}
+                />
               ),
           },
         ]}

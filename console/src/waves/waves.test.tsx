@@ -76,14 +76,16 @@ it("the report has each VM's progress, downtime, link and note, and the wave's f
 it("a check shows what speaks against each VM, and against all", async () => {
   const vms = [
     { vm: "web", group: 2, refusal: text("No tools", "无") },
-    { vm: "db", group: 1, startsAtOnce: true },
+    { vm: "db", group: 1, startsAtOnce: true, notes: [text("A new TPM", "新的 TPM")] },
   ];
+  const estimate = { millis: 7_200_000, bytesPerSecond: 100 << 20, measured: false };
   const writes = await showWave(
     {},
-    { "POST /waves/shop/preview": { ready: false, refusal: text("No room", "无"), vms } },
+    { "POST /waves/shop/preview": { ready: false, refusal: text("No room", "无"), vms, estimate } },
   );
   await press("Check");
   for (const shown of ["No tools", "No room", "Starts at once", /can't be cut over/]) await screen.findByText(shown);
+  for (const shown of ["A new TPM", /about 2 h.* if the link/]) expect(screen.getByText(shown)).toBeTruthy();
   expect(writes).toHaveLength(1);
 });
 

@@ -22,7 +22,7 @@ async function plan(person, source) {
   await person.choose(person.field("waves.after").last(), "ledger");
   await person.choose(person.labelled(person.text("waves.networks.here")), "business");
   await person.choose(person.field("waves.datastore"), "files");
-  // A start at once needs nbdkit, and the hosts have only a stand-in.
+  // Only a full copy lasts long enough to be cancelled.
   await person.tick("waves.fullCopy");
   await person.picture("wave-plan");
   await person.submit("PlanDialog PUT /waves/{wave}");

@@ -2,6 +2,7 @@ package io.holdfast.cli.imports;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.Given;
+import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
@@ -62,6 +63,11 @@ final class VsphereVmImport implements Callable<Integer> {
             description = "Shut the original down, start the VM here, and copy its disks while it runs")
     boolean atOnce;
 
+    @Option(
+            names = "--preview",
+            description = "Check it in vSphere, show what stays behind and how long the copy takes, and change nothing")
+    boolean preview;
+
     @Mixin
     ImportDevices devices = new ImportDevices();
 
@@ -77,6 +83,9 @@ final class VsphereVmImport implements Callable<Integer> {
         Session session = root.session();
         if (vm.isEmpty()) {
             return list(root, session);
+        }
+        if (preview) {
+            return preview(root, session);
         }
         if (atOnce && then.prefersHosts()) {
             throw root.wrong("--on comes too late for a VM that starts at once; make a rule afterwards: rule hosts");
@@ -97,7 +106,26 @@ final class VsphereVmImport implements Callable<Integer> {
         }
 
         String begun = login.post(root, session, "/imports", body);
+        new Forecast(session).notes(vm, Json.parse(begun, Api.Import::new).notes());
         return atOnce ? ImportJob.followToStart(session, begun) : ImportJob.follow(session, begun, then);
+    }
+
+    private int preview(Holdfast root, Session session) throws IOException {
+        Api.ListVsphereVmsRequest body = new Api.ListVsphereVmsRequest()
+                .vm(vm)
+                .startAtOnce(Given.flag(atOnce))
+                .estimate(true);
+        return session.show(
+                login.post(root, session, "/vsphere/vms/preview", body), Api.ListVsphereVmsAnswer::new, answer -> {
+                    Api.VsphereVm source = answer.items().getFirst();
+                    session.details()
+                            .add("name", source.name())
+                            .add("networks", String.join(", ", source.networks()))
+                            .print();
+                    Forecast forecast = new Forecast(session);
+                    forecast.notes(vm, source.notes());
+                    forecast.duration(source.estimate());
+                });
     }
 
     private int list(Holdfast root, Session session) throws IOException {

@@ -84,6 +84,11 @@ record WaveReport(Session session) {
                                         : session.words().of(vm.startsAtOnce() ? "wave.atOnce" : "wave.afterCopy")),
                         vm.hasRefusal() ? new Cell(session.words().text(vm.refusal()), Style.BAD) : View.value("")));
         table.print(session.terminal(), "");
+        Forecast forecast = new Forecast(session);
+        check.vms().forEach(vm -> forecast.notes(vm.vm(), vm.notes()));
+        if (check.hasEstimate()) {
+            forecast.duration(check.estimate());
+        }
         if (check.hasRefusal()) {
             session.terminal().line(session.words().text(check.refusal()));
         }

@@ -89,6 +89,30 @@ class WaveCommandsTest {
     }
 
     @Test
+    void aCheckAndAPreviewTellWhatStaysBehindAndHowLongTheCopyTakes() {
+        String notes = "\"notes\": [{\"text\": {\"en\": \"a new TPM\"}}]";
+        String estimate = "\"estimate\": {\"millis\": 7500000, \"bytesPerSecond\": 52428800, \"measured\": true}";
+        manager.text(
+                        "POST /waves/shop/preview",
+                        200,
+                        "{\"ready\": true, %s, \"vms\": [{\"vm\": \"db\", \"group\": 1, %s}]}"
+                                .formatted(estimate, notes))
+                .text(
+                        "POST /vsphere/vms/preview",
+                        200,
+                        "{\"items\": [{\"name\": \"db\", %s, %s}]}".formatted(estimate, notes));
+
+        for (String command : new String[] {"wave check shop", "import vm db --vcenter vc --user mover --preview"}) {
+            Run run = Run.with(
+                    Map.of("HOLDFAST_SERVER", manager.url(), "HOLDFAST_VSPHERE_PASSWORD", "secret"),
+                    command.split(" "));
+
+            assertThat(run.out()).as(run.err()).contains("db: a new TPM", "about 2 h 05 m, at 50");
+        }
+        assertThat(manager.requests()).hasSize(2);
+    }
+
+    @Test
     void aCutOverNeedsAYesAndIsFollowedOverAChangeOfLeader() {
         manager.text("POST /waves/shop/actions/cut-over", 202, wave("shutting-down", ""))
                 .text(WAVE, 200, wave("done", ""));
