@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Option;
                 "How long from a VM's shutdown in vSphere to its first write here, and whether all of its disk comes.")
 final class ImportBench implements Callable<Integer> {
     private static final long TARGET_MILLIS = 60_000;
+    private static final long TARGET_MEBIBYTES_PER_SECOND = 50;
     private static final int BREAK_MILLIS = 3000;
     /** The simulator has so many VMs to spare. */
     private static final int MOST_DISKS = 4;
@@ -38,7 +40,8 @@ final class ImportBench implements Callable<Integer> {
     @Option(
             names = "--megabits",
             defaultValue = "100",
-            description = "speed of the link (default 100, at which the copies take 32 minutes)")
+            description =
+                    "speed of the link (default 100, at which the copies take 32 minutes); 0: no limit, and no breaks")
     int megabits;
 
     @Option(names = "--stories", description = "in its place: imports through failures, a wave, and the exports")
@@ -55,9 +58,9 @@ final class ImportBench implements Callable<Integer> {
     public Integer call() throws IOException {
         if (gibibytes.size() > MOST_DISKS
                 || gibibytes.stream().anyMatch(size -> size < 1 || size > 1024)
-                || megabits < 1) {
+                || megabits < 0) {
             throw new LabException(
-                    "--gibibytes takes up to " + MOST_DISKS + " sizes of 1 to 1024, and --megabits 1 or more");
+                    "--gibibytes takes up to " + MOST_DISKS + " sizes of 1 to 1024, and --megabits 0 or more");
         }
         Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
         file.ifPresent(DemoCommand::checkWritable);
@@ -75,49 +78,73 @@ final class ImportBench implements Callable<Integer> {
         }
         site.vsphere.ask("rate", megabits * 1_000_000L / Byte.SIZE);
         List<Long> downtimes = new ArrayList<>();
+        List<Long> expected = new ArrayList<>();
+        List<Long> copies = new ArrayList<>();
+        List<Long> rates = new ArrayList<>();
         boolean equal = true;
         for (int size : gibibytes) {
             String name = "disk" + downtimes.size() + "-" + size + "g";
             String original = "DC0_C0_RP0_VM" + downtimes.size();
             Path raw = site.disk(original, size * 1024L);
-            downtimes.add(cutOver(site, original, name));
+            expected.add(site.expectedMillis(original));
+            var _ = site.vsphere.deeds();
+            breakAfter(site, 16);
+            breakAfter(site, 48);
+            site.begin(original, name, true);
+            site.awaitVm(name);
+            long begun = System.nanoTime();
+            downtimes.add(downtime(site, original, name));
             terminal.line(size + " GiB: down for " + downtimes.getLast() + " ms; the target is " + TARGET_MILLIS);
-            equal &= copyBehind(site, name, raw, terminal);
+            breakAfter(site, 256);
+            awaitCopy(site, name, terminal);
+            copies.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+            rates.add(size * 1024L * 1000 / copies.getLast());
+            equal &= whole(site, name, raw, terminal);
         }
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("downtimeMillis", downtimes);
+        figures.put("expectedCopyMillis", expected);
+        figures.put("copyMillis", copies);
+        figures.put("mebibytesPerSecond", rates);
         figures.put("checksumsEqual", equal);
         terminal.line(figures.toString());
         file.ifPresent(path -> MigrationBench.write(path, figures));
-        return equal && Collections.max(downtimes) <= TARGET_MILLIS ? 0 : 1;
+        boolean fast = megabits > 0 || Collections.min(rates) >= TARGET_MEBIBYTES_PER_SECOND;
+        return equal && fast && Collections.max(downtimes) <= TARGET_MILLIS ? 0 : 1;
     }
 
-    /** The link breaks twice while the guest boots. */
-    private static long cutOver(ImportSite site, String original, String name) {
-        var _ = site.vsphere.deeds();
-        site.vsphere.ask("break", 16 * ImportSite.MIB, BREAK_MILLIS);
-        site.vsphere.ask("break", 48 * ImportSite.MIB, BREAK_MILLIS);
-        site.begin(original, name, true);
+    private void breakAfter(ImportSite site, int mebibytes) {
+        if (megabits > 0) {
+            site.vsphere.ask("break", mebibytes * ImportSite.MIB, BREAK_MILLIS);
+        }
+    }
+
+    /** A slow link breaks twice while the guest boots. */
+    private long downtime(ImportSite site, String original, String name) {
         var _ = CountingGuest.writingTo(site.volume(name + "-disk0"));
         long wrote = System.currentTimeMillis();
         Map<String, List<Long>> deeds = site.vsphere.deeds();
         SanTrials.require(
-                deeds.getOrDefault("break:link", List.of()).size() == 2, "the link has not broken twice: " + deeds);
+                megabits == 0 || deeds.getOrDefault("break:link", List.of()).size() == 2,
+                "the link has not broken twice: " + deeds);
         return wrote
                 - Objects.requireNonNull(deeds.get("ShutdownGuest:" + original)).getFirst();
     }
 
-    private static boolean copyBehind(ImportSite site, String name, Path raw, Terminal terminal) {
-        site.vsphere.ask("break", 256 * ImportSite.MIB, BREAK_MILLIS);
+    private static void awaitCopy(ImportSite site, String name, Terminal terminal) {
         try (Progress progress = new Progress(terminal)) {
             Progress.Step step = progress.begin("the copy behind the guest");
             site.await(name, 100, percent -> step.detail(percent + " %"));
-            Path volume = site.volume(name + "-disk0");
-            var _ = CountingGuest.writingTo(volume);
-            site.powerOff(name);
-            boolean equal = ImportSite.equal(volume, raw);
-            step.done(equal ? "the guest wrote on, and every byte has come" : "THE DISKS DIFFER");
-            return equal;
+            step.done();
         }
+    }
+
+    private static boolean whole(ImportSite site, String name, Path raw, Terminal terminal) {
+        Path volume = site.volume(name + "-disk0");
+        var _ = CountingGuest.writingTo(volume);
+        site.powerOff(name);
+        boolean equal = ImportSite.equal(volume, raw);
+        terminal.line(equal ? "The guest wrote on, and every byte has come." : "THE DISKS DIFFER");
+        return equal;
     }
 }

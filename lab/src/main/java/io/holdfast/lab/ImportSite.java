@@ -71,6 +71,25 @@ final class ImportSite {
                         atOnce)));
     }
 
+    /** How long the check says that the copy will take. */
+    long expectedMillis(String vm) {
+        return api.post(
+                        "/vsphere/vms/preview",
+                        vsphere.request(Map.of("vm", vm, "startAtOnce", true, "estimate", true)))
+                .at("/items/0/estimate/millis")
+                .asLong();
+    }
+
+    /** Until the import has added its VM, which then starts. */
+    void awaitVm(String name) {
+        Waiting.until(
+                () -> api.items("/vms").stream()
+                        .anyMatch(vm -> vm.path("name").asText().equals(name)),
+                100,
+                LIMIT_MILLIS,
+                () -> "there is no VM: " + api.get("/imports/" + name));
+    }
+
     Path volume(String name) {
         Waiting.until(
                 () -> api.items("/volumes").stream()

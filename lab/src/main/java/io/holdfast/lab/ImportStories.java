@@ -5,6 +5,7 @@ import io.holdfast.cli.output.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ record ImportStories(ImportSite site, Cluster cluster, Terminal terminal) {
         terminal.line(ova());
         terminal.line(changedBlocks());
         terminal.line(lostHost());
+        terminal.line(bootDisk());
         terminal.line(wave());
     }
 
@@ -121,19 +123,23 @@ record ImportStories(ImportSite site, Cluster cluster, Terminal terminal) {
     private String lostHost() throws IOException {
         String original = "DC0_C0_RP0_VM1";
         Path raw = site.disk(original, 4 * MEBIBYTES);
+        site.vsphere.ask("rate", 30 * ImportSite.MIB);
         site.begin(original, "moved", true);
         Path volume = site.volume("moved-disk0");
         var _ = CountingGuest.writingTo(volume);
+        site.vsphere.ask("rate", 2 * ImportSite.MIB);
         restartManager();
         site.vsphere.ask("on", original);
-        awaitAlarm(true);
+        awaitAlarm("alarm-import-source-ran", true);
         site.vsphere.ask("off", original);
         site.api.post("/imports/moved/actions/resume", Map.of("unchanged", true));
-        awaitAlarm(false);
+        awaitAlarm("alarm-import-source-ran", false);
+        changePassword();
         String host = site.api.vm("moved").host().name();
         // Longer than a read is tried, so the guest is paused in its next boot.
         site.vsphere.ask("break", 8 * ImportSite.MIB, 30_000);
         site.lab.host(host).powerCut();
+        site.vsphere.ask("rate", 20 * ImportSite.MIB);
         Waiting.until(
                 () -> site.api.vm("moved").state().equals("running")
                         && !site.api.vm("moved").host().name().equals(host),
@@ -144,20 +150,51 @@ record ImportStories(ImportSite site, Cluster cluster, Terminal terminal) {
         var _ = CountingGuest.writingTo(volume);
         site.lab.apply(new Fault.Call(
                 Fault.AGENT_KILL, Optional.of(site.api.vm("moved").host().name()), Optional.empty()));
+        site.vsphere.ask("move", original, "SSD+HDD");
+        site.vsphere.ask("rate", 0);
         site.await("moved", 100, _ -> {});
         var _ = CountingGuest.writingTo(volume);
         site.powerOff("moved");
         require(ImportSite.equal(volume, raw), "the disk differs after the failover");
-        return "A VM that started at once outlasted a killed manager, a start of its original, its host's power cut,"
-                + " 30 s without vSphere, and a killed agent.";
+        return "A VM that started at once outlasted a killed manager, a start of its original, a new password, its"
+                + " host's power cut, 30 s without vSphere, a killed agent, and a move of its files.";
     }
 
-    private void awaitAlarm(boolean stands) {
+    /** As after a restart of the vCenter, which ends all sessions and connections. */
+    private void changePassword() {
+        site.vsphere.changePassword("second");
+        site.vsphere.ask("expire");
+        site.vsphere.ask("break", 0, 1);
+        awaitAlarm("alarm-import-held-up", true);
+        // Time for the host to try more often than it may.
+        Waiting.pause(8000);
+        site.api.post("/imports/moved/actions/resume", site.vsphere.request(Map.of()));
+        awaitAlarm("alarm-import-held-up", false);
+        int refused = Integer.parseInt(site.vsphere.ask("refused"));
+        require(refused <= 2, refused + " sign-ins were refused");
+    }
+
+    private void awaitAlarm(String code, boolean stands) {
         Waiting.until(
-                () -> site.api.get("/alarms").toString().contains("alarm-import-source-ran") == stands,
+                () -> site.api.get("/alarms").toString().contains(code) == stands,
                 200,
                 LIMIT_MILLIS,
                 () -> "alarms: " + site.api.get("/alarms"));
+    }
+
+    private String bootDisk() throws IOException {
+        String original = "DC0_C0_RP0_VM2";
+        Path system = site.lab.paths().root().resolve("system.raw");
+        Path data = site.lab.paths().root().resolve("data.raw");
+        Files.write(system, Arrays.copyOf(CountingGuest.afterBoot(), (int) ImportSite.MIB));
+        Files.write(data, new byte[(int) ImportSite.MIB]);
+        site.vsphere.ask("disk", original, data);
+        site.vsphere.ask("equip", original, "disk", 16000, system);
+        site.begin(original, "second", true);
+        var _ = CountingGuest.writingTo(site.volume("second-disk1"));
+        site.await("second", 100, _ -> {});
+        site.powerOff("second");
+        return "A VM without a boot order has booted from its second disk.";
     }
 
     private String wave() {

@@ -14,13 +14,16 @@ final class ImportTest {
     private final Path home = Programs.here().home();
 
     @Test
-    void aGuestWritesWithinAMinuteOfItsShutdownAndAllOfItsDiskComes(@TempDir Path folder) throws Exception {
+    void aGuestWritesWithinAMinuteOfItsShutdownAndAllOfItsDiskComesFast(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("import.json");
 
-        LabCommand.run(home, Stream.of("bench", "import", "--gibibytes", "1", "--json", file.toString()));
+        LabCommand.run(
+                home, Stream.of("bench", "import", "--gibibytes", "4", "--megabits", "0", "--json", file.toString()));
 
         JsonNode result = new ObjectMapper().readTree(file.toFile());
         assertThat(result.path("downtimeMillis")).hasSize(1);
+        assertThat(result.at("/mebibytesPerSecond/0").asLong()).isGreaterThanOrEqualTo(50);
+        assertThat(result.at("/expectedCopyMillis/0").asLong()).isPositive();
         assertThat(result.path("checksumsEqual").asBoolean()).isTrue();
     }
 
