@@ -245,8 +245,16 @@ public sealed interface Request {
      */
     record UnplugNic(VmId vm, long run, String mac) implements Request {}
 
-    /** Only when no run of it may be alive. */
-    record RemoveVm(VmId vm) implements Request {}
+    /**
+     * Only when no run of it may be alive.
+     *
+     * @param keepsFirmware its firmware volume stays, with the keys of its TPM
+     */
+    record RemoveVm(VmId vm, boolean keepsFirmware) implements Request {
+        public RemoveVm(VmId vm) {
+            this(vm, false);
+        }
+    }
 
     /** Requested state STARTED, and a new try if it waits. */
     record StartVm(VmId vm) implements Request {}

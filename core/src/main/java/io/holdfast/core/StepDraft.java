@@ -25,6 +25,8 @@ import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.Succession;
+import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -227,7 +229,12 @@ public final class StepDraft extends StepView {
     }
 
     public void put(Vm value) {
+        Succession.takenUp(volumes().values(), vms().get(value.id()), value).forEach(this::put);
         change(new Change.PutVm(value));
+    }
+
+    public void put(Volume value) {
+        change(new Change.PutVolume(value));
     }
 
     public void put(Rule value) {

@@ -3,6 +3,7 @@ package io.holdfast.core.volumes;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param source what it is being made of, so that a new leader can begin again; null: it is made, or a person sends it
  * @param template of an image that was made of a VM; null: it is none
  * @param displayName its name as people write it; empty: it has only its name
+ * @param lineage what it was before it moved or grew
  */
 public record Volume(
         VolumeId id,
@@ -32,7 +34,8 @@ public record Volume(
         String sha256,
         @Nullable Source source,
         @Nullable Template template,
-        String displayName) {
+        String displayName,
+        Lineage lineage) {
     /** A volume that is no template. */
     public Volume(
             VolumeId id,
@@ -45,7 +48,7 @@ public record Volume(
             Stage stage,
             String sha256,
             @Nullable Source source) {
-        this(id, datastore, name, file, image, format, sizeBytes, stage, sha256, source, null, "");
+        this(id, datastore, name, file, image, format, sizeBytes, stage, sha256, source, null, "", Lineage.NONE);
     }
 
     /** What a volume is made of. */
@@ -204,11 +207,32 @@ public record Volume(
         return datastore.equals(disk.datastore()) && file.equals(disk.volume());
     }
 
+    /** The copy reads this volume. */
+    public boolean is(Source.Copy copy) {
+        return datastore.equals(copy.datastore()) && file.equals(copy.volume());
+    }
+
+    /** The VM has it as a disk, or in a drive. */
+    public boolean usedBy(Vm vm) {
+        return vm.disks().stream().anyMatch(this::is)
+                || vm.hardware().discs().stream()
+                        .anyMatch(disc -> disc.datastore().equals(datastore)
+                                && disc.volume().equals(file));
+    }
+
+    /** The id that people and programs know. It follows the data, while {@link #id} stays with the file. */
+    public String shownId() {
+        return lineage.id().isEmpty() ? id.value() : lineage.id();
+    }
+
+    /** It holds data that have lain elsewhere. */
+    public boolean moved() {
+        return stage == Stage.READY && !lineage.madeAs().isEmpty() && !lineage.replaced();
+    }
+
     /** The other volume is being copied from it. */
     public boolean readBy(Volume other) {
-        return other.original() instanceof Source.Copy copy
-                && datastore.equals(copy.datastore())
-                && file.equals(copy.volume());
+        return other.original() instanceof Source.Copy copy && is(copy);
     }
 
     /** The snapshot that it is being copied from; null: none. */
@@ -224,30 +248,80 @@ public record Volume(
     /** This image as a template. */
     public Volume withTemplate(Template other) {
         return new Volume(
-                id, datastore, name, file, image, format, sizeBytes, stage, sha256, source, other, displayName);
+                id,
+                datastore,
+                name,
+                file,
+                image,
+                format,
+                sizeBytes,
+                stage,
+                sha256,
+                source,
+                other,
+                displayName,
+                lineage);
     }
 
     /** This volume, to be made of something. */
     public Volume madeOf(Source from) {
         return new Volume(
-                id, datastore, name, file, image, format, sizeBytes, stage, sha256, from, template, displayName);
+                id,
+                datastore,
+                name,
+                file,
+                image,
+                format,
+                sizeBytes,
+                stage,
+                sha256,
+                from,
+                template,
+                displayName,
+                lineage);
     }
 
     /** This volume, no longer made of anything. */
     public Volume withoutSource() {
         return new Volume(
-                id, datastore, name, file, image, format, sizeBytes, stage, sha256, null, template, displayName);
+                id,
+                datastore,
+                name,
+                file,
+                image,
+                format,
+                sizeBytes,
+                stage,
+                sha256,
+                null,
+                template,
+                displayName,
+                lineage);
     }
 
     /** This volume as it was made. */
     public Volume ready(DiskFormat found, long size, String checksum) {
         return new Volume(
-                id, datastore, name, file, image, found, size, Stage.READY, checksum, null, template, displayName);
+                id,
+                datastore,
+                name,
+                file,
+                image,
+                found,
+                size,
+                Stage.READY,
+                checksum,
+                null,
+                template,
+                displayName,
+                lineage);
     }
 
     /** This volume with more room. */
     public Volume resized(long size) {
-        return new Volume(id, datastore, name, file, image, format, size, stage, sha256, source, template, displayName);
+        Lineage past = stage == Stage.READY && size > sizeBytes ? lineage.grownFrom(sizeBytes) : lineage;
+        return new Volume(
+                id, datastore, name, file, image, format, size, stage, sha256, source, template, displayName, past);
     }
 
     /** This volume, given up. */
@@ -264,7 +338,8 @@ public record Volume(
                 sha256,
                 null,
                 template,
-                displayName);
+                displayName,
+                lineage);
     }
 
     /** What people call it. */
@@ -273,12 +348,42 @@ public record Volume(
     }
 
     public Volume withDisplayName(String other) {
-        return new Volume(id, datastore, name, file, image, format, sizeBytes, stage, sha256, source, template, other);
+        return new Volume(
+                id, datastore, name, file, image, format, sizeBytes, stage, sha256, source, template, other, lineage);
+    }
+
+    public Volume withLineage(Lineage other) {
+        return new Volume(
+                id,
+                datastore,
+                name,
+                file,
+                image,
+                format,
+                sizeBytes,
+                stage,
+                sha256,
+                source,
+                template,
+                displayName,
+                other);
     }
 
     /** This volume under another name for people. */
     public Volume withName(String other) {
         return new Volume(
-                id, datastore, other, file, image, format, sizeBytes, stage, sha256, source, template, displayName);
+                id,
+                datastore,
+                other,
+                file,
+                image,
+                format,
+                sizeBytes,
+                stage,
+                sha256,
+                source,
+                template,
+                displayName,
+                lineage);
     }
 }

@@ -49,6 +49,11 @@ final class AddedFields {
             Field.of(Vm.class, "displayName", "\"\""),
             Field.of(Vm.class, "folder", "\"\""),
             Field.of(Volume.class, "displayName", "\"\""),
+            Field.of(
+                    Volume.class,
+                    "lineage",
+                    "{\"id\":\"\",\"madeAs\":\"\",\"formerNames\":[],\"replacedBy\":\"\",\"origin\":null,"
+                            + "\"firstSizeBytes\":0}"),
             Field.of(Snapshot.class, "displayName", "\"\""),
             Field.of(Snapshot.class, "description", "\"\""),
             Field.of(Hardware.class, "machineVersion", "\"\""),

@@ -1,0 +1,43 @@
+package io.holdfast.core.volumes;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a volume was before it moved or grew. A move makes a new record, since a record stands for one file. People and
+ * programs mean the data, so the new record takes over the id that they know.
+ *
+ * @param id under which the interface shows it; empty: its record's own
+ * @param madeAs its name when its file was made; empty: it has had no part in a move
+ * @param formerNames under which its data were known in earlier files, the oldest first
+ * @param replacedBy the shown id of the volume to which its data have moved; empty: it is no old copy
+ * @param origin the plain file or LUN from which its data have moved; null: there is none
+ * @param firstSizeBytes before it grew for the first time; 0: it is not known to have grown
+ */
+public record Lineage(
+        String id,
+        String madeAs,
+        List<String> formerNames,
+        String replacedBy,
+        Volume.Source.@Nullable Copy origin,
+        long firstSizeBytes) {
+    public static final Lineage NONE = new Lineage("", "", List.of(), "", null, 0);
+
+    public Lineage {
+        formerNames = List.copyOf(formerNames);
+    }
+
+    /** Of a volume that comes of no plain file, and is not known to have grown. */
+    public Lineage(String id, String madeAs, List<String> formerNames, String replacedBy) {
+        this(id, madeAs, formerNames, replacedBy, null, 0);
+    }
+
+    /** Its data live on in another volume, which may have been written to since. */
+    public boolean replaced() {
+        return !replacedBy.isEmpty();
+    }
+
+    Lineage grownFrom(long sizeBytes) {
+        return firstSizeBytes > 0 ? this : new Lineage(id, madeAs, formerNames, replacedBy, origin, sizeBytes);
+    }
+}
