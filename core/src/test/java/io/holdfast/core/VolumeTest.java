@@ -430,6 +430,13 @@ class VolumeTest {
         assertThat(moving.source()).isInstanceOf(Volume.Source.Replacement.class);
     }
 
+    /** A client answers "a VM has it" by unplugging the disk. */
+    @Test
+    void aDeletionNamesTheCopyThatReadsAVolumeBeforeTheVmThatHasIt() {
+        beginMove();
+        assertThat(ask(new Request.DeleteVolume(new VolumeId("old")))).isEqualTo(Refusal.REJECT_VOLUME_READ);
+    }
+
     @Test
     void movedDiskChangesPlacesOnlyWhenItsCopyIsWhole() {
         beginMove();

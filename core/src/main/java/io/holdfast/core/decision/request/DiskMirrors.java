@@ -2,7 +2,6 @@ package io.holdfast.core.decision.request;
 
 import static io.holdfast.core.Rejected.reject;
 
-import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request.MirrorReported;
 import io.holdfast.core.RunKey;
@@ -120,7 +119,7 @@ final class DiskMirrors {
                     turn.name(mirror.vm()),
                     volume.name());
         }
-        put(turn, volume.deleting().madeOf(mirror.to(Mirror.Step.CANCEL, "")));
+        turn.put(volume.deleting().madeOf(mirror.to(Mirror.Step.CANCEL, "")));
         return null;
     }
 
@@ -141,12 +140,12 @@ final class DiskMirrors {
         if (said.found() == MirrorReported.Found.OVER) {
             end(turn, volume, mirror, mirror.problem().isEmpty() ? said.problem() : mirror.problem());
         } else if (said.found() == MirrorReported.Found.WORKING && outOfRoom(turn, volume, mirror)) {
-            put(turn, volume.madeOf(mirror.to(Mirror.Step.CANCEL, "less than 5 % of the datastore is free")));
+            turn.put(volume.madeOf(mirror.to(Mirror.Step.CANCEL, "less than 5 % of the datastore is free")));
         } else if (said.found() == MirrorReported.Found.CAUGHT_UP && guarded && mirror.step() == Mirror.Step.COPY) {
-            put(turn, volume.madeOf(mirror.to(Mirror.Step.SWITCH, "")));
+            turn.put(volume.madeOf(mirror.to(Mirror.Step.SWITCH, "")));
         } else if (said.found() == MirrorReported.Found.SWITCHED && guarded && mirror.step() != Mirror.Step.RESUME) {
             Volume whole = volume.ready(volume.format(), Math.max(volume.sizeBytes(), said.sizeBytes()), "");
-            put(turn, whole.madeOf(mirror.to(Mirror.Step.RESUME, "")));
+            turn.put(whole.madeOf(mirror.to(Mirror.Step.RESUME, "")));
             DiskMoves.finish(turn, whole.madeOf(replacement(mirror)));
         }
         return null;
@@ -173,15 +172,10 @@ final class DiskMirrors {
 
     /** A failed copy stays for a person to delete: to a database from a backup, a finished move looks the same. */
     private static void end(StepDraft turn, Volume volume, Mirror mirror, String problem) {
-        put(
-                turn,
+        turn.put(
                 volume.stage() == Volume.Stage.CREATING
                         ? volume.madeOf(mirror.to(Mirror.Step.FAILED, problem))
                         : volume.withoutSource());
-    }
-
-    private static void put(StepDraft turn, Volume volume) {
-        turn.change(new Change.PutVolume(volume));
     }
 
     /** Why a datastore can't go although the VM has no disk there any more: its run has not given the lease back. */

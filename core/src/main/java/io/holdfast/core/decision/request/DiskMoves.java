@@ -9,7 +9,10 @@ import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeId;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +75,16 @@ final class DiskMoves {
     static void finish(StepDraft turn, Volume volume) {
         if (volume.source() instanceof Volume.Source.Replacement move) {
             turn.put(moved(turn.vm(move.vm()), volume, move));
+            succeed(turn, move.copy(), volume.id());
             SharedVolumes.changed(turn);
         }
+    }
+
+    /** Name and id follow the data, which the VM has by now. */
+    static void succeed(StepDraft turn, Volume.Source.Copy from, VolumeId to) {
+        Volume heir = Objects.requireNonNull(turn.volumes().get(to));
+        Succession.moved(turn.volumes().values(), turn.vms().values(), from, heir)
+                .forEach(turn::put);
     }
 
     private static Vm moved(Vm vm, Volume volume, Volume.Source.Replacement move) {

@@ -69,9 +69,9 @@ final class FirmwareRules {
         return null;
     }
 
-    /** A VM's keys go with it. The file stays as long as a copy is being made of it. */
-    static void removed(StepDraft turn, Vm vm) {
-        if (vm.firmwareDisk() instanceof Disk disk) {
+    /** A VM's keys go with it, unless they are to be kept. The file stays as long as a copy is being made of it. */
+    static void removed(StepDraft turn, Vm vm, boolean kept) {
+        if (!kept && vm.firmwareDisk() instanceof Disk disk) {
             turn.volumes().values().stream()
                     .filter(volume -> volume.is(disk))
                     .findFirst()

@@ -16,6 +16,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import java.util.BitSet;
 import java.util.List;
@@ -108,7 +109,7 @@ final class ForgottenVms {
                         freeName(old.name(), beside.stream().map(Volume::name).toList()))));
             }
         }
-        turn.change(new Change.PutVolume(volume));
+        Succession.returned(turn.volumes().values(), volume).forEach(turn::put);
     }
 
     private void putNetworksBack(Request.AdoptRuns.Forgotten forgotten, HostId id) {

@@ -108,7 +108,7 @@ public final class Requests {
             case Request.UnplugDisk unplug -> DeviceRequests.unplug(turn, unplug);
             case Request.PlugNic plug -> DeviceRequests.plug(turn, plug);
             case Request.UnplugNic unplug -> DeviceRequests.unplug(turn, unplug);
-            case Request.RemoveVm remove -> VmRequests.remove(turn, remove.vm());
+            case Request.RemoveVm remove -> VmRequests.remove(turn, remove.vm(), remove.keepsFirmware());
             case Request.StartVm start -> VmRequests.start(turn, start.vm());
             case Request.FollowSchedule follow -> PowerSchedules.follow(turn, follow.vm(), follow.admitted());
             case Request.StopVm stop -> VmRequests.stop(turn, stop);

@@ -126,6 +126,9 @@ final class Verification {
             }
             ForgottenVms.putBack(turn, volume);
             turn.put(changed);
+            Disk left = old.disk();
+            DiskMoves.succeed(
+                    turn, new Volume.Source.Copy(left.datastore(), left.volume(), left.format()), volume.id());
             tell(turn, vm, Phrase.CORRECTED_DISK.asArgument(old.disk().volume(), volume.file()));
             return Phrase.DIFFERS_PENDING.asArgument();
         }
@@ -161,7 +164,7 @@ final class Verification {
             return;
         }
         for (Volume volume : turn.volumes().values()) {
-            if (volume.datastore().equals(disk.datastore()) && volume.file().equals(disk.volume())) {
+            if (volume.is(disk)) {
                 turn.change(new Change.PutVolume(volume.resized(found.sizeBytes())));
             }
         }

@@ -119,14 +119,14 @@ final class VmRequests {
         return rejected;
     }
 
-    static @Nullable Rejected remove(StepDraft turn, VmId id) {
+    /** Clients clear a rule and a run away themselves, so those are named last. */
+    static @Nullable Rejected remove(StepDraft turn, VmId id, boolean keepsFirmware) {
         Vm vm = turn.vms().get(id);
         if (vm == null) {
             return Rejected.unknown(id);
         }
-        Placement live = live(turn, id);
-        if (live != null) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, vm.name(), turn.name(live.host()));
+        if (Rejected.first(ServiceRequests.names(turn, vm), SnapshotRequests.copied(turn, id)) instanceof Rejected no) {
+            return no;
         }
         for (Rule rule : turn.rules().values()) {
             if (rule.vms().contains(id)) {
@@ -138,13 +138,10 @@ final class VmRequests {
                         rule.id().value());
             }
         }
-        if (ServiceRequests.names(turn, vm) instanceof Rejected member) {
-            return member;
+        if (live(turn, id) instanceof Placement live) {
+            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, vm.name(), turn.name(live.host()));
         }
-        if (SnapshotRequests.copied(turn, id) instanceof Rejected read) {
-            return read;
-        }
-        FirmwareRules.removed(turn, vm);
+        FirmwareRules.removed(turn, vm, keepsFirmware);
         SnapshotRequests.removed(turn, id);
         RunEnds.drop(turn, id, Message.WHY_REMOVED);
         GuestFences.forget(turn, id);

@@ -15,7 +15,6 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
@@ -85,16 +84,12 @@ final class VolumeRequests {
 
     /** The disk may have been resized since the request for its move was worked out. */
     private static Volume asLargeAsItsDisk(StepDraft turn, Volume volume) {
-        if (!(volume.source() instanceof Volume.Source.Replacement(VmId id, Volume.Source.Copy copy))
-                || !(turn.vms().get(id) instanceof Vm vm)) {
+        if (!(volume.source() instanceof Volume.Source.Replacement move)
+                || !(turn.vms().get(move.vm()) instanceof Vm vm)) {
             return volume;
         }
-        long size = vm.disks().stream()
-                .filter(disk -> disk.datastore().equals(copy.datastore())
-                        && disk.volume().equals(copy.volume()))
-                .mapToLong(Disk::sizeBytes)
-                .reduce(volume.sizeBytes(), Math::max);
-        return volume.resized(size);
+        Disk disk = DiskMoves.original(vm, move);
+        return disk == null ? volume : volume.resized(Math.max(volume.sizeBytes(), disk.sizeBytes()));
     }
 
     private static @Nullable Rejected format(Datastore datastore, Volume volume) {
@@ -251,14 +246,14 @@ final class VolumeRequests {
             return unknown(id);
         }
         VolumeIdentity identity = identity(turn, volume);
-        for (Vm vm : turn.vms().values()) {
-            if (has(turn, vm, identity)) {
-                return reject(Rejected.Code.CONFLICT, "volume", Refusal.REJECT_VOLUME_USED, volume.name(), vm.name());
-            }
-        }
         for (Volume other : turn.volumes().values()) {
             if (identity != null && identity.equals(UnfinishedDisks.source(turn, other))) {
                 return reject(Rejected.Code.NOT_NOW, "volume", Refusal.REJECT_VOLUME_READ, volume.name(), other.name());
+            }
+        }
+        for (Vm vm : turn.vms().values()) {
+            if (has(turn, vm, identity)) {
+                return reject(Rejected.Code.CONFLICT, "volume", Refusal.REJECT_VOLUME_USED, volume.name(), vm.name());
             }
         }
         if (volume.source() instanceof Volume.Source.Mirror mirror && DiskMirrors.runs(turn, mirror)) {
