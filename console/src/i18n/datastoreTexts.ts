@@ -20,7 +20,7 @@ export const datastoresEn = {
   move: "Move",
   moveTitle: "Move {{disk}} to another datastore",
   moveHelp:
-    "A running guest goes on, with one short pause. The list of volumes shows the progress; delete the new volume there to cancel. The old volume stays.",
+    "A running guest goes on, with one short pause. The list of volumes shows the progress; delete the new volume there to cancel. The copy then takes the name of the volume, and the old copy stays.",
   kind: "Kind",
   directory: "Shared directory",
   server: "Server",
@@ -96,7 +96,8 @@ export const datastoresZh = {
   save: "保存",
   move: "迁移",
   moveTitle: "将 {{disk}} 迁移到其他数据存储",
-  moveHelp: "虚拟机可继续运行，仅短暂暂停一次。可在卷列表中查看进度，删除新卷即可取消迁移。原卷会保留。",
+  moveHelp:
+    "虚拟机可继续运行，仅短暂暂停一次。可在卷列表中查看进度，删除新卷即可取消迁移。完成后新卷沿用原卷的名称，旧副本会保留。",
   kind: "类型",
   directory: "共享目录",
   server: "服务器",

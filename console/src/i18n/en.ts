@@ -208,6 +208,8 @@ export const en = {
     noDirectory: "This needs a datastore that is a shared directory: holdfast datastore add NAME --path PATH",
     delete: "Delete",
     deleteAsk: "Delete {{name}} with all that it holds?",
+    oldCopy: "Old copy of {{name}}",
+    outdated: "Old copy of a deleted volume",
     leftovers: "Snapshots of a deleted virtual machine: {{names}}",
   },
   snapshot: {

@@ -209,6 +209,8 @@ export const zh: Texts = {
     noDirectory: "需要一个共享目录类型的数据存储：holdfast datastore add 名称 --path 路径",
     delete: "删除",
     deleteAsk: "删除 {{name}} 及其全部内容？",
+    oldCopy: "{{name}} 的旧副本",
+    outdated: "已删除卷的旧副本",
     leftovers: "已删除虚拟机的快照：{{names}}",
   },
   snapshot: {

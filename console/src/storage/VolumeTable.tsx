@@ -114,13 +114,15 @@ function useColumns(withDatastore: boolean): TableColumnsType<Volume> {
     {
       title: words.t("page.vms"),
       className: "wrap",
-      render: (_, { vms, leftoverSnapshots }) => (
+      render: (_, { vms, leftoverSnapshots, replaced, replacedBy }) => (
         <div className="link-list">
           {vms.slice(0, mostVms).map((vm) => (
             <VmLink key={vm.id} vm={vm} />
           ))}
           {vms.length > mostVms ? words.t("cluster.more", { number: vms.length - mostVms }) : null}
           {vms.length ? null : words.t("table.none")}
+          {replacedBy ? <div>{words.t("volume.oldCopy", { name: replacedBy.name })}</div> : null}
+          {replaced && !replacedBy ? <div>{words.t("volume.outdated")}</div> : null}
           {leftoverSnapshots?.length ? (
             <div>{words.t("volume.leftovers", { names: leftoverSnapshots.join(", ") })}</div>
           ) : null}

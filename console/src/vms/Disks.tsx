@@ -125,7 +125,7 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
     enabled: !isNew,
     queryFn: async () =>
       unwrap("volumes", await client.GET("/volumes")).items.filter(
-        ({ image, stage, vms }) => !image && stage === "ready" && vms.length === 0,
+        ({ image, replaced, stage, vms }) => !image && !replaced && stage === "ready" && vms.length === 0,
       ),
   });
   const unused = (volumes.data ?? []).filter((volume) => stores?.some(({ id }) => id === volume.datastore.id));

@@ -1328,7 +1328,7 @@ paths:
       x-role: operator
       x-scope: cluster
       summary: Delete a volume with what it holds; refused while a VM has it
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {name: exact, in: query, required: false, schema: {type: boolean}, description: 'Without it, the name of a moved volume deletes its old copy first, and so does its id while a VM has it'}]
       responses:
         '204': {description: Deleted}
         default: {$ref: '#/components/responses/Problem'}
@@ -1892,7 +1892,7 @@ paths:
       x-role: operator
       x-scope: folder
       summary: Remove a stopped VM from the inventory; its volumes stay
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {name: disks, in: query, required: false, schema: {type: boolean}, description: 'Also delete the volumes that it writes to. A caller with a role on its folder alone must say so.'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {name: disks, in: query, required: false, schema: {type: boolean}, description: 'Also delete the volumes that it writes to. A caller with a role on its folder alone must say so.'}, {name: keepFirmware, in: query, required: false, schema: {type: boolean}, description: 'Its firmware volume stays, with the keys of its TPM'}]
       responses:
         '204': {description: Removed}
         default: {$ref: '#/components/responses/Problem'}
@@ -1974,7 +1974,7 @@ paths:
       x-role: operator
       x-scope: group
       summary: Ask for the VM to stop (ACPI, then killed after the grace time; at once with force)
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {name: forRestart, in: query, required: false, schema: {type: boolean}, description: 'The caller will start it again. The stop is refused if that start would be.'}]
       requestBody:
         required: false
         content:
@@ -3347,6 +3347,11 @@ components:
             usable: {type: boolean, description: 'Its VM does not wait: it reads from its backup what the volume lacks. The copy goes on only while the VM runs.'}
             failure: {type: [object, 'null'], description: 'Why the last try failed; the next one follows, until it is deleted', required: [code, text], properties: {code: {type: string}, text: {$ref: '#/components/schemas/Translations'}}}
         vms: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: VMs that have it}
+        moved: {type: boolean, description: Its data have lain elsewhere. Name and id have come along.}
+        formerNames: {type: array, items: {type: string}, description: 'Names and ids that it had before or during a move. They still find it, unless another volume has them.'}
+        replaced: {type: boolean, description: 'It is the copy that a move has left. A VM gets it only with `allowReplaced`.'}
+        replacedBy: {$ref: '#/components/schemas/Reference', description: 'Of such a copy: the volume with its data, while that exists'}
+        firstSizeBytes: {type: integer, description: 'Only of one that has grown: its size before'}
         leftoverSnapshots: {type: array, items: {type: string}, description: 'Names of snapshots of a deleted VM that still take room in it. They go with the volume, or when another VM runs with it.'}
         template:
           type: object
@@ -3649,7 +3654,7 @@ components:
       properties:
         datastore: {type: string, description: A shared directory or a Ceph pool}
         cluster: {type: string, default: default}
-        name: {type: string, description: 'Needed, but with `replaces`: then it is VM-DISK-DATASTORE, with a number if that is taken'}
+        name: {type: string, description: 'Needed, but with `replaces`: then it is VM-DISK-DATASTORE until the copy is whole, and the name of the old volume from then on'}
         displayName: {$ref: '#/components/schemas/DisplayName'}
         sizeBytes: {type: integer, description: 'Needed, but for a copy, which is as large as what it is made of, or larger; and for what is fetched'}
         url: {type: string, description: 'Fetch it from this web server, by http or https. Addresses that only this machine reaches are refused.'}
@@ -3658,7 +3663,7 @@ components:
         checksum: {type: string, description: 'In place of `sha256`: its SHA-1, SHA-256 or SHA-512, in hexadecimal digits'}
         replaces:
           type: object
-          description: Moves this disk, also while its VM runs. The first disk takes a firmware volume on its datastore along; `firmware` moves that alone. The new volume is a copy, and takes the disk's place when it is whole. Delete it before that to cancel. The old volume stays. A move under a running guest that has failed (progress.failure) is not tried again.
+          description: Moves this disk, also while its VM runs. The first disk takes a firmware volume on its datastore along; `firmware` moves that alone. The new volume is a copy, and takes the disk's place when it is whole. Delete it before that to cancel. It then takes the old volume's id, and the id of this answer still finds it. The old volume stays as NAME-old. A move under a running guest that has failed (progress.failure) is not tried again.
           required: [vm, disk]
           properties: {vm: {type: string}, disk: {type: string}}
         format: {type: string, enum: [raw, qcow2], description: 'Default: qcow2. On Ceph only raw.'}
@@ -5766,6 +5771,7 @@ components:
         image: {type: string, description: 'Only for a new VM. Name of an image: the new volume begins as a copy of it. The VM is there at once, and starts when the copy is whole.'}
         sizeBytes: {type: integer, description: Needed unless it is a volume that the platform made}
         readOnly: {type: boolean, default: false, description: True needs a volume that exists}
+        allowReplaced: {type: boolean, description: 'The volume may be the old copy that a move has left. Default: false'}
         replaces: {type: string, description: 'Only when it is plugged. One of `vacatedDisks`: the disk gets the id, the address and the boot position of that one.'}
     NewVm:
       type: object
@@ -5777,6 +5783,7 @@ components:
         cluster: {type: string, default: default}
         copyOf: {type: string, description: 'Name or id of another VM: all that is not said is as there. One that runs is copied from a snapshot, which is deleted afterwards. Its writable disks are copied, network cards get new addresses.'}
         firmwareDatastore: {type: string, description: 'For the volume with the UEFI variables and the TPM state. Default: that of the first writable disk that is no single iSCSI LUN'}
+        firmwareVolume: {type: string, description: 'Name or id of a volume that was kept with `keepFirmware`. The VM begins with a copy of its UEFI variables and its TPM.'}
         tpmState: {type: string, enum: [copy, new], description: 'Whether it gets the keys in the TPM of its original. Default: `copy` for a clone, `new` with a template'}
         datastore: {type: string, description: 'Of the copied disks; default: where those of the other VM are'}
         cpuCores: {type: integer, minimum: 1, description: At most 255}

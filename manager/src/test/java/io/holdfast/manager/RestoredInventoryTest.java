@@ -84,6 +84,10 @@ class RestoredInventoryTest {
         assertThat(vm("db").at("/disks/0/volume").asText()).isEqualTo(newDisk);
         assertThat(manager.get("/volumes/moved").body().path("sizeBytes").asLong())
                 .isEqualTo(2L << 40);
+        assertThat(manager.get("/volumes/db-disk0").body().path("file").asText())
+                .isEqualTo(newDisk);
+        assertThat(manager.get("/volumes/db-disk0-old").body().path("replaced").asBoolean())
+                .isTrue();
         assertThat(vm("web").path("id").asText()).isEqualTo(web);
         assertThat(vm("web-old").at("/unverified/text/en").asText()).contains("has taken its name");
         assertThat(manager.post("/vms/web-old/actions/start", "").status()).isEqualTo(409);

@@ -347,8 +347,13 @@ public final class VmCommands implements Runnable {
                             paramLabel = "DISK",
                             description = "An unplugged disk, whose id, address and boot position the new one gets")
                     @Nullable
-                    String replaces) {
+                    String replaces,
+            @Option(names = "--allow-replaced", description = "The volume may be the old copy that a move has left")
+                    boolean allowReplaced) {
         List<Api.NewDisk> newDisks = all(disks).stream().map(this::disk).toList();
+        if (allowReplaced) {
+            newDisks.forEach(disk -> disk.allowReplaced(true));
+        }
         List<Api.Nic> newNics = all(nics).stream().map(VmCommands::nic).toList();
         if (newDisks.isEmpty() && newNics.isEmpty()) {
             throw root.wrong("say what to plug in: --disk or --nic");

@@ -16,16 +16,21 @@ final class VmDeletion {
             description = "Delete its volumes too, for good. Images, and what is shared or only read, stay")
     boolean disks;
 
+    @Option(names = "--keep-firmware", description = "Keep the volume with its UEFI variables and the keys of its TPM")
+    boolean keepFirmware;
+
     int delete(Session session, String name) {
         if (!disks) {
-            session.api().delete(ApiClient.path("vms", name));
+            session.api().delete(ApiClient.path("vms", name) + (keepFirmware ? "?keepFirmware=true" : ""));
             return session.removed("vm.deleted", name);
         }
         Api.Vm vm = session.api().read(ApiClient.path("vms", name), Api.Vm::new);
         List<Api.Volume> own = session.api().read("/volumes", Api.ListVolumesAnswer::new).items().stream()
                 .filter(volume -> isOwn(vm, volume))
                 .toList();
-        session.api().delete(ApiClient.query(ApiClient.path("vms", vm.id()), Map.of("disks", "true")));
+        session.api()
+                .delete(ApiClient.query(ApiClient.path("vms", vm.id()), Map.of("disks", "true"))
+                        + (keepFirmware ? "&keepFirmware=true" : ""));
         session.removed("vm.removed", name);
         for (Api.Volume volume : own) {
             requireGone(session, volume);

@@ -20,7 +20,14 @@ final class VmFirmware {
     @Nullable
     String tpmState;
 
+    @Option(
+            names = "--firmware-volume",
+            paramLabel = "NAME",
+            description = "Begin with the UEFI variables and the TPM that vm delete --keep-firmware has left")
+    @Nullable
+    String volume;
+
     void put(Api.NewVm body) {
-        body.firmwareDatastore(datastore).tpmState(tpmState);
+        body.firmwareDatastore(datastore).tpmState(tpmState).firmwareVolume(volume);
     }
 }

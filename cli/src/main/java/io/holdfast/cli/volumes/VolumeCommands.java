@@ -87,7 +87,7 @@ public final class VolumeCommands implements Runnable {
 
     @Command(
             name = "move",
-            description = "Moves a disk to another datastore, also while its VM runs; the old volume stays",
+            description = "Moves a disk to another datastore, also while its VM runs; the old copy stays as NAME-old",
             footer = {
                 "",
                 "Example: volume move web1 disk0 --datastore fast",
@@ -100,7 +100,7 @@ public final class VolumeCommands implements Runnable {
             @Option(
                             names = "--name",
                             paramLabel = "NAME",
-                            description = "Of the new volume; default: VM-DISK-DATASTORE")
+                            description = "Of the new volume; default: it takes the name of the old one")
                     @Nullable
                     String named) {
         Session session = root.session();
@@ -114,7 +114,8 @@ public final class VolumeCommands implements Runnable {
         String name = begun.name();
         String answer = VolumeProgress.follow(session, begun.id(), name);
         boolean moved = VolumeProgress.made(answer);
-        int code = session.done(answer, moved ? "volume.moved" : "volume.notMoved", vm, name);
+        String now = Json.parse(answer, Api.Volume::new).name();
+        int code = session.done(answer, moved ? "volume.moved" : "volume.notMoved", vm, now);
         return moved ? code : ExitCode.FAILED;
     }
 

@@ -53,7 +53,7 @@ public record VolumeWork(Holdfast root) {
                                                         String.valueOf(volume.progress()
                                                                 .percent())))
                                         : View.code(session, volume.stage()),
-                                Cell.of(users(volume)
+                                Cell.of((volume.replaced() ? oldCopy(session, volume) : users(volume))
                                         + (leftovers(volume).isEmpty()
                                                 ? ""
                                                 : " (" + session.words().of("volume.leftovers", leftovers(volume))
@@ -67,6 +67,12 @@ public record VolumeWork(Holdfast root) {
         StringBuilder names = new StringBuilder();
         volume.vms().forEach(vm -> names.append(names.isEmpty() ? "" : ", ").append(vm.name()));
         return names.isEmpty() ? View.NOTHING : names.toString();
+    }
+
+    private static String oldCopy(Session session, Api.Volume volume) {
+        String heir = volume.replacedBy().name();
+        return users(volume) + " (" + session.words().of(heir.isEmpty() ? "volume.outdated" : "volume.oldCopy", heir)
+                + ")";
     }
 
     private static String leftovers(Api.Volume volume) {
@@ -95,7 +101,7 @@ public record VolumeWork(Holdfast root) {
                                                                 .text()))
                                         .strip())
                         .add("uploadSum", volume.sha256())
-                        .add("vms", users(volume))
+                        .add("vms", volume.replaced() ? oldCopy(session, volume) : users(volume))
                         .add("leftoverSnapshots", leftovers(volume))
                         .print());
     }
@@ -159,7 +165,18 @@ public record VolumeWork(Holdfast root) {
     int delete(String name) {
         Session session = root.session();
         session.api().delete(ApiClient.path("volumes", name));
-        return session.removed("volume.deleted", name);
+        return session.removed(movedOn(session, name) ? "volume.oldCopyDeleted" : "volume.deleted", name);
+    }
+
+    /** The name was that of an old copy, and still finds the data. */
+    private static boolean movedOn(Session session, String name) {
+        try {
+            return session.api()
+                    .read(ApiClient.path("volumes", name), Api.Volume::new)
+                    .moved();
+        } catch (ApiException gone) {
+            return false;
+        }
     }
 
     /** Bytes that can be read again, from their beginning. */

@@ -144,7 +144,7 @@ public final class Stakes {
                 yield new Thing(vm.id().value(), vm.name());
             }
             case "volume" -> {
-                var volume = directory.volume(given).thing();
+                var volume = directory.volumeToDelete(context).thing();
                 yield new Thing(volume.id().value(), volume.name());
             }
             case "snapshot" -> {
@@ -330,7 +330,7 @@ public final class Stakes {
 
     /** What is unfinished, or given up already, holds nobody's data. */
     private @Nullable Stake volume(Context context) {
-        Volume volume = directory.volume(context.pathParam("volume")).thing();
+        Volume volume = directory.volumeToDelete(context).thing();
         boolean holds = volume.stage() == Volume.Stage.READY || volume.readsBackup();
         return holds ? typed(context, "volume delete {volume}", "") : null;
     }

@@ -124,7 +124,26 @@ public final class Directory {
     }
 
     public Found<Volume> volume(String nameOrId) {
-        return find(VOLUME, nameOrId, VOLUME::everything);
+        return find(VOLUME, VolumeAliases.resolve(seenVolumes(), nameOrId), VOLUME::everything);
+    }
+
+    /** Here what has moved on with the data may still mean the old copy, unless the request says {@code exact}. */
+    public Found<Volume> volumeToDelete(Context context) {
+        String nameOrId = context.pathParam("volume");
+        if (Boolean.TRUE.equals(Page.flag(context, "exact"))) {
+            return volume(nameOrId);
+        }
+        List<Vm> vms = clusters.states().stream()
+                .flatMap(state -> state.vms().values().stream())
+                .toList();
+        return find(VOLUME, VolumeAliases.resolveForDeletion(seenVolumes(), vms, nameOrId), VOLUME::everything);
+    }
+
+    private List<Volume> seenVolumes() {
+        return clusters.states().stream()
+                .flatMap(state -> state.volumes().values().stream()
+                        .filter(Rights.present().seenVolumes(state)))
+                .toList();
     }
 
     /** A snapshot of a VM, each by name or id. */
@@ -217,11 +236,14 @@ public final class Directory {
 
     /** The file of a volume of a datastore: its own name, or that of the volume that was made under this name. */
     public static String fileOf(State state, DatastoreId datastore, String name) {
-        return state.volumes().values().stream()
-                .filter(volume -> volume.datastore().equals(datastore)
-                        && (volume.name().equals(name) || volume.id().value().equals(name)))
+        List<Volume> here = state.volumes().values().stream()
+                .filter(volume -> volume.datastore().equals(datastore))
+                .toList();
+        return VolumeAliases.withId(here, name)
+                .or(() -> here.stream()
+                        .filter(volume -> volume.name().equals(name))
+                        .findFirst())
                 .map(Volume::file)
-                .findFirst()
                 .orElse(name);
     }
 
@@ -243,9 +265,11 @@ public final class Directory {
     /** A volume of this state, or a problem naming this field. */
     public static Volume volumeIn(State state, String field, String nameOrId) {
         Predicate<Volume> seen = Rights.present().seenVolumes(state);
+        String meant = VolumeAliases.resolve(
+                state.volumes().values().stream().filter(seen).toList(), nameOrId);
         return state.volumes().values().stream()
-                .filter(volume -> volume.id().value().equals(nameOrId)
-                        || volume.name().equals(nameOrId)
+                .filter(volume -> volume.id().value().equals(meant)
+                        || volume.name().equals(meant)
                         || volume.file().equals(nameOrId))
                 .filter(seen)
                 .findFirst()

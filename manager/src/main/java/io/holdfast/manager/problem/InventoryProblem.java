@@ -3,7 +3,7 @@ package io.holdfast.manager.problem;
 import java.util.List;
 import java.util.Locale;
 
-/** Refusals about display names, folders and quotas, in both languages. {@code {0}} is the first argument. */
+/** Refusals about names, folders and quotas, in both languages. {@code {0}} is the first argument. */
 public enum InventoryProblem implements ProblemKind {
     TEXT_LONG(422, "The field {0} has {1} characters. Shorten it to {2}.", "字段 {0} 有 {1} 个字符。请缩短到 {2} 个以内。"),
     TEXT_CHARACTER(422, "The field {0} holds the control character {1}. Take it out.", "字段 {0} 含有控制字符 {1}。请将其删除。"),
@@ -41,6 +41,15 @@ public enum InventoryProblem implements ProblemKind {
             403,
             "The disks of {0} would stay behind, outside your folder and its quota. Delete it with its disks.",
             "{0} 的磁盘将遗留在您的文件夹及其配额之外。请连同磁盘一起删除。"),
+    VOLUME_REPLACED(
+            409,
+            "{0} is the copy that a move has left. The data are in volume {1} on datastore {2}. Use that, or ask for the old data with allowReplaced (--allow-replaced).",
+            "{0} 是迁移后留下的旧副本，数据现位于数据存储 {2} 上的卷 {1}。请使用该卷；如确需旧数据，请指定 allowReplaced（--allow-replaced）。"),
+    VOLUME_OUTDATED(
+            409,
+            "{0} is the copy that a move has left, and the newer volume is deleted. Ask for the old data with allowReplaced (--allow-replaced).",
+            "{0} 是迁移后留下的旧副本，较新的卷已被删除。如确需旧数据，请指定 allowReplaced（--allow-replaced）。"),
+    VOLUME_MOVED(409, "Volume {0} has moved to datastore {1}. Name that datastore.", "卷 {0} 已迁移到数据存储 {1}。请指定该数据存储。"),
     QUOTA_VALUE(
             422,
             "The field {0} is negative. Give 0 or more, or null for no limit.",

@@ -90,7 +90,7 @@ final class Search {
         for (Volume volume : state.volumes().values()) {
             Match match = better(better(null, Field.NAME, volume.displayName()), Field.NAME, volume.name());
             if (match != null && seen.test(volume)) {
-                add(state, Kind.VOLUME, volume.id().value(), volume.name(), volume.title(), match);
+                add(state, Kind.VOLUME, volume.shownId(), volume.name(), volume.title(), match);
             }
         }
         if (rights.sees(state)) {

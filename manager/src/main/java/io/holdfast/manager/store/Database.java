@@ -113,7 +113,9 @@ public final class Database {
         flyway().load().migrate();
         try (Session session = new Session(this, MIGRATION_LIMIT)) {
             session.transaction(write -> {
-                VolumeOwners.fill(write, new RecordJson());
+                RecordJson json = new RecordJson();
+                VolumeOwners.fill(write, json);
+                EarlierMoves.mark(write, json);
                 return true;
             });
         }

@@ -53,7 +53,7 @@ public record Task(
         }
 
         public static Subject of(Volume volume) {
-            return new Subject("volume", volume.id().value(), volume.title());
+            return new Subject("volume", volume.shownId(), volume.title());
         }
 
         /** The VM with this id, which must exist, by the name that people see. */

@@ -9,14 +9,17 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.Volume.Source;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
+import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.work.Workers;
@@ -156,10 +159,8 @@ public final class FirmwareVolumes {
         Source source = moving.source() instanceof Source.Mirror mirror
                 ? new Source.Mirror(vm.id(), mirror.run(), copy(disk), Source.Mirror.Step.COPY, "")
                 : new Source.Replacement(vm.id(), copy(disk));
-        make(
-                context,
-                loop,
-                blank(state, moving.id().value(), vm.name(), moving.datastore()).madeOf(source));
+        Volume target = blank(state, moving.id().value(), vm.name(), moving.datastore());
+        make(context, loop, Succession.unnamed(target.madeOf(source)));
     }
 
     /**
@@ -255,6 +256,20 @@ public final class FirmwareVolumes {
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             return false;
+        }
+    }
+
+    /** Before a VM is removed whose firmware is to stay: files beside its first disk would belong to nobody. */
+    public void keep(Context context, ClusterLoop loop, Vm vm) {
+        State state = loop.state();
+        boolean hasPlainDisk = vm.guestDisks().stream()
+                .anyMatch(disk -> state.volumes().values().stream().noneMatch(volume -> volume.is(disk)));
+        // A role on a folder leaves no volume behind, so only a LUN or a plain file can need the keys.
+        if (!hasPlainDisk && !Rights.present().allows(state)) {
+            throw ProblemException.about("keepFirmware", InventoryProblem.FOLDER_LEAVES_DISKS, vm.name());
+        }
+        if (RequestPreview.refusal(state, new Request.RemoveVm(vm.id(), true)) == null) {
+            convert(context, loop, vm);
         }
     }
 

@@ -19,6 +19,7 @@ public final class VolumeNames {
                 return volume.name();
             }
             taken.add(volume.name());
+            taken.add(volume.lineage().madeAs());
         }
         String free = named(vmName, "-" + disk);
         for (int number = 2; taken.contains(free); number++) {

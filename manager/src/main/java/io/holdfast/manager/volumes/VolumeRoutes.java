@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
@@ -23,6 +24,7 @@ import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Page;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.VolumeAliases;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
@@ -92,16 +94,21 @@ public final class VolumeRoutes {
             state.volumes().values().stream()
                     .filter(volume -> image == null || image == volume.image())
                     .filter(volume -> on == null || volume.datastore().equals(on))
-                    .filter(volume -> user == null || VolumeView.uses(user, volume))
+                    .filter(volume -> user == null || volume.usedBy(user))
                     .filter(seen)
                     .forEach(volume -> page.offer(
                             state,
                             volume.id().value(),
-                            volume.name(),
+                            searched(volume),
                             volume.title(),
                             () -> view(state, volume).json()));
         }
         Answers.json(context, page.json());
+    }
+
+    /** No name has a line break. */
+    private static String searched(Volume volume) {
+        return volume.name() + "\n" + String.join("\n", VolumeAliases.formerNames(volume));
     }
 
     private void show(Context context) {
@@ -127,7 +134,8 @@ public final class VolumeRoutes {
         Volume plain = replaces != null
                 ? replacement(Writes.id(context), datastore, fields, replaces, state)
                 : volume(Writes.id(context), datastore, image, fields, state);
-        Volume volume = plain.withDisplayName(DisplayNames.read(fields, "", plain.name()));
+        Volume titled = plain.withDisplayName(DisplayNames.read(fields, "", plain.name()));
+        Volume volume = replaces != null && !fields.has("name") ? Succession.unnamed(titled) : titled;
         fields.end();
         if (later) {
             works.requireRoom(state, List.of(volume));
@@ -283,7 +291,7 @@ public final class VolumeRoutes {
         if (writes.replayed(context)) {
             return; // Repeated after a failover: it is gone because of this very request.
         }
-        var found = directory.volume(context.pathParam("volume"));
+        var found = directory.volumeToDelete(context);
         writes.carryOut(
                 context,
                 found.loop(),

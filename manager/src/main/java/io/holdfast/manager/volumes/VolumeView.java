@@ -2,11 +2,11 @@ package io.holdfast.manager.volumes;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
-import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.http.Rights;
+import io.holdfast.manager.http.VolumeAliases;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.view.References;
 import io.holdfast.manager.view.VmView;
@@ -20,7 +20,7 @@ public final class VolumeView {
     /** @param progress how far it is; null: it is not being made of anything */
     public static Api.Volume volume(State state, Volume volume, Api.Volume.@Nullable Progress progress) {
         Api.Volume result = new Api.Volume()
-                .id(volume.id().value())
+                .id(volume.shownId())
                 .name(volume.name())
                 .displayName(volume.title())
                 .datastore(References.datastore(state, volume.datastore()))
@@ -30,7 +30,15 @@ public final class VolumeView {
                 .sizeBytes(volume.sizeBytes())
                 .stage(Texts.code(volume.stage()))
                 .sha256(volume.sha256().isEmpty() ? null : volume.sha256())
+                .moved(volume.moved())
+                .formerNames(VolumeAliases.formerNames(volume))
+                .replaced(volume.lineage().replaced())
                 .progress(progress);
+        VolumeAliases.heir(state.volumes().values(), volume)
+                .ifPresent(heir -> result.replacedBy(References.of(heir.shownId(), heir.name())));
+        if (volume.lineage().firstSizeBytes() > 0) {
+            result.firstSizeBytes(volume.lineage().firstSizeBytes());
+        }
         if (volume.template() instanceof Template template) {
             result.template(new Api.Volume.Template()
                     .cpuCores(template.cpuCores())
@@ -39,7 +47,7 @@ public final class VolumeView {
         }
         Rights rights = Rights.present();
         List<Api.Reference> users = state.vms().values().stream()
-                .filter(vm -> uses(vm, volume) && rights.sees(state, vm))
+                .filter(vm -> volume.usedBy(vm) && rights.sees(state, vm))
                 .map(vm -> References.vm(state, vm.id()))
                 .toList();
         List<String> leftovers = state.snapshots().values().stream()
@@ -49,14 +57,5 @@ public final class VolumeView {
                 .map(Snapshot::name)
                 .toList();
         return result.vms(users).leftoverSnapshots(leftovers);
-    }
-
-    static boolean uses(Vm vm, Volume volume) {
-        return vm.disks().stream()
-                        .anyMatch(disk -> disk.datastore().equals(volume.datastore())
-                                && disk.volume().equals(volume.file()))
-                || vm.hardware().discs().stream()
-                        .anyMatch(disc -> disc.datastore().equals(volume.datastore())
-                                && disc.volume().equals(volume.file()));
     }
 }
