@@ -234,7 +234,7 @@ class OpenTofuStoriesTest {
     void aLostAnswerAndANewLeaderMakeNothingTwiceAndAGroupCanShrink() throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.PLAIN)) {
             String example = AutomationRig.example("opentofu", "hcl", 0) + """
-                    data "holdfast_vm" "first" { name = holdfast_vm.web[0].id }
+                    data "holdfast_vm" "first" { name = holdfast_vm.web["web1"].id }
                     data "holdfast_datastore" "store" { name = "store" }
                     output "seen" {
                       value = "${data.holdfast_vm.first.state} in ${data.holdfast_datastore.store.cluster}"
@@ -248,8 +248,8 @@ class OpenTofuStoriesTest {
                     resource "holdfast_rule" "order" {
                       name = "order"
                       kind = "depends-on"
-                      vm   = holdfast_vm.web[0].name
-                      vms  = [holdfast_vm.web[1].name]
+                      vm   = holdfast_vm.web["web1"].name
+                      vms  = [holdfast_vm.web["web2"].name]
                     }
                     """;
             Tofu tofu = new Tofu(rig).write(example);
@@ -266,7 +266,7 @@ class OpenTofuStoriesTest {
             tofu.plansNothing();
 
             rig.awaitApart("web1", "web2", "web3");
-            assertThat(tofu.write(example.replace("= 3", "= 2")).apply().succeeds())
+            assertThat(tofu.write(example.replace(", \"web3\"", "")).apply().succeeds())
                     .contains("1 changed, 1 destroyed");
             assertThat(rig.get("/clusters/default/rules/web-apart").path("vms")).hasSize(2);
         }

@@ -46,7 +46,7 @@ final class Calls extends ProviderGrpc.ProviderImplBase {
         Wire.Catalogue.Builder answer = Wire.Catalogue.newBuilder().setSettings(Layouts.of(Connection.SETTINGS));
         resources.forEach((type, resource) -> answer.putResources(type, Layouts.of(resource.schema())));
         lookups.forEach((type, lookup) -> answer.putLookups(type, Layouts.of(lookup.schema())));
-        answer.getAbilitiesBuilder().setCatalogueOnce(true);
+        answer.getAbilitiesBuilder().setCatalogueOnce(true).setPlansDeletions(true);
         send(to, answer.build());
     }
 
@@ -115,12 +115,16 @@ final class Calls extends ProviderGrpc.ProviderImplBase {
         answer.addAllNotes(attempt(() -> {
             Resource resource = named(resources, request.getType());
             JsonNode written = Packing.unpack(request.getWritten());
+            JsonNode prior = Packing.unpack(request.getBefore());
             if (written.isMissingNode()) {
+                Change.requireUnprotected(prior);
                 return;
             }
-            JsonNode prior = Packing.unpack(request.getBefore());
             Change change = new Change(prior, written, resource.schema().planned(written, prior));
             resource.plan(change);
+            if (!change.replacing().isEmpty()) {
+                Change.requireUnprotected(prior);
+            }
             answer.setValues(Packing.pack(change.planned())).addAllNotes(warnings(change));
             change.replacing()
                     .forEach(name ->
@@ -148,6 +152,7 @@ final class Calls extends ProviderGrpc.ProviderImplBase {
 
     private static JsonNode apply(Resource resource, Change change) {
         if (change.planned().isEmpty()) {
+            Change.requireUnprotected(change.prior());
             resource.delete(change);
             return MissingNode.getInstance();
         }

@@ -49,6 +49,7 @@ public final class Connection {
 
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
+    private static final Set<Integer> NOT_SHOWN = Set.of(403, NOT_FOUND, 409, 422);
     private static final Set<String> UNDER_WAY = Set.of(Api.Task.STATE_WAITING, Api.Task.STATE_RUNNING);
 
     private final UnaryOperator<String> environment;
@@ -139,6 +140,19 @@ public final class Connection {
     @Nullable
     JsonNode find(String path) {
         return unlessGone("GET", path);
+    }
+
+    /** Null: the manager does not show it, be it for a role or for a name that means several. */
+    @Nullable
+    JsonNode peek(String path) {
+        try {
+            return get(path);
+        } catch (ApiException failure) {
+            if (NOT_SHOWN.contains(failure.problem().status())) {
+                return null;
+            }
+            throw failure;
+        }
     }
 
     /** Null: it had gone already. */

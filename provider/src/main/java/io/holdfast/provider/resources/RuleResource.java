@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.ApiException;
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
 import io.holdfast.provider.schema.Refusal;
@@ -144,11 +145,25 @@ record RuleResource(Connection manager) implements Resource {
         return ApiClient.path("clusters", Values.text(values, "cluster"), "rules", Values.text(values, "name"));
     }
 
+    /** A rule as it was before a VM left it. */
+    record Released(String path, Api.Rule rule, String told) {
+        /** False: the manager refuses, as when another of its VMs has gone meanwhile. */
+        boolean putBack(Connection manager) {
+            List<String> vms = members(rule).stream().map(Api.Reference::id).toList();
+            try {
+                manager.send("PUT", path, with(rule, vms).json());
+                return true;
+            } catch (ApiException refused) {
+                return false;
+            }
+        }
+    }
+
     /**
      * Takes a VM that is deleted out of all rules, and removes those that say nothing without it. OpenTofu deletes a VM
      * before it changes the rule that named it, and the manager deletes none that a rule names.
      */
-    static synchronized void release(Connection manager, Api.Vm vm, Change change) {
+    static synchronized void release(Connection manager, Api.Vm vm, List<Released> released) {
         String rules = ApiClient.path("clusters", vm.cluster().id(), "rules");
         for (Api.Rule rule : new Api.ListRulesAnswer(manager.get(rules)).items()) {
             List<String> others = members(rule).stream()
@@ -163,10 +178,10 @@ record RuleResource(Connection manager) implements Resource {
             boolean ofPairs = !rule.vm().exists() && rule.hosts().isEmpty();
             if (waits || others.size() < (ofPairs ? 2 : 1)) {
                 manager.delete(path);
-                change.warn("Rules have changed", "The rule " + rule.name() + " has gone with " + vm.name() + ".");
+                released.add(new Released(path, rule, "The rule " + rule.name() + " has gone with " + vm.name() + "."));
             } else {
                 manager.send("PUT", path, with(rule, others).json());
-                change.warn("Rules have changed", vm.name() + " has left the rule " + rule.name() + ".");
+                released.add(new Released(path, rule, vm.name() + " has left the rule " + rule.name() + "."));
             }
         }
     }

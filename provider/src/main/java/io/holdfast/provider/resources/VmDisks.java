@@ -6,20 +6,19 @@ import static io.holdfast.provider.schema.Attribute.number;
 import static io.holdfast.provider.schema.Attribute.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
+import io.holdfast.provider.schema.Drift;
 import io.holdfast.provider.schema.Refusal;
 import io.holdfast.provider.schema.Values;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,14 +38,17 @@ final class VmDisks {
             text("image", "In a new VM, the disk begins as a copy of this image."),
             text("volume", "A volume, file or LUN that exists. It outlives the VM."),
             flag("read_only", "Only with volume.").orElse(false).at("/readOnly"),
-            text("id", "Its id in the VM, such as disk0.").computed(),
+            text("id", "Its id in the VM, such as disk0; empty: somebody has unplugged it.")
+                    .computed(),
             text("volume_id", "Of its volume; empty for a plain file or LUN.").computed(),
             text("volume_name", "The name of its volume, or else its file or LUN.")
                     .computed(),
-            flag("owned", "It is deleted with the VM.").computed());
+            flag("owned", "It is deleted with the VM.").computed(),
+            Drift.attribute());
+    static final String OTHERS = "other_disks";
 
     /** The disk of cloud-init. */
-    private static final String SEED = "seed";
+    static final String SEED = "seed";
 
     private VmDisks() {}
 
@@ -84,9 +86,17 @@ final class VmDisks {
             return;
         }
         for (ObjectNode prior : Values.blocks(change.prior(), "disk")) {
-            if (labelled(change.planned(), label(prior)) == null && Values.absent(prior.path("volume"))) {
+            if (labelled(change.planned(), label(prior)) == null && owned(prior) && plugged(prior)) {
                 change.requireConsent("No block has the label " + label(prior) + ", so " + change.name()
                         + " would lose its disk " + Values.text(prior, "volume_name") + ".");
+            }
+        }
+        for (String other : Values.texts(change.prior().path(OTHERS))) {
+            if (disks.stream().noneMatch(disk -> Values.text(disk, "volume").equals(other))) {
+                change.warn(
+                        Change.BY_HAND,
+                        change.name() + " has the disk " + other + ", which no block names. It is left alone."
+                                + " To manage it, add a disk with volume = \"" + other + "\".");
             }
         }
         for (ObjectNode disk : disks) {
@@ -107,22 +117,25 @@ final class VmDisks {
 
     private static void planKnown(Change change, ObjectNode prior, ObjectNode disk) {
         String name = "The disk " + label(disk) + " of " + change.name();
-        for (String attribute : List.of("id", "volume_id", "volume_name", "size_gib")) {
+        for (String attribute : List.of("id", "volume_id", "volume_name", "size_gib", Drift.NAME)) {
             if (change.leftOut("disk", disk, attribute)) {
                 disk.set(attribute, prior.path(attribute));
             }
         }
-        if (Values.given(disk.path("datastore")) && !disk.path("datastore").equals(prior.path("datastore"))) {
+        planPlace(change, name, prior, disk);
+        Predicate<String> edited = attribute -> Values.given(disk.path(attribute))
+                && !disk.path(attribute).equals(prior.path(attribute))
+                && !change.keepsDrift(name, "disk", prior, disk, attribute);
+        if (edited.test("datastore")) {
             throw new Refusal(
                     "The provider moves no disk",
                     name + " lies on " + Values.text(prior, "datastore")
                             + ". Write that, or move it first: holdfast volume move.");
         }
-        boolean otherVolume = Values.given(disk.path("volume"))
-                && Stream.of("volume", "volume_id", "volume_name")
-                        .noneMatch(known -> prior.path(known).equals(disk.path("volume")));
-        boolean otherAccess =
-                Values.given(disk.path("read_only")) && !disk.path("read_only").equals(prior.path("read_only"));
+        boolean otherVolume = Stream.of("volume_id", "volume_name")
+                        .noneMatch(known -> prior.path(known).equals(disk.path("volume")))
+                && edited.test("volume");
+        boolean otherAccess = edited.test("read_only");
         boolean takenOver = Values.absent(disk.path("volume")) && !Values.absent(prior.path("volume"));
         if (otherVolume || otherAccess) {
             throw new Refusal(
@@ -133,69 +146,55 @@ final class VmDisks {
             change.requireConsent(name + " names no volume any more, so " + Values.text(prior, "volume_name")
                     + " would be deleted with the VM.");
         }
-        VolumeResource.refuseShrinking(name, prior, disk);
+        if (disk.path("size_gib").asLong() < prior.path("size_gib").asLong() && edited.test("size_gib")) {
+            VolumeResource.refuseShrinking(name, prior, disk);
+        }
     }
 
-    static Api.NewDisk request(JsonNode disk) {
-        return new Api.NewDisk(DISK.request(disk))
+    /** Somebody may have unplugged the disk, or put another volume in its place. */
+    private static void planPlace(Change change, String name, ObjectNode prior, ObjectNode disk) {
+        boolean swapped = Drift.touched(prior, "volume_id");
+        if (swapped && Values.absent(disk.path("volume")) && Values.absent(prior.path("volume"))) {
+            disk.set("owned", prior.path("owned"));
+        }
+        if (!plugged(prior) && owned(prior)) {
+            disk.set("id", Values.UNKNOWN);
+            change.warn(Change.BY_HAND, name + " was unplugged. It gets its volume again.");
+        } else if (!plugged(prior)) {
+            change.warn(
+                    Change.BY_HAND,
+                    name + " has gone, and only a new VM's disk can begin as an image."
+                            + " Take its block out, or make the VM anew with -replace.");
+        } else if (swapped && !owned(prior) && Values.absent(disk.path("volume"))) {
+            change.warn(
+                    Change.BY_HAND,
+                    name + " is another volume now, which outlives the VM. Write volume = \""
+                            + Values.text(prior, "volume_name") + "\".");
+        }
+    }
+
+    /** A volume that has moved is taken where it lies now, and never its old copy. */
+    static Api.NewDisk request(Connection manager, JsonNode disk) {
+        Api.NewDisk request = new Api.NewDisk(DISK.request(disk))
                 .datastore(Values.text(disk, "datastore"))
                 .image(disk.path("image").textValue())
                 .volume(disk.path("volume").textValue());
+        return named(manager, Values.text(disk, "volume")) instanceof Api.Volume volume && volume.moved()
+                ? request.datastore(volume.datastore().id()).volume(volume.id())
+                : request;
     }
 
-    /**
-     * The known disks that it still has, and then the others. Those are not owned: somebody else has plugged them in.
-     *
-     * @param imported the user takes the VM over, with the volumes that it writes to
-     */
-    static ArrayNode state(Api.Vm vm, List<Api.Volume> volumes, JsonNode known, boolean imported) {
-        List<Api.Disk> left = new ArrayList<>(vm.disks());
-        left.removeIf(disk -> disk.id().equals(SEED));
-        ArrayNode disks = JsonNodeFactory.instance.arrayNode();
-        for (ObjectNode block : Values.blocks(known, "disk")) {
-            left.stream()
-                    .filter(disk -> disk.id().equals(Values.text(block, "id")))
-                    .findFirst()
-                    .ifPresent(disk -> {
-                        disks.add(state(disk, volumes, block));
-                        left.remove(disk);
-                    });
+    /** An old copy from before an upgrade has kept the name that its data went by. */
+    private static Api.@Nullable Volume named(Connection manager, String name) {
+        JsonNode answer = name.isEmpty() ? null : manager.peek(ApiClient.path("volumes", name));
+        if (answer == null) {
+            return null;
         }
-        for (Api.Disk disk : left) {
-            String label = disk.id();
-            while (labelled(known, label) != null) {
-                label += "-other";
-            }
-            ObjectNode block = state(disk, volumes, Values.object().put("label", label));
-            boolean own = !disk.readOnly() && !Values.text(block, "volume_id").isEmpty();
-            if (imported && !own) {
-                block.set("volume", block.path("volume_name"));
-            }
-            disks.add(block.put("owned", imported && own));
-        }
-        return disks;
-    }
-
-    private static ObjectNode state(Api.Disk disk, List<Api.Volume> volumes, JsonNode known) {
-        Api.Volume volume = volume(volumes, disk.datastore(), disk.volume());
-        ObjectNode block = DISK.state(disk.json(), known)
-                .put("id", disk.id())
-                .put(
-                        "datastore",
-                        Values.spelled(
-                                Values.text(known, "datastore"),
-                                disk.datastore().name(),
-                                disk.datastore().id()))
-                .put("volume_id", volume == null ? "" : volume.id())
-                .put("volume_name", volume == null ? disk.volume() : volume.name());
-        // The id has come to another volume, by a move or by somebody's hand. Only a block can make that one owned.
-        if (Values.given(known.path("volume_id")) && !known.path("volume_id").equals(block.path("volume_id"))) {
-            block.put("owned", false);
-            if (Values.given(known.path("volume"))) {
-                block.set("volume", block.path("volume_name"));
-            }
-        }
-        return block;
+        Api.Volume volume = new Api.Volume(answer);
+        return named(manager, volume.replacedBy().id()) instanceof Api.Volume heir
+                        && heir.formerNames().contains(name)
+                ? heir
+                : volume;
     }
 
     static Api.@Nullable Volume volume(List<Api.Volume> volumes, Api.Reference datastore, String file) {
@@ -208,18 +207,20 @@ final class VmDisks {
 
     /** Plugs in and grows. */
     static void add(Connection manager, Change change) {
-        String path = VmResource.path(change.prior());
         for (ObjectNode disk : Values.blocks(change.planned(), "disk")) {
             ObjectNode prior = labelled(change.prior(), label(disk));
             if (prior == null) {
-                List<String> had = new Api.Vm(manager.get(path))
-                        .disks().stream().map(Api.Disk::id).toList();
-                new Api.Vm(manager.send("POST", path + "/disks", request(disk).json()))
-                        .disks().stream()
-                                .filter(each -> !had.contains(each.id()))
-                                .forEach(each -> disk.put("id", each.id()));
+                disk.put("id", plug(manager, change, request(manager, disk)));
                 change.reached().withArrayProperty("disk").add(disk);
-            } else if (disk.path("size_gib").asLong() > prior.path("size_gib").asLong()) {
+                continue;
+            }
+            if (!plugged(prior) && owned(prior)) {
+                Api.NewDisk again = new Api.NewDisk()
+                        .datastore(Values.text(prior, "datastore"))
+                        .volume(Values.text(prior, "volume_id"));
+                disk.put("id", plug(manager, change, again));
+            }
+            if (disk.path("size_gib").asLong() > prior.path("size_gib").asLong()) {
                 if (Values.text(prior, "volume_id").isEmpty()) {
                     throw new Refusal(
                             "This disk can't grow",
@@ -230,13 +231,38 @@ final class VmDisks {
         }
     }
 
-    /** Unplugs what no block names any more, and deletes it if it is owned. */
+    /** Gives the disk's id. A volume that the VM has already stays where it is. */
+    private static String plug(Connection manager, Change change, Api.NewDisk request) {
+        String path = VmResource.path(change.prior());
+        List<Api.Disk> had = new Api.Vm(manager.get(path)).disks();
+        String asked = Values.text(request.json(), "volume");
+        String datastore = Values.text(request.json(), "datastore");
+        String file = named(manager, asked) instanceof Api.Volume volume ? volume.file() : asked;
+        for (Api.Disk disk : had) {
+            if (disk.volume().equals(file)
+                    && List.of(disk.datastore().id(), disk.datastore().name()).contains(datastore)) {
+                return disk.id();
+            }
+        }
+        List<String> ids = had.stream().map(Api.Disk::id).toList();
+        return new Api.Vm(manager.send("POST", path + "/disks", request.json()))
+                .disks().stream()
+                        .map(Api.Disk::id)
+                        .filter(id -> !ids.contains(id))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    /** Unplugs what no block names any more, and deletes it if it is owned. What somebody else has plugged in stays. */
     static void remove(Connection manager, Change change) {
         for (ObjectNode prior : Values.blocks(change.prior(), "disk")) {
-            if (labelled(change.planned(), label(prior)) != null) {
+            boolean wanted = Values.blocks(change.planned(), "disk").stream()
+                    .anyMatch(disk ->
+                            label(disk).equals(label(prior)) || disk.path("id").equals(prior.path("id")));
+            if (wanted || !plugged(prior) || (!owned(prior) && Values.absent(prior.path("volume")))) {
                 continue;
             }
-            String volume = ApiClient.path("volumes", Values.text(prior, "volume_id"));
+            String volume = VolumeResource.toDelete(Values.text(prior, "volume_id"));
             if (owned(prior)) {
                 askFirst(manager, volume);
             }
@@ -272,7 +298,11 @@ final class VmDisks {
                 .toList();
     }
 
-    private static boolean owned(JsonNode disk) {
+    private static boolean plugged(JsonNode disk) {
+        return !Values.text(disk, "id").isEmpty();
+    }
+
+    static boolean owned(JsonNode disk) {
         return disk.path("owned").asBoolean() && !Values.text(disk, "volume_id").isEmpty();
     }
 

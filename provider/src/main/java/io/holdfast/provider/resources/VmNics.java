@@ -11,6 +11,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
+import io.holdfast.provider.schema.Refusal;
 import io.holdfast.provider.schema.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +66,30 @@ final class VmNics {
         }
         left.forEach(nic -> cards.add(NIC.state(nic.json(), Values.object())));
         return cards;
+    }
+
+    /** A card that changes its network is unplugged first, which a mistyped name is not worth. */
+    static void requireNetworks(Connection manager, Change change) {
+        List<ObjectNode> before = Values.blocks(change.prior(), "nic");
+        List<String> wanted = Values.blocks(change.planned(), "nic").stream()
+                .filter(card -> !among(before, card))
+                .map(card -> Values.text(card, "network"))
+                .toList();
+        JsonNode cluster = wanted.isEmpty()
+                ? null
+                : manager.peek(ApiClient.path("clusters", Values.text(change.prior(), "cluster")));
+        if (cluster == null) {
+            return;
+        }
+        List<String> networks = new Api.Cluster(cluster).networks();
+        for (String network : wanted) {
+            if (!networks.contains(network)) {
+                throw new Refusal(
+                        "Wrong network",
+                        "The cluster has no network " + network + ". Write one of: " + String.join(", ", networks)
+                                + ".");
+            }
+        }
     }
 
     static void apply(Connection manager, Change change) {

@@ -8,6 +8,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
+import io.holdfast.provider.schema.Drift;
 import io.holdfast.provider.schema.Refusal;
 import io.holdfast.provider.schema.Values;
 import java.util.ArrayList;
@@ -38,11 +39,16 @@ record VmResource(Connection manager) implements Resource {
 
     @Override
     public void plan(Change change) {
+        change.keepDrift("cluster");
+        if (change.prior().path("tpm").asBoolean()
+                && !change.planned().path(Change.ALLOW_DATA_LOSS).asBoolean()) {
+            change.keepDrift("tpm");
+        }
         change.guard("cluster", "firmware", "machine");
-        change.guardOrigin(
-                "cloud_init",
-                change.prior().path("cloud_init"),
-                change.planned().path("cloud_init"));
+        for (String origin : List.of("cloud_init", "firmware_volume")) {
+            change.guardOrigin(
+                    origin, change.prior().path(origin), change.planned().path(origin));
+        }
         if (change.prior().path("tpm").asBoolean()
                 && change.planned().path("tpm").equals(BooleanNode.FALSE)) {
             change.requireConsent("Without its TPM, " + change.name() + " can't open the disks that it has encrypted.");
@@ -61,7 +67,10 @@ record VmResource(Connection manager) implements Resource {
         List<ObjectNode> nics = Values.blocks(planned, "nic");
         Api.NewVm request = new Api.NewVm(fields)
                 .cluster(planned.path("cluster").textValue())
-                .disks(disks.stream().map(VmDisks::request).toList())
+                .firmwareVolume(planned.path("firmware_volume").textValue())
+                .disks(disks.stream()
+                        .map(disk -> VmDisks.request(manager, disk))
+                        .toList())
                 .nics(nics.stream()
                         .map(nic -> new Api.Nic(VmNics.NIC.request(nic)))
                         .toList());
@@ -95,12 +104,13 @@ record VmResource(Connection manager) implements Resource {
     public void update(Change change) {
         ObjectNode planned = change.planned();
         String path = path(planned);
+        VmNics.requireNetworks(manager, change);
         ObjectNode settings = VmSchema.VM.changes(planned, change.prior());
         if (!settings.isEmpty()) {
             warn(change, new Api.Vm(manager.send("PATCH", path, settings)));
         }
         if (change.differs("power") && !wantsToRun(planned)) {
-            stop(planned);
+            stop(planned, false);
         }
         if (change.differs("cdrom")) {
             manager.send(
@@ -118,7 +128,7 @@ record VmResource(Connection manager) implements Resource {
         boolean resized = Stream.of("cpuCores", "memoryBytes", "hardware").anyMatch(settings::has);
         if (resized && new Api.Vm(manager.get(path)).next().exists()) {
             if (planned.path("allow_restart").asBoolean()) {
-                stop(planned);
+                stop(planned, true);
                 start(change);
                 return;
             }
@@ -142,11 +152,12 @@ record VmResource(Connection manager) implements Resource {
         manager.finish(answer);
     }
 
-    private void stop(JsonNode values) {
+    /** @param forRestart the manager refuses the stop if it would refuse the start */
+    private void stop(JsonNode values, boolean forRestart) {
         boolean kill = values.path("force_power_off").asBoolean();
         JsonNode answer = manager.send(
                 "POST",
-                path(values) + "/actions/stop",
+                path(values) + "/actions/stop" + (forRestart ? "?forRestart=true" : ""),
                 new Api.StopVmRequest().kill(kill).json());
         try {
             manager.finish(answer);
@@ -193,11 +204,21 @@ record VmResource(Connection manager) implements Resource {
                         .filter(disk -> !disk.readOnly())
                         .map(disk -> VmDisks.volume(volumes, disk.datastore(), disk.volume()))
                         .allMatch(volume -> volume == null || own.contains(volume));
-        remove(vm, path(change.prior()) + (atOnce ? "?disks=true" : ""), change);
+        // A disk that stays may be encrypted with the keys in the TPM.
+        boolean keepsTpm = vm.hardware().tpm()
+                && vm.disks().stream()
+                        .filter(disk -> !disk.readOnly())
+                        .map(disk -> VmDisks.volume(volumes, disk.datastore(), disk.volume()))
+                        .anyMatch(volume -> volume == null || !own.contains(volume));
+        Map<String, String> query = Map.of("disks", atOnce ? "true" : "", "keepFirmware", keepsTpm ? "true" : "");
+        remove(vm, ApiClient.query(path(change.prior()), query), change);
+        if (keepsTpm) {
+            tellOfTpm(vm, volumes, change);
+        }
         List<String> left = new ArrayList<>();
         for (Api.Volume volume : atOnce ? List.<Api.Volume>of() : own) {
             try {
-                manager.delete(ApiClient.path("volumes", volume.id()));
+                manager.delete(VolumeResource.toDelete(volume.id()));
             } catch (ApiException failure) {
                 left.add(volume.name() + ": " + failure.problem().detail());
             }
@@ -210,10 +231,36 @@ record VmResource(Connection manager) implements Resource {
         }
     }
 
+    private void tellOfTpm(Api.Vm vm, List<Api.Volume> volumes, Change change) {
+        Api.Volume firmware = VmDisks.volume(
+                volumes, vm.firmwareVolume().datastore(), vm.firmwareVolume().volume());
+        if (firmware != null && manager.find(ApiClient.path("volumes", firmware.id())) != null) {
+            change.warn(
+                    "The TPM stays with the disks",
+                    "The TPM of " + vm.name() + " stays as " + firmware.name()
+                            + ". A new VM takes it with firmware_volume.");
+        } else if (firmware != null) {
+            change.warn("The TPM has gone", "This manager is too old to keep the TPM of " + vm.name() + ".");
+        }
+    }
+
     /**
-     * Asks first, and clears away only what the manager names. So no guest stops for a deletion that is not allowed.
+     * Asks first, and clears away only what the manager names. So no guest stops for a deletion that is not allowed,
+     * and one that does not shut down gets its rules back.
      */
     private void remove(Api.Vm vm, String path, Change change) {
+        List<RuleResource.Released> rules = new ArrayList<>();
+        try {
+            clearAndDelete(vm, path, change, rules);
+        } catch (Refusal | ApiException failure) {
+            rules.removeIf(rule -> rule.putBack(manager));
+            throw failure;
+        } finally {
+            rules.forEach(rule -> change.warn("Rules have changed", rule.told()));
+        }
+    }
+
+    private void clearAndDelete(Api.Vm vm, String path, Change change, List<RuleResource.Released> rules) {
         Set<String> cleared = new HashSet<>();
         while (true) {
             try {
@@ -222,9 +269,9 @@ record VmResource(Connection manager) implements Resource {
             } catch (ApiException refused) {
                 String code = refused.problem().code();
                 if (code.equals("reject-vm-runs") && cleared.add(code)) {
-                    stop(change.prior());
+                    stop(change.prior(), false);
                 } else if (code.equals("reject-vm-in-rule") && cleared.add(code)) {
-                    RuleResource.release(manager, vm, change);
+                    RuleResource.release(manager, vm, rules);
                 } else {
                     throw refused;
                 }
@@ -261,7 +308,8 @@ record VmResource(Connection manager) implements Resource {
         if (Values.text(known, "cpu_model").equals("auto")) {
             state.put("cpu_model", "auto");
         }
-        state.set("disk", VmDisks.state(vm, volumes, known, !known.has("disk")));
+        Drift.note(known, state, "cluster", "tpm");
+        new DiskStates(manager, vm, volumes).write(known, state);
         state.set("nic", VmNics.state(vm, known));
         return withEmptyDisplayName(state, known);
     }

@@ -9,6 +9,7 @@ import static io.holdfast.provider.schema.Attribute.text;
 
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
+import io.holdfast.provider.schema.Drift;
 
 /** The attributes of {@code holdfast_vm}. None tells where it runs, so a failover or a move is no drift. */
 final class VmSchema {
@@ -75,6 +76,7 @@ final class VmSchema {
                             .kept()
                             .at("/hardware/machine"),
                     flag("tpm", "It has a TPM 2.0.").kept().at("/hardware/tpm"),
+                    text("firmware_volume", "A new VM begins with the TPM that a destroyed one has left there."),
                     flag("windows", "Its hardware suits Windows.").kept().at("/hardware/windows"),
                     list("boot_order", "What the firmware tries.")
                             .oneOf("disk", "cdrom", "network")
@@ -132,7 +134,12 @@ final class VmSchema {
                             .orElse(false),
                     flag("force_power_off", "Its power is cut when its guest has not shut down after the grace.")
                             .orElse(false),
-                    flag("keep_disks", "Its disks stay when it is destroyed.").orElse(false),
+                    flag("keep_disks", "Its disks stay when it is destroyed, and so does its TPM.")
+                            .orElse(false),
+                    Change.deletionProtection(),
+                    set(VmDisks.OTHERS, "The volumes that somebody else has plugged in. They are left alone.")
+                            .computed(),
+                    Drift.attribute(),
                     flag(Change.ALLOW_DATA_LOSS, "A change may remove a disk, or delete the VM and make it anew.")
                             .orElse(false))
             .with(VmDisks.DISK, VmNics.NIC, CLOUD_INIT);

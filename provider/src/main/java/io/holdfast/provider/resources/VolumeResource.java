@@ -11,6 +11,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
+import io.holdfast.provider.schema.Drift;
 import io.holdfast.provider.schema.Refusal;
 import io.holdfast.provider.schema.Values;
 import java.util.List;
@@ -35,6 +36,10 @@ record VolumeResource(Connection manager) implements Resource {
             text("url", "It is fetched from this web server."),
             text("checksum", "The SHA-1, SHA-256 or SHA-512 of what is fetched."),
             text("copy_of", "It is a copy of this volume. An image of a VM's first disk is a template."),
+            text("replaced_by", "Of the old copy that a move has left: the name of the volume with its data.")
+                    .computed(),
+            Drift.attribute(),
+            Change.deletionProtection(),
             flag(Change.ALLOW_DATA_LOSS, "A change may delete it and make it anew.")
                     .orElse(false));
 
@@ -61,6 +66,17 @@ record VolumeResource(Connection manager) implements Resource {
         boolean empty = Values.absent(planned.path("url")) && Values.absent(planned.path("copy_of"));
         if (change.isNew() && empty && planned.path("image").asBoolean()) {
             throw new Refusal("Wrong volume", "A new image needs a content. Add url or copy_of.");
+        }
+        change.keepDrift("name", "datastore");
+        if (planned.path("size_gib").asLong() < change.prior().path("size_gib").asLong()) {
+            change.keepDrift("size_gib");
+        }
+        if (!Values.text(change.prior(), "replaced_by").isEmpty()) {
+            change.warn(
+                    Change.BY_HAND,
+                    change.name() + " is the old copy that a move has left. The data are in "
+                            + Values.text(change.prior(), "replaced_by")
+                            + ". Take this resource out of the state, and import that volume.");
         }
         change.guard("name", "datastore", "image");
         for (String origin : List.of("url", "checksum", "copy_of")) {
@@ -120,7 +136,12 @@ record VolumeResource(Connection manager) implements Resource {
 
     @Override
     public void delete(Change change) {
-        manager.delete(ApiClient.path("volumes", Values.text(change.prior(), "id")));
+        manager.delete(toDelete(Values.text(change.prior(), "id")));
+    }
+
+    /** The volume itself, and never an old copy that has had its id. */
+    static String toDelete(String id) {
+        return ApiClient.path("volumes", id) + "?exact=true";
     }
 
     @Override
@@ -133,8 +154,9 @@ record VolumeResource(Connection manager) implements Resource {
         Api.Reference datastore = volume.datastore();
         ObjectNode state = SCHEMA.state(answer, known)
                 .put("id", volume.id())
+                .put("replaced_by", volume.replacedBy().name())
                 .put("datastore", Values.spelled(Values.text(known, "datastore"), datastore.name(), datastore.id()));
-        return VmResource.withEmptyDisplayName(state, known);
+        return VmResource.withEmptyDisplayName(Drift.note(known, state, "name", "datastore", "size_gib"), known);
     }
 
     @Override

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /** One resource on its way from its prior state to the planned one, while that is planned or applied. */
 public final class Change {
     public static final String ALLOW_DATA_LOSS = "allow_data_loss";
+    public static final String DELETION_PROTECTION = "deletion_protection";
+    public static final String BY_HAND = "Changed by hand";
 
     private final JsonNode prior;
     private final JsonNode written;
@@ -77,6 +79,61 @@ public final class Change {
     /** The attributes because of which the thing is made anew. */
     public List<String> replacing() {
         return replacing;
+    }
+
+    /** Leaves these as they are where the files say what was true before a change by hand. */
+    public void keepDrift(String... attributes) {
+        for (String name : attributes) {
+            if (outdated(name(), prior, planned, name)) {
+                planned.set(name, prior.path(name));
+            }
+        }
+    }
+
+    /**
+     * The same in a repeated block.
+     *
+     * @return it is such a value, and so no edit
+     */
+    public boolean keepsDrift(String subject, String blocks, JsonNode before, ObjectNode block, String attribute) {
+        if (!outdated(subject, before, block, attribute)) {
+            return false;
+        }
+        // In place of a written value, OpenTofu accepts only the prior one of the same position.
+        for (int at = 0; at < planned.path(blocks).size(); at++) {
+            if (planned.path(blocks).path(at).equals(block)
+                    && prior.path(blocks).path(at).equals(before)) {
+                block.set(attribute, before.path(attribute));
+            }
+        }
+        return true;
+    }
+
+    private boolean outdated(String subject, JsonNode before, JsonNode after, String attribute) {
+        boolean outdated = Drift.outdated(before, after, attribute);
+        if (outdated) {
+            warn(
+                    BY_HAND,
+                    subject + " has the " + attribute + " " + Values.text(before, attribute) + " now, not "
+                            + Values.text(after, attribute) + ". It stays so. Write the present value.");
+        }
+        return outdated;
+    }
+
+    public static Attribute deletionProtection() {
+        return Attribute.flag(DELETION_PROTECTION, "No plan may destroy or replace it, until false is applied.")
+                .orElse(false);
+    }
+
+    /** The state decides, since the thing may have left the files. */
+    public static void requireUnprotected(JsonNode prior) {
+        if (prior.path(DELETION_PROTECTION).asBoolean()) {
+            throw new Refusal(
+                    "It is protected",
+                    Values.text(prior, "name") + " has " + DELETION_PROTECTION
+                            + ", and would be destroyed. Take the change back, or apply " + DELETION_PROTECTION
+                            + " = false first.");
+        }
     }
 
     /** For things that hold no data: a change of one of these makes it anew. */

@@ -113,6 +113,29 @@ class PlansTest {
     }
 
     @Test
+    void aValueFromBeforeAChangeByHandIsNoEdit() {
+        String prior = PRIOR.replace(
+                        "'tpm': true", "'tpm': true, 'cluster': 'new', 'drift': ['tpm=false', 'cluster=old']")
+                .replace("'id': 'disk1'", "'id': 'disk1', 'drift': ['size_gib=15']");
+        String outdated = DISKS.replace("20", "15") + ", 'tpm': false, 'cluster': 'old'";
+
+        Change change = plan("vm", prior, outdated);
+        assertThat(List.of("disk", "tpm", "cluster")).noneMatch(change::differs);
+        assertThat(change.warnings()).containsKey("Changed by hand");
+        assertThat(plan("vm", prior, outdated + ", 'allow_data_loss': true").replacing())
+                .isEmpty();
+        assertThatThrownBy(() -> plan("vm", prior, DISKS.replace("20", "14"))).hasMessageContaining("has 20 GiB");
+    }
+
+    @Test
+    void aStateThatListsSomebodyElsesDiskBlocksNothing() {
+        String prior = PRIOR.replace("'db-disk1', 'owned': true", "'db-disk1', 'owned': false");
+
+        assertThat(plan("vm", prior, "'disk': [" + SYSTEM + "}]").planned().path("disk"))
+                .hasSize(1);
+    }
+
+    @Test
     void aCardKeepsItsAddress() {
         assertThat(macs("{'network': 'back'}")).containsExactly("52:54:00:00:00:02");
         assertThat(macs("{'network': 'new'}, {'network': 'front'}"))
