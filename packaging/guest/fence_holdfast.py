@@ -31,10 +31,26 @@ EXIT_OFF = 2
 WAIT_MILLIS = 2000
 REQUEST_SECONDS = 5
 PAGE = 500
+# By OpenSSL's numbers for what is wrong with a certificate. Python 3.6 tells none.
+CERTIFICATE_ADVICE = {
+    (2, 7, 18, 19, 20, 21): "Set ca_file to a copy of the manager's pki/ca.pem",
+    (9, 10): "Check the clocks of this guest and of the manager",
+    (62, 64): "Set url to a name or address that the certificate bears",
+    (None,): "Check url and ca_file",
+}
 
 
 class FenceError(Exception):
     """What is wrong, in words for Pacemaker's log."""
+
+
+def refused(error: Exception) -> FenceError:
+    """Of a certificate."""
+    code = getattr(error, "verify_code", None)
+    known = (text for codes, text in CERTIFICATE_ADVICE.items() if code in codes)
+    advice = next(known, "No option helps: the manager needs another certificate")
+    why = str(getattr(error, "verify_message", error)).rstrip(".")
+    return FenceError(f"the manager's certificate is not trusted: {why}. {advice}")
 
 
 class Manager:
@@ -63,6 +79,9 @@ class Manager:
             self.tls = ssl.create_default_context(cafile=options.get("ca_file"))
         except OSError as error:
             raise FenceError(f"ca_file can't be used: {error}") from error
+        # Python 3.13 demands key identifiers, which a manager before 0.3.0 lacks.
+        # Chain, dates and name are still checked.
+        self.tls.verify_flags &= ~ssl.VERIFY_X509_STRICT
 
     def ask(self, path: str, body: Optional[Dict[str, bool]] = None) -> Any:
         """A GET, or with a body a POST that is carried out at most once."""
@@ -71,8 +90,10 @@ class Manager:
             try:
                 return self._send(path, body, key)
             except (OSError, http.client.HTTPException, ValueError) as error:
-                if "CERTIFICATE_VERIFY_FAILED" in str(error):
-                    raise FenceError(f"{error}; check url and ca_file") from error
+                if isinstance(error, ssl.CertificateError) or (
+                    "CERTIFICATE_VERIFY_FAILED" in str(error)
+                ):
+                    raise refused(error) from error
                 self.go_on(f"{self.url.netloc} does not answer: {error}")
 
     def go_on(self, why_not: str) -> None:

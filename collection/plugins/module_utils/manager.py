@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import glob
 import json
 import os
 import re
@@ -9,19 +10,24 @@ import socket
 import ssl
 import time
 import uuid
+from contextlib import suppress
 from http.client import HTTPException
 from typing import Any, Callable, Dict, Mapping
 from urllib.error import HTTPError
 from urllib.parse import quote, urlencode
-
-from ansible.module_utils.urls import ConnectionError as UrlError
-from ansible.module_utils.urls import SSLValidationError, open_url
+from urllib.request import HTTPRedirectHandler, HTTPSHandler, Request, build_opener
 
 Json = Dict[str, Any]
 
 ANSWER_SECONDS = 120
 PAUSE_SECONDS = 0.5
 LONGEST_PAUSE_SECONDS = 2
+# By OpenSSL's numbers for what is wrong with a certificate.
+CERTIFICATE_ADVICE = {
+    (2, 7, 18, 19, 20, 21): "Set ca_file to its authority: a copy of the manager's pki/ca.pem.",
+    (9, 10): "Check the clocks of this machine and of the manager, and the certificate's dates.",
+    (62, 64): "Set server to a name or address that the certificate bears.",
+}
 
 
 class Refusal(Exception):
@@ -53,6 +59,24 @@ def english(text: Json | None) -> str:
     return str(text["text"]["en"]) if text else ""
 
 
+def tls(ca_file: str | None) -> ssl.SSLContext:
+    context = ssl.create_default_context(cafile=ca_file)
+    # Python 3.13 demands key identifiers, which a manager before 0.3.0 lacks. Chain, dates and name are still checked.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    # Ansible's own modules trust these too.
+    for file in [] if ca_file else glob.glob("/etc/ansible/*.pem") + glob.glob("/etc/ansible/*.crt"):
+        with suppress(OSError):
+            context.load_verify_locations(file)
+    return context
+
+
+class NoRedirect(HTTPRedirectHandler):
+    """The token goes only to the server that was named."""
+
+    def redirect_request(self, *arguments: Any, **options: Any) -> None:
+        return None
+
+
 class Manager:
     def __init__(self, options: Mapping[str, Any]) -> None:
         def setting(name: str) -> str:
@@ -69,13 +93,12 @@ class Manager:
         # Python would quote a malformed one in its error.
         if not re.fullmatch(r"[!-~]+", self.token):
             raise Refusal('Set token, or HOLDFAST_TOKEN, to a token in one line. "holdfast token add" makes one.')
-        if self.ca_file:
-            try:
-                ssl.create_default_context(cafile=self.ca_file)
-            except OSError:
-                raise Refusal(
-                    f"No certificate can be read from {self.ca_file}. Name a copy of the manager's pki/ca.pem."
-                ) from None
+        try:
+            self.opener = build_opener(HTTPSHandler(context=tls(self.ca_file)), NoRedirect())
+        except OSError:
+            raise Refusal(
+                f"No certificate can be read from {self.ca_file}. Name a copy of the manager's pki/ca.pem."
+            ) from None
 
     def get(self, where: str) -> Json:
         return self.send("GET", where)
@@ -97,6 +120,7 @@ class Manager:
         is_id = re.fullmatch(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", name)
         candidates = self.items(collection, search=None if is_id else name)
         found = [each for each in candidates if name in (each["name"], each["id"])]
+        found = found or [each for each in candidates if name in each.get("formerNames", ())]
         if len(found) > 1:
             raise Refusal(f"Several clusters have {name}. Say which one, with the option cluster.")
         return found[0] if found else None
@@ -123,21 +147,14 @@ class Manager:
             time.sleep(PAUSE_SECONDS)
 
     def _once(self, method: str, where: str, headers: dict[str, str], body: Json | None) -> Json:
+        data = None if body is None else json.dumps(body).encode()
+        request = Request(self.server + "/api/v1" + where, data, headers, method=method)
         try:
-            with open_url(
-                self.server + "/api/v1" + where,
-                method=method,
-                headers=headers,
-                data=None if body is None else json.dumps(body),
-                timeout=ANSWER_SECONDS,
-                ca_path=self.ca_file,
-                follow_redirects="none",
-                use_netrc=False,
-            ) as answer:
+            with self.opener.open(request, timeout=ANSWER_SECONDS) as answer:
                 return dict(json.loads(answer.read() or "{}"))
         except HTTPError as error:
             raise self._refused(error) from None
-        except (OSError, HTTPException, UrlError) as error:
+        except (OSError, HTTPException) as error:
             raise self._unreached(error) from None
         except ValueError:
             raise Refusal(f"What answers at {self.server} is no manager. Check the option server.") from None
@@ -156,11 +173,12 @@ class Manager:
 
     def _unreached(self, error: Exception) -> Refusal:
         cause = getattr(error, "reason", error)
-        if isinstance(error, SSLValidationError) or any(isinstance(e, ssl.CertificateError) for e in (error, cause)):
-            return Refusal(
-                f"The certificate of {self.server} is not trusted: {cause}. Set ca_file to its authority, "
-                "and server to a name that the certificate bears."
-            )
+        for each in (error, cause):
+            if isinstance(each, ssl.SSLCertVerificationError):
+                known = (advice for codes, advice in CERTIFICATE_ADVICE.items() if each.verify_code in codes)
+                advice = next(known, "No option helps: the manager needs another certificate.")
+                why = each.verify_message.rstrip(".")
+                return Refusal(f"The certificate of {self.server} is not trusted: {why}. {advice}")
         passes = not isinstance(cause, socket.gaierror)
         text = f"No manager answers at {self.server}: {cause}. Check the option server."
         return Refusal(text, "unreachable", 503 if passes else 0)

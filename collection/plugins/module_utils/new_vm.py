@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from . import vm_settings
-from .manager import Json
+from . import vm_settings, volumes
+from .manager import Json, Manager
 from .task import GIB, Task, given, times
 
 TEXT = {"type": "str"}
 TEXTS = {"type": "list", "elements": "str"}
 OPTIONS: Json = {
     "clone_of": TEXT,
+    "firmware_volume": TEXT,
     "disks": {
         "type": "list",
         "elements": "dict",
@@ -38,22 +39,26 @@ OPTIONS: Json = {
 }
 
 
-def request(options: Json) -> Json:
+def request(manager: Manager, options: Json) -> Json:
     disks, nics, seed = options["disks"], options["nics"], options["cloud_init"]
     return given(
         name=options["name"],
         cluster=options["cluster"],
         copyOf=options["clone_of"],
-        disks=disks and [_disk(disk) for disk in disks],
+        firmwareVolume=options["firmware_volume"],
+        disks=disks and [_disk(manager, disk) for disk in disks],
         nics=nics and [given(**nic) for nic in nics],
         cloudInit=seed and _cloud_init(seed),
         **vm_settings.of_new(options),
     )
 
 
-def _disk(disk: Json) -> Json:
+def _disk(manager: Manager, disk: Json) -> Json:
     size = times(disk["size_gib"], GIB)
-    return given(datastore=disk["datastore"], image=disk["image"], volume=disk["volume"], sizeBytes=size)
+    datastore, volume = disk["datastore"], disk["volume"]
+    if volume:
+        datastore, volume = volumes.place(manager, datastore, volume)
+    return given(datastore=datastore, image=disk["image"], volume=volume, sizeBytes=size)
 
 
 def _cloud_init(seed: Json) -> Json:

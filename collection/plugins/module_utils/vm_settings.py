@@ -92,6 +92,8 @@ def changes(task: Task, vm: Json) -> Json:
         if wanted is not None and task.differs(name, *_comparable(name, setting.read(vm), wanted, vm)):
             if name in FIXED:
                 raise Refusal(f"{vm['name']} has the {name} {setting.read(vm)}, and keeps it. Make a new VM.")
+            if name == "tpm" and not wanted:
+                task.warn(f"Without its TPM, {vm['name']} can't open the disks that it has encrypted. The keys stay.")
             setting.write(body, wanted)
     return body
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ..module_utils import new_vm, vm_settings
+from ..module_utils import new_vm, vm_settings, volumes
 from ..module_utils.manager import Json, Missing, Refusal, path
 from ..module_utils.task import Task, given, run
 
@@ -48,6 +48,7 @@ options:
   patience_millis: {description: "A shorter patience than the cluster's, or 0 for the cluster's.", type: int}
   cdrom: {description: The image in its drive. An empty text takes the disc out., type: str}
   clone_of: {description: A new VM is a copy of this one., type: str}
+  firmware_volume: {description: A new VM begins with the TPM that a deleted one has left there., type: str}
   disks:
     description: Of a new VM. M(holdfast.cluster.vm_disk) changes them later.
     type: list
@@ -155,7 +156,7 @@ def create(task: Task, disc: Json | None) -> Json:
         for name in vm_settings.FIXED:
             if options[name] not in (None, original["hardware"][name]):
                 raise Refusal(f"A clone has the {name} of its original. Take the option out.")
-    request = new_vm.request(options)
+    request = new_vm.request(task.manager, options)
     if disc and not options["clone_of"]:
         request.setdefault("hardware", {})["disc"] = disc
     task.differs("state", "absent", options["state"])
@@ -182,7 +183,7 @@ def power(task: Task, vm: Json, resized: bool) -> None:
             task.warn(f"{vm['name']} gets the change at its next start. With allow_restart, the task restarts it.")
     if (restart or state == "stopped") and not off:
         task.differs("state", vm["state"], "restarted" if restart else "stopped")
-        stop(task, vm)
+        stop(task, vm, for_restart=restart)
     if restart or (state == "started" and vm["desired"] != "started"):
         task.differs("state", task.before.get("state", vm["state"]), "restarted" if restart else "started")
         task.write("POST", path("vms", vm["id"], "actions", "start"), {})
@@ -195,10 +196,12 @@ def not_running(vm: Json) -> str | None:
     return None if vm["state"] == "running" else f"{vm['name']} is {vm['state']}."
 
 
-def stop(task: Task, vm: Json) -> None:
+def stop(task: Task, vm: Json, for_restart: bool = False) -> None:
+    """For a restart, the manager refuses the stop if it would refuse the start."""
+    where = path("vms", vm["id"], "actions", "stop") + ("?forRestart=true" if for_restart else "")
     kill = task.options["force_power_off"]
     try:
-        task.write("POST", path("vms", vm["id"], "actions", "stop"), {"kill": kill})
+        task.write("POST", where, {"kill": kill})
     except Refusal as refusal:
         if kill or refusal.status:
             raise
@@ -215,7 +218,9 @@ def remove(task: Task, vm: Json) -> None:
         if not task.check_mode and any(member.get("id") == vm["id"] for member in members):
             raise Refusal(f"The rule {rule['name']} names {vm['name']}. Change or remove the rule first.")
     task.differs("state", vm["state"], "absent")
-    where = path("vms", vm["id"]) + ("?disks=true" if task.options["delete_disks"] else "")
+    own = task.manager.items("volumes", vm=vm["id"]) if vm["hardware"]["tpm"] else []
+    flags = {"disks": task.options["delete_disks"], "keepFirmware": needs_tpm(task, vm, own)}
+    where = path("vms", vm["id"]) + "?" + "&".join(name + "=true" for name, wanted in flags.items() if wanted)
     # Asked first, so that no guest stops for a deletion that lacks a role or a second person.
     try:
         task.write("DELETE", where)
@@ -224,6 +229,19 @@ def remove(task: Task, vm: Json) -> None:
             raise
         stop(task, vm)
         task.write("DELETE", where)
+    for volume in own:
+        if flags["keepFirmware"] and volumes.holds(volume, vm.get("firmwareVolume")):
+            if task.manager.find(path("volumes", volume["id"])):
+                task.warn(f"The TPM of {vm['name']} stays as {volume['name']}. A new VM takes it with firmware_volume.")
+            else:
+                task.warn(f"The TPM of {vm['name']} has gone. This manager is too old to keep it.")
+
+
+def needs_tpm(task: Task, vm: Json, own: list[Json]) -> bool:
+    """A disk that stays may be encrypted with the keys in the TPM."""
+    deleted = own if task.options["delete_disks"] else []
+    written = [disk for disk in vm["disks"] if not disk["readOnly"]]
+    return vm["hardware"]["tpm"] and any(not any(volumes.holds(each, disk) for each in deleted) for disk in written)
 
 
 def main() -> None:

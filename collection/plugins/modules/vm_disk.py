@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ..module_utils import volumes
 from ..module_utils.manager import Json, Missing, Refusal, path
 from ..module_utils.task import GIB, Task, run
 
@@ -10,7 +11,9 @@ module: vm_disk
 short_description: Add, grow, detach and delete a disk of a virtual machine
 author: The Holdfast authors
 extends_documentation_fragment: holdfast.cluster.manager
-description: It works while the VM runs. A disk never shrinks.
+description:
+  - It works while the VM runs. A disk never shrinks.
+  - A disk that somebody has moved or grown stays as it is, with a warning.
 options:
   vm:
     description: The name or id of the VM.
@@ -78,24 +81,26 @@ def work(task: Task) -> Json:
 
 def find(task: Task, vm: Json) -> tuple[Json | None, Json | None]:
     """The disk, and its volume. A plain file or LUN has none."""
-
-    def same(disk: Json | None, volume: Json | None) -> bool:
-        if disk is None or volume is None:
-            return False
-        return bool(disk["datastore"]["id"] == volume["datastore"]["id"] and disk["volume"] == volume["file"])
-
     if task.options["id"]:
         disk = next((each for each in vm["disks"] if each["id"] == task.options["id"]), None)
-        return disk, next((each for each in task.manager.items("volumes", vm=vm["id"]) if same(disk, each)), None)
+        own = task.manager.items("volumes", vm=vm["id"])
+        return disk, next((each for each in own if volumes.holds(each, disk)), None)
     volume = task.manager.named("volumes", task.options["name"])
-    return next((each for each in vm["disks"] if same(each, volume)), None), volume
+    if task.options["state"] != "absent":
+        volume = volumes.follow(task.manager, volume, task.options["name"])
+    return next((each for each in vm["disks"] if volumes.holds(volume, each)), None), volume
 
 
 def must_grow(task: Task, present: Json, volume: Json | None) -> bool:
     datastore, wanted = present["datastore"], task.options["size_gib"]
     if task.options["datastore"] not in (None, datastore["name"], datastore["id"]):
-        raise Refusal(f'The disk lies on {datastore["name"]}. Write that, or move it: "holdfast volume move".')
+        if volume is None or not volume.get("moved"):
+            raise Refusal(f'The disk lies on {datastore["name"]}. Write that, or move it: "holdfast volume move".')
+        task.warn(f"The volume {volume['name']} has moved to {datastore['name']}, and stays there. Write that.")
     size = -(-present["sizeBytes"] // GIB)
+    if volume and wanted is not None and volume.get("firstSizeBytes", size * GIB) <= wanted * GIB < size * GIB:
+        task.warn(f"The volume {volume['name']} has grown to {size} GiB, and stays so. Write that.")
+        return False
     if wanted is None or not task.differs("size_gib", size, wanted):
         return False
     if wanted < size:
@@ -138,17 +143,25 @@ def remove(task: Task, vm: Json, disk: Json | None, volume: Json | None) -> None
             task.differs("state", "present", "detached")
             task.write("DELETE", path("vms", vm["id"], "disks", disk["id"]))
         return
+    name = task.options["name"]
+    # A playbook may mean the old copy by this name, which has been deleted already.
+    if volume and name and name not in (volume["name"], volume["id"]):
+        task.warn(f"{name} has moved, and is called {volume['name']} now. Only that name deletes it.")
+        return
+    if volume and volume.get("replacedBy"):
+        task.warn(f"{volume['name']} is an old copy. The data stay, in {volume['replacedBy']['name']}.")
     if volume is None or volume["image"] or any(user["id"] != vm["id"] for user in volume["vms"]):
         raise Refusal("This is an image, another VM's disk, or not made by Holdfast. Use the state detached.")
     task.differs("state", "present" if disk else "detached", "absent")
     # Asked first, so that no guest loses its disk for a deletion that lacks a role or a second person.
+    where = path("volumes", volume["id"]) + "?exact=true"
     try:
-        task.write("DELETE", path("volumes", volume["id"]))
+        task.write("DELETE", where)
     except Refusal as refusal:
         if refusal.code != "reject-volume-used" or disk is None:
             raise
         task.write("DELETE", path("vms", vm["id"], "disks", disk["id"]))
-        task.write("DELETE", path("volumes", volume["id"]))
+        task.write("DELETE", where)
 
 
 def main() -> None:
