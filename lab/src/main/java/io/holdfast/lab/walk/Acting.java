@@ -221,7 +221,8 @@ final class Acting {
                 // The first disk takes the firmware's volume along.
                 .ask(() -> view.volumes().stream()
                         .filter(volume -> volume.path("vms").isEmpty()
-                                && before.stream().anyMatch(old -> id(old).equals(id(volume))))
+                                && before.stream()
+                                        .anyMatch(old -> old.path("file").equals(volume.path("file"))))
                         .forEach(old -> api.delete("/volumes/" + id(old))));
     }
 

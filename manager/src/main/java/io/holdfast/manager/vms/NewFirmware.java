@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.http.Directory;
+import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.volumes.FirmwareVolumes;
@@ -28,6 +29,7 @@ record NewFirmware(
         @Nullable Vm model,
         @Nullable Template template) {
     private static final String DATASTORE = "firmwareDatastore";
+    private static final String VOLUME = "firmwareVolume";
     private static final String TPM_STATE = "tpmState";
 
     /** What becomes of the original's TPM. */
@@ -79,11 +81,30 @@ record NewFirmware(
                 .orElse(null);
     }
 
+    /** A copy of the firmware volume that a deleted VM has left. */
+    private Volume.Source kept(Hardware hardware) {
+        Volume volume = Directory.volumeIn(state, VOLUME, fields.text(VOLUME));
+        Rights.present().requireImage(state, VOLUME, volume.datastore(), volume.file());
+        if (!hardware.firmware().uefi() || volume.image() || volume.sizeBytes() != Disk.FIRMWARE_BYTES) {
+            throw ProblemException.said(
+                    422,
+                    "firmware-volume",
+                    VOLUME,
+                    "Only a virtual machine with UEFI takes a firmware volume, and only one that a deleted VM has left. Check both.",
+                    "只有使用 UEFI 的虚拟机才能接收固件卷，且该卷须为已删除虚拟机留下的固件卷。请检查这两项。");
+        }
+        return new Volume.Source.Firmware(
+                new Volume.Source.Copy(volume.datastore(), volume.file(), volume.format()), null, false);
+    }
+
     /**
      * A clone keeps the TPM, or its encrypted disks would not open. The VMs of a template are not to share one.
      * Variables of another kind of UEFI stay behind: they decide whether Secure Boot is on.
      */
     private Volume.@Nullable Source source(Hardware hardware) {
+        if (fields.has(VOLUME)) {
+            return kept(hardware);
+        }
         TpmState usual = model == null ? TpmState.NEW : TpmState.COPY;
         boolean newTpm =
                 (fields.has(TPM_STATE) ? fields.constant(TPM_STATE, TpmState.values()) : usual) == TpmState.NEW;

@@ -307,8 +307,7 @@ public final class NewVm {
                 .id();
         Disk result;
         if (disk.has("volume")) {
-            String asked = disk.text("volume");
-            String file = Directory.fileOf(state, datastore, asked);
+            String file = DiskFiles.of(state, id, datastore, disk);
             Rights.present().requireImage(state, disk.path("volume"), datastore, file);
             // Of a volume that the platform made the size is known.
             long size = state.volumes().values().stream()

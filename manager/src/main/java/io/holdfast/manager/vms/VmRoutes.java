@@ -283,6 +283,10 @@ public final class VmRoutes {
                 && !ownVolumes(found.loop().state(), vm.id()).isEmpty()) {
             throw ProblemException.about("disks", InventoryProblem.FOLDER_LEAVES_DISKS, vm.name());
         }
+        boolean keepsFirmware = Boolean.TRUE.equals(Page.flag(context, "keepFirmware"));
+        if (keepsFirmware) {
+            works.firmware().keep(context, found.loop(), vm);
+        }
         List<Volume> given = new ArrayList<>();
         writes.submit(
                 context,
@@ -290,7 +294,8 @@ public final class VmRoutes {
                 WriteRequest.of(
                         "RemoveVm",
                         state -> {
-                            List<Request> requests = new ArrayList<>(List.of(new Request.RemoveVm(vm.id())));
+                            List<Request> requests =
+                                    new ArrayList<>(List.of(new Request.RemoveVm(vm.id(), keepsFirmware)));
                             if (withDisks) {
                                 given.addAll(ownVolumes(state, vm.id()));
                             }
@@ -298,11 +303,13 @@ public final class VmRoutes {
                             return requests;
                         },
                         state -> new Answer(204, "")));
-        works.firmware().remove(context, found.loop(), vm);
+        if (!keepsFirmware) {
+            works.firmware().remove(context, found.loop(), vm);
+        }
         given.forEach(volume -> works.discard(context, found.loop(), volume));
     }
 
-    /** Those that it writes to, and its seed, unless another VM has them too. Its firmware always goes with it. */
+    /** Those that it writes to, and its seed, unless another VM has them too. Its firmware is not among them. */
     private static List<Volume> ownVolumes(State state, VmId id) {
         Vm vm = state.vms().get(id);
         List<Disk> disks = vm == null
@@ -372,6 +379,7 @@ public final class VmRoutes {
         boolean kill = fields.flag("kill", true);
         int grace = fields.integer("graceMillis", found.thing().ha().shutdownGraceMillis());
         fields.end();
+        Restarts.requireStart(context, admission, found.loop().state(), found.thing());
         writes.submit(
                 context,
                 found.loop(),
