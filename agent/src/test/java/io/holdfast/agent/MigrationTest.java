@@ -63,7 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MigrationTest {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = MigrationSide.SOON;
     private static final String VM = "6f9619ff-8b86-4d01-b42d-00c04fc964ff";
     private static final int OWNERSHIP = 7;
     private static final String THROUGH_GRPC = ": memory";
@@ -71,54 +71,10 @@ class MigrationTest {
     @TempDir(factory = DiskDirectory.class)
     static Path directory;
 
-    /** A host, its agent, and the manager that it talks to. */
-    private record Side(int number, FakeManager manager, TestHost host, AgentProcess agent) {
-        String id() {
-            return "host-" + number;
-        }
-
-        String address() {
-            return "10.99.1.1" + number;
-        }
-
-        long generation() {
-            return manager.awaitReport(
-                            "lease held",
-                            SOON,
-                            r -> r.getLeasesCount() == 1 && r.getLeases(0).getHeld())
-                    .getLeases(0)
-                    .getGeneration();
-        }
-
-        CommandResult ask(Command.Builder command) {
-            return manager.ask(command, SOON);
-        }
-
-        VirtualMachine awaitState(long run, VmState state) {
-            return manager
-                    .awaitReport(
-                            id() + " run " + run + " " + state,
-                            SOON,
-                            r -> r.getVmsList().stream().anyMatch(vm -> vm.getRun() == run && vm.getState() == state))
-                    .getVmsList()
-                    .stream()
-                    .filter(vm -> vm.getRun() == run)
-                    .findFirst()
-                    .orElseThrow();
-        }
-
-        void restartAgent() throws Exception {
-            agent.kill();
-            manager.forgetReport();
-            agent.start();
-            manager.awaitReport("agent is back", SOON, Report::getInventoryComplete);
-        }
-    }
-
     private final AtomicInteger operations = new AtomicInteger();
     private TestNetwork network;
-    private Side one;
-    private Side two;
+    private MigrationSide one;
+    private MigrationSide two;
     private GuestWatch guest;
     private long run;
     private long mebibytes = 32;
@@ -131,7 +87,7 @@ class MigrationTest {
         network = new TestNetwork(directory.resolve("net"), "busy-guest.bin");
         one = side(1, authority);
         two = side(2, authority);
-        for (Side side : List.of(one, two)) {
+        for (MigrationSide side : List.of(one, two)) {
             side.manager().awaitReport("linked", SOON, r -> r.getLeasesCount() == 1);
             CommandResult laidOut = side.ask(Command.newBuilder()
                     .setProbeDatastore(ProbeDatastore.newBuilder()
@@ -144,7 +100,7 @@ class MigrationTest {
         guest = new GuestWatch(network.disk());
     }
 
-    private Side side(int number, TestAuthority authority) throws Exception {
+    private MigrationSide side(int number, TestAuthority authority) throws Exception {
         FakeManager manager = new FakeManager(authority, "127.0.0.1", welcome(number));
         TestHost host = new TestHost(directory.resolve("h" + number), manager.port(), network, number);
         AgentProcess agent = new AgentProcess(
@@ -157,13 +113,13 @@ class MigrationTest {
             agent.with("tls.certificate", authority.file("host-2.pem").toString())
                     .with("tls.key", authority.file("host-2.key").toString());
         }
-        return new Side(number, manager, host, agent.start());
+        return new MigrationSide(number, manager, host, agent.start());
     }
 
     @AfterAll
     void stop() throws Exception {
         guest.close();
-        for (Side side : List.of(one, two)) {
+        for (MigrationSide side : List.of(one, two)) {
             side.agent().close();
             side.host().close();
             side.manager().close();
@@ -174,7 +130,7 @@ class MigrationTest {
     /** Whatever a test left is ended, so that each begins with a VM that runs afresh. */
     @AfterEach
     void endEverything() throws Exception {
-        for (Side side : List.of(one, two)) {
+        for (MigrationSide side : List.of(one, two)) {
             for (VirtualMachine vm :
                     side.manager().awaitReport("reported", SOON, r -> true).getVmsList()) {
                 if (vm.getState() != VmState.VM_ENDED) {
@@ -245,7 +201,7 @@ class MigrationTest {
     }
 
     /** A new run on a host; the guest's number begins again. */
-    private void startOn(Side side) throws Exception {
+    private void startOn(MigrationSide side) throws Exception {
         run++;
         CommandResult result = side.ask(Command.newBuilder().setStartVm(definition(run, side.generation())));
         assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
@@ -261,18 +217,18 @@ class MigrationTest {
         await("the guest writes").atMost(SOON).until(() -> guest.count() >= before + 3);
     }
 
-    private CommandResult prepare(Side target, Side source, long targetRun) {
+    private CommandResult prepare(MigrationSide target, MigrationSide source, long targetRun) {
         return prepare(target, source, targetRun, target.generation());
     }
 
-    private CommandResult prepare(Side target, Side source, long targetRun, long generation) {
+    private CommandResult prepare(MigrationSide target, MigrationSide source, long targetRun, long generation) {
         return target.ask(Command.newBuilder()
                 .setPrepareIncoming(PrepareIncoming.newBuilder()
                         .setVm(definition(targetRun, generation))
                         .setSourceHostId(source.id())));
     }
 
-    private Command.Builder migrate(Side source, Side target) {
+    private Command.Builder migrate(MigrationSide source, MigrationSide target) {
         return Command.newBuilder()
                 .setMigrateVm(MigrateVm.newBuilder()
                         .setVmId(VM)
@@ -286,7 +242,7 @@ class MigrationTest {
                                 .setGeneration(source.generation())));
     }
 
-    private Command.Builder resume(Side target, long ofRun) {
+    private Command.Builder resume(MigrationSide target, long ofRun) {
         return Command.newBuilder()
                 .setResumeVm(ResumeVm.newBuilder()
                         .setVmId(VM)
@@ -297,7 +253,7 @@ class MigrationTest {
     }
 
     /** Sends without waiting; gives the operation. */
-    private String send(Side side, Command.Builder command) {
+    private String send(MigrationSide side, Command.Builder command) {
         String id = "sent-" + operations.incrementAndGet();
         side.manager().send(command.setOperationId(id).setEpoch(1).build());
         return id;
@@ -426,7 +382,7 @@ class MigrationTest {
                 .setGeneration(99);
         assertThat(one.ask(stale).getReasonCode()).isEqualTo("generation");
         assertThat(two.ask(resume(two, run + 1)).getReasonCode()).isEqualTo("not-here");
-        CommandResult wrongSource = prepare(two, new Side(3, two.manager(), two.host(), two.agent()), run + 4);
+        CommandResult wrongSource = prepare(two, new MigrationSide(3, two.manager(), two.host(), two.agent()), run + 4);
         assertThat(wrongSource.getOutcome()).isEqualTo(Outcome.DONE);
         assertThat(two.ask(resume(two, run + 4)).getReasonCode())
                 .as("nothing has come")

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** OpenTofu and Ansible run again after a person has changed their VMs, and meet the manager's refusals. */
-class ChangesByHandTest {
+class OpenTofuByHandTest {
     private static final String VM = """
             resource "holdfast_vm" "db" {
               name                  = "db"
