@@ -63,7 +63,10 @@ final class TlsFiles {
         try (InputStream in = new ByteArrayInputStream(OwnCertificate.pem(file))) {
             X509Certificate certificate =
                     (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
-            certificate.checkValidity();
+            // One that a wrong clock has dated into the future is replaced by the manager, once the agent runs.
+            if (certificate.getNotBefore().getTime() <= System.currentTimeMillis()) {
+                certificate.checkValidity();
+            }
             return certificate;
         } catch (CertificateException e) {
             keys.wrong(name, file.toString(), "which holds no valid certificate (" + e.getMessage() + ")" + ANEW);

@@ -21,9 +21,11 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.performance.PerformanceHistory;
+import io.holdfast.manager.pki.HostCertificate;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.ManagerNames;
 import io.holdfast.manager.readiness.HostSights;
+import io.holdfast.manager.work.SteadyClock;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Hello;
@@ -47,6 +49,7 @@ final class AgentRouter implements AgentListener {
     private final ArbiterSights arbiters;
     private final HostCertificates certificates;
     private final HostSights hosts;
+    private final SteadyClock clock;
     private final PerformanceHistory performance;
     private final InetSocketAddress listen;
     private volatile @Nullable CommandRunner runner;
@@ -58,6 +61,7 @@ final class AgentRouter implements AgentListener {
             HostSessions sessions,
             ArbiterSights arbiters,
             HostSights hosts,
+            SteadyClock clock,
             HostCertificates certificates,
             PerformanceHistory performance,
             InetSocketAddress listen) {
@@ -65,6 +69,7 @@ final class AgentRouter implements AgentListener {
         this.performance = performance;
         this.certificates = certificates;
         this.hosts = hosts;
+        this.clock = clock;
         this.sessions = sessions;
         this.arbiters = arbiters;
         this.configurations = configurations;
@@ -89,17 +94,18 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void admitted(String hostId, long beginsWallMillis) {
-        configurations.slotKeys().admitted(hostId, beginsWallMillis);
+        configurations.slotKeys().admitted(hostId, certificates.slotKey(hostId, beginsWallMillis));
+        hosts.certificateBegins(new HostId(hostId), beginsWallMillis);
     }
 
     @Override
-    public boolean trusts(String hostId, long beginsWallMillis) {
-        return certificates.counts(hostId, beginsWallMillis);
+    public boolean trusts(String hostId, HostCertificate shown) {
+        return certificates.counts(hostId, shown);
     }
 
     @Override
-    public boolean mayRenew(String hostId, long beginsWallMillis) {
-        return certificates.mayRenew(hostId, beginsWallMillis);
+    public boolean mayRenew(String hostId, HostCertificate shown, HostCertificate next) {
+        return certificates.mayRenew(hostId, shown, next);
     }
 
     @Override
@@ -166,6 +172,7 @@ final class AgentRouter implements AgentListener {
         if (report.hasArbiter()) {
             arbiters.seen(id, report.getArbiter());
         }
+        clock.heard(hostId, report.getWallMillis());
         hosts.clock(id, report.getWallMillis());
         hosts.oldSecureBoot(id, report.getOldSecureBootVmsList());
         hosts.pauses(id, report);

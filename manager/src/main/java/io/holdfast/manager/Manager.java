@@ -64,14 +64,14 @@ import io.holdfast.manager.view.StoryView;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.vsphere.ImportRecords;
 import io.holdfast.manager.work.Alarms;
-import io.holdfast.manager.work.ManagerClock;
+import io.holdfast.manager.work.SteadyClock;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.Arbiter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +128,7 @@ public final class Manager implements AutoCloseable {
      * @param guard held while the manager lives and closed last, such as the lock on its directory
      */
     public record World(
-            ManagerClock clock,
+            SteadyClock clock,
             Ledger ledger,
             String databaseKind,
             PowerControl power,
@@ -185,9 +185,11 @@ public final class Manager implements AutoCloseable {
                 box,
                 this::arbiterOf,
                 settings.state());
-        LazyAuthority authority = new LazyAuthority(settings.state().resolve("pki"), InstantSource.system());
+        LazyAuthority authority = new LazyAuthority(
+                settings.state().resolve("pki"),
+                () -> Instant.now().plusMillis(world.clock().aheadMillis()));
         Sightings sightings = new Sightings(this::wallMillis);
-        HostSights hostSights = new HostSights(this::wallMillis);
+        HostSights hostSights = new HostSights(world.clock()::systemWallMillis);
         readiness = new ReadinessDesk(new ReadinessDesk.Parts(
                 clusters,
                 world.clock(),
@@ -229,14 +231,15 @@ public final class Manager implements AutoCloseable {
                 sessions,
                 arbiters,
                 hostSights,
+                world.clock(),
                 new HostCertificates(ledger, workers),
                 performance,
                 settings.agents());
         router.results(runner);
         Leading.Pair pair = world.pair();
         Supplier<SupervisorWatch.Sight> supervisor = pair == null ? () -> SupervisorWatch.NONE : pair.supervisor();
-        SetupProgram setup =
-                new SetupProgram(settings.supervisorProgram(), settings.supervisorState(), this::wallMillis);
+        SetupProgram setup = new SetupProgram(
+                settings.supervisorProgram(), settings.supervisorState(), world.clock()::systemWallMillis);
         leading = new Leading(
                 new Leading.Node(
                         settings.managerId(),
@@ -295,6 +298,7 @@ public final class Manager implements AutoCloseable {
                 new AuditTrail(ledger, leadership, this::wallMillis, secret.auditKey(settings.state(), pair != null));
         Alarms alarms = new Alarms(this::wallMillis, this::tell);
         alarms.add(workers::alarms);
+        alarms.add(world.clock()::alarms);
         tasks = new Tasks(ledger, leadership, clusters, workers);
         Frame frame = new Frame(
                 clusters,

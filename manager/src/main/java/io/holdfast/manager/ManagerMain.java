@@ -17,6 +17,7 @@ import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLeadershipStore;
 import io.holdfast.manager.store.SqlLedger;
 import io.holdfast.manager.work.ManagerClock;
+import io.holdfast.manager.work.SteadyClock;
 import io.holdfast.protocol.text.SavedText;
 import java.io.Console;
 import java.io.IOException;
@@ -176,9 +177,11 @@ public final class ManagerMain {
             throws IOException {
         SecretBox box = SecretBox.openOrCreate(settings.state().resolve("pki/secrets.key"));
         SealedKeys.arrange(settings.state().resolve("pki"), settings.sealKeys());
+        SteadyClock clock = new SteadyClock(CLOCK);
         return new Manager.World(
-                CLOCK,
-                new SqlLedger(database, new RecordJson(), box, System::currentTimeMillis),
+                clock,
+                new SqlLedger(
+                        database, new RecordJson(), box, () -> clock.get().wallMillis(), clock::earliestWallMillis),
                 database.kind(),
                 new PowerDrivers(settings.ipmitool(), System::nanoTime, Thread::startVirtualThread),
                 Manager.NETWORK,

@@ -109,7 +109,7 @@ final class NodeCommands {
                 .getFirst();
         CertificateAuthority authority =
                 CertificateAuthority.openOrCreate(state.resolve("pki"), InstantSource.system());
-        Files.writeString(out, authority.renewForSupervisor(words.get(1), words.get(2), present.getPublicKey()));
+        Files.writeString(out, authority.renewForSupervisor(words.get(1), words.get(2), present));
     }
 
     private static long hosts(Path file) throws IOException, SQLException {

@@ -14,6 +14,7 @@ import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLeadershipStore;
 import io.holdfast.manager.store.SqlLedger;
+import io.holdfast.manager.work.SteadyClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -83,7 +84,7 @@ final class TrainingRun {
         try (Manager manager = new Manager(
                         settings,
                         new Manager.World(
-                                () -> new Now(System.nanoTime(), System.currentTimeMillis()),
+                                new SteadyClock(() -> new Now(System.nanoTime(), System.currentTimeMillis())),
                                 ledger,
                                 database.kind(),
                                 new PowerDrivers("true", System::nanoTime, Thread::startVirtualThread),

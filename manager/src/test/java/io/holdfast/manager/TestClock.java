@@ -56,6 +56,7 @@ public final class TestClock implements ManagerClock, AutoCloseable {
     private volatile long nanos = System.nanoTime();
     private volatile long steppedRealNanos = System.nanoTime();
     private volatile long skippedNanos;
+    private volatile long errorMillis;
     private volatile long pacedNanos = nanos;
     private volatile boolean closed;
 
@@ -160,7 +161,16 @@ public final class TestClock implements ManagerClock, AutoCloseable {
         return pacedNanos;
     }
 
+    /** Sets the managers' wall clock so far from the true time. */
+    void setWrongBy(Duration error) {
+        errorMillis = error.toMillis();
+    }
+
     public long wallMillis() {
+        return trueWallMillis() + errorMillis;
+    }
+
+    long trueWallMillis() {
         return System.currentTimeMillis() + TimeUnit.NANOSECONDS.toMillis(skippedNanos);
     }
 

@@ -14,6 +14,7 @@ import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLedger;
+import io.holdfast.manager.work.SteadyClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -129,11 +130,13 @@ final class TestManager extends RestClient {
         try {
             Files.createDirectories(state.resolve("pki"));
             Database database = MigratedDatabase.at(state.resolve("holdfast.db"));
+            SteadyClock clock = new SteadyClock(agents.clock);
             Ledger ledger = wrap.apply(new SqlLedger(
                     database,
                     new RecordJson(),
                     SecretBox.openOrCreate(state.resolve("pki/secrets.key")),
-                    agents.clock::wallMillis));
+                    () -> clock.get().wallMillis(),
+                    clock::earliestWallMillis));
             ManagerSettings settings = new ManagerSettings(
                     "manager-1",
                     state,
@@ -156,7 +159,7 @@ final class TestManager extends RestClient {
             Manager manager = new Manager(
                     settings,
                     new Manager.World(
-                            agents.clock,
+                            clock,
                             ledger,
                             "sqlite",
                             panel,

@@ -14,6 +14,7 @@ import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLeadershipStore;
 import io.holdfast.manager.store.SqlLedger;
+import io.holdfast.manager.work.SteadyClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -234,7 +235,7 @@ final class TestPair implements AutoCloseable {
                             false,
                             true),
                     new Manager.World(
-                            agents.clock,
+                            new SteadyClock(agents.clock),
                             new SqlLedger(database, new RecordJson(), box, agents.clock::wallMillis),
                             database.kind(),
                             panel,

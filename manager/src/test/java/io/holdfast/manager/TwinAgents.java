@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts in memory that outlive managers: each has an agent that follows the contract (leases, ownership by run,
@@ -32,6 +33,8 @@ import java.util.function.Predicate;
 final class TwinAgents implements AutoCloseable {
     /** False: a live move stays under way for ever. */
     volatile boolean movesEnd;
+    /** How far the hosts' wall clocks are from the true time; null: they do not tell their time. */
+    volatile @Nullable Duration clocksWrongBy;
     /** No guest answers the probe of a service. */
     volatile boolean probesFail;
 

@@ -26,6 +26,7 @@ import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -221,6 +222,9 @@ final class TwinHost {
                         .setArmed(true)
                         .setPath("/dev/watchdog")
                         .setTimeoutMillis(6000));
+        if (world.clocksWrongBy instanceof Duration error) {
+            report.setWallMillis(world.clock.trueWallMillis() + error.toMillis());
+        }
         Welcome config = welcome;
         if (config != null) {
             for (Datastore datastore : config.getDatastoresList()) {

@@ -226,6 +226,7 @@ final class Catalogue {
                 .setVmName(tags.getOrDefault("name", "").intern())
                 .setPolicy(tags.getOrDefault("policy", "").intern())
                 .setTakenWallMillis(Long.parseLong(tags.getOrDefault("taken", "")))
+                .setRank(Long.parseLong(tags.getOrDefault("rank", "0")))
                 .setReadBytes(Long.parseLong(tags.getOrDefault("read", "")))
                 .setDigest(digest(tags))
                 .setContentHash(tags.getOrDefault("content", ""))
@@ -283,6 +284,9 @@ final class Catalogue {
                 "content=" + backup.getContentHash(),
                 "read=" + backup.getReadBytes(),
                 "frozen=" + backup.getFrozen()));
+        if (backup.getRank() != 0) {
+            tags.add("rank=" + backup.getRank());
+        }
         for (StoredDisk disk : backup.getDisksList()) {
             tags.add("disk." + disk.getDiskId() + "=" + disk.getSizeBytes() + ":"
                     + String.join(":", Objects.requireNonNull(chains.get(disk.getDiskId()))));

@@ -119,7 +119,7 @@ public final class OwnCertificate {
     }
 
     /**
-     * Takes a newer certificate, if it is one for this host and key.
+     * Takes a newer certificate, if it is one for this host and key, and valid by this host's clock.
      *
      * @return when it ends, by the wall clock; empty: it was refused, or could not be stored
      */
@@ -127,9 +127,11 @@ public final class OwnCertificate {
         try {
             X509Certificate present = read(pem(certificate));
             X509Certificate next = read(pem.getBytes(StandardCharsets.US_ASCII));
+            next.checkValidity();
+            boolean begun = present.getNotBefore().getTime() <= System.currentTimeMillis();
             if (signer(next, readAll(pem(authority))).isEmpty()
                     || !sameHolder(next, present)
-                    || next.getNotAfter().before(present.getNotAfter())) {
+                    || (begun && next.getNotAfter().before(present.getNotAfter()))) {
                 LOG.warn("a manager has sent a certificate that is not for this host, or is older: it is not used");
                 return OptionalLong.empty();
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.agent.testing.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,20 @@ class OwnCertificateTest {
         String newer = authority.renewAgent("host-1");
         assertThat(own.renew(newer)).isPresent();
         assertThat(file).hasContent(newer);
+    }
+
+    @Test
+    void takesNoCertificateFromTheFutureAndGivesOneUp() throws Exception {
+        TestAuthority authority = new TestAuthority(folder, "127.0.0.1", "host-1");
+        Path file = authority.file("agent.pem");
+        OwnCertificate own = new OwnCertificate(authority.file("ca.pem"), file, authority.file("agent.key"));
+        String early = authority.ahead(Duration.ofDays(300)).renewAgent("host-1");
+        assertThat(own.renew(early)).isEmpty();
+
+        Files.writeString(file, early);
+        String right = authority.ahead(Duration.ZERO).renewAgent("host-1");
+        assertThat(own.renew(right)).as("though it ends sooner").isPresent();
+        assertThat(file).hasContent(right);
     }
 
     @Test

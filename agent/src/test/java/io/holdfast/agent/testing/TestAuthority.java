@@ -29,6 +29,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** Certificates for one test: ca.pem, manager.pem/.key for an address, agent.pem/.key for a host id, in a directory. */
 public final class TestAuthority {
     private final Path directory;
+    private Duration ahead = Duration.ZERO;
     private final KeyPair authority = keyPair();
     private final Map<String, KeyPair> pairs = new HashMap<>();
     private final X500Name name = new X500Name("CN=Test authority");
@@ -42,6 +43,12 @@ public final class TestAuthority {
                 certificate("Test authority", authority, "").getEncoded());
         issue("manager", "holdfast-manager", managerAddress);
         issue("agent", hostId, hostId + ".agent.holdfast");
+    }
+
+    /** Dates the next certificates by a clock that is so far ahead. */
+    public TestAuthority ahead(Duration error) {
+        ahead = error;
+        return this;
     }
 
     /** Of another host: files {@code <host id>.pem} and {@code .key}. */
@@ -79,7 +86,7 @@ public final class TestAuthority {
 
     private X509Certificate certificate(String commonName, KeyPair pair, String address)
             throws GeneralSecurityException, IOException, OperatorCreationException {
-        Instant now = Instant.now();
+        Instant now = Instant.now().plus(ahead);
         JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                 name,
                 BigInteger.valueOf(System.nanoTime()),

@@ -1,5 +1,9 @@
 package io.holdfast.cli.backup;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
 import io.holdfast.cli.setup.Server;
 import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
@@ -46,6 +50,8 @@ public final class Backups {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+    private static final String TIME_FORM = "\\d{8}-\\d{6}";
 
     private static final FileAttribute<?> OWNERS_FOLDER =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -174,6 +180,7 @@ public final class Backups {
                 throw new BackupFailure("backup.failed", unfinished + " reads differently");
             }
             must(List.of("sync", unfinished.toString()), "backup.failed");
+            rank(target, plan.folder());
             return Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(unfinished);
@@ -181,13 +188,37 @@ public final class Backups {
     }
 
     private void prune(BackupPlan plan) throws IOException {
-        String own = Pattern.quote(prefix()) + "\\d{8}-\\d{6}" + Pattern.quote(ENDING);
+        String own = Pattern.quote(prefix()) + TIME_FORM + Pattern.quote(ENDING);
         List<Path> made = new ArrayList<>(in(plan.folder()).stream()
                 .filter(file -> file.getFileName().toString().matches(own))
                 .toList());
         while (made.size() > plan.keep()) {
-            Files.delete(made.removeLast());
+            Path oldest = made.removeLast();
+            Files.delete(oldest);
+            Files.deleteIfExists(rankFile(oldest));
         }
+    }
+
+    /** Where a wrong clock has dated this backup or an earlier one, a file beside it says that it is the newest. */
+    private void rank(Path next, Path folder) throws IOException {
+        List<Path> earlier = in(folder);
+        String highest = earlier.isEmpty() ? "" : rank(earlier.getFirst());
+        if (highest.matches(TIME_FORM) && highest.compareTo(time(next)) > 0) {
+            Instant after = Instant.from(TIME.parse(highest)).plusSeconds(1);
+            Files.writeString(rankFile(next), TIME.format(after), CREATE, TRUNCATE_EXISTING, SYNC);
+        }
+    }
+
+    private static String rank(Path file) {
+        try {
+            return Files.readString(rankFile(file)).strip();
+        } catch (IOException none) {
+            return time(file);
+        }
+    }
+
+    private static Path rankFile(Path file) {
+        return file.resolveSibling("." + file.getFileName() + ".rank");
     }
 
     /** All backups in a folder, the newest first. */
@@ -195,14 +226,15 @@ public final class Backups {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(
                             file -> file.getFileName().toString().matches("holdfast-.+" + ENDING.replace(".", "\\.")))
-                    .sorted(Comparator.comparing((Path file) -> time(file)).reversed())
+                    .sorted(Comparator.comparing((Path file) -> rank(file)).reversed())
                     .toList();
         }
     }
 
     private static String time(Path file) {
         String name = file.getFileName().toString();
-        return name.substring(Math.max(0, name.length() - ENDING.length() - "yyyyMMdd-HHmmss".length()));
+        int end = name.length() - ENDING.length();
+        return name.substring(Math.max(0, end - "yyyyMMdd-HHmmss".length()), end);
     }
 
     private String prefix() throws IOException {

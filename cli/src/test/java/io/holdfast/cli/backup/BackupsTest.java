@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,16 @@ class BackupsTest {
     private Path scheduled() throws Exception {
         at(MONDAY).schedule(new BackupPlan(folder, 2));
         return at(MONDAY).create();
+    }
+
+    @Test
+    void theLastBackupIsTheNewestAndStaysWhateverTheClockSaid() throws Exception {
+        Path before = scheduled();
+        for (int days : new int[] {300, 1, -300}) {
+            Path made = at(MONDAY.plus(Duration.ofDays(days))).create();
+            assertThat(Backups.in(folder)).containsExactly(made, before);
+            before = made;
+        }
     }
 
     @Test

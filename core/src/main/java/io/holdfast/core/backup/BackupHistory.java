@@ -3,6 +3,7 @@ package io.holdfast.core.backup;
 import io.holdfast.core.inventory.Vm;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Tells which backups of a repository a name means. A name can pass from one VM to another, a lineage can't. */
 public record BackupHistory(List<Backup> newestFirst) {
@@ -47,13 +49,14 @@ public record BackupHistory(List<Backup> newestFirst) {
     /** Later backups of its lineage are those of a successor at another site. */
     private Predicate<Backup> withPredecessors(Vm vm) {
         String id = vm.id().value();
-        long first = newestFirst.stream()
-                .filter(backup -> backup.verified() && backup.vmId().equals(id))
-                .mapToLong(Backup::takenMillis)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        int first = IntStream.range(0, newestFirst.size())
+                .filter(at -> newestFirst.get(at).verified()
+                        && newestFirst.get(at).vmId().equals(id))
+                .max()
+                .orElse(-1);
+        Set<Backup> earlier = new HashSet<>(newestFirst.subList(first + 1, newestFirst.size()));
         return backup ->
-                backup.vmId().equals(id) || (backup.lineage().equals(Lineage.of(vm)) && backup.takenMillis() < first);
+                backup.vmId().equals(id) || (backup.lineage().equals(Lineage.of(vm)) && earlier.contains(backup));
     }
 
     /** The lineages whose latest backup bears this name. A forged backup renames nothing. */

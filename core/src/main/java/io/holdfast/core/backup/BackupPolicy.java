@@ -1,6 +1,7 @@
 package io.holdfast.core.backup;
 
 import io.holdfast.core.Alarm;
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Message;
 import java.time.LocalDate;
@@ -125,6 +126,6 @@ public record BackupPolicy(
 
     /** A clock that was far ahead for a while must not silence the policy until then. */
     private static long past(long millis, long now) {
-        return millis > now + HOUR ? 0 : millis;
+        return WallDates.inFuture(millis, now) ? 0 : millis;
     }
 }

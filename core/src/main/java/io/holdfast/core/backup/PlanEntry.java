@@ -42,10 +42,10 @@ public record PlanEntry(String name, List<BackupHistory.Backup> candidates) {
                 : Optional.empty();
     }
 
-    /** Whether its backup is older than the plan allows. */
+    /** Whether its backup is older than the plan allows, or dated so far ahead that its age is unknown. */
     public boolean tooOld(RecoveryPlan plan, long nowMillis) {
         return plan.maxAgeHours() > 0
-                && backup().filter(backup -> nowMillis - backup.takenMillis() > plan.maxAgeHours() * HOUR)
+                && backup().filter(backup -> Math.abs(nowMillis - backup.takenMillis()) > plan.maxAgeHours() * HOUR)
                         .isPresent();
     }
 

@@ -1,8 +1,11 @@
 package io.holdfast.core.backup;
 
+import io.holdfast.core.dates.WallDates;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,42 +25,59 @@ public record Pruning(Collection<BackupPolicy> policies, Set<String> living, Set
      *
      * @param reference tells it from others that claim its id
      * @param policy empty: a person has made it
+     * @param rank a later backup has a higher one, whatever its date
      * @param sound it is verified and whole
      */
-    public record Backup(String id, String reference, String vmId, String policy, long takenMillis, boolean sound) {}
+    public record Backup(
+            String id, String reference, String vmId, String policy, long takenMillis, long rank, boolean sound) {}
 
-    public List<Backup> expired(List<Backup> all) {
+    public List<Backup> expired(List<Backup> all, long nowMillis) {
         List<Backup> expired = new ArrayList<>();
         for (BackupPolicy policy : policies) {
             all.stream()
                     .filter(backup -> backup.policy().equals(policy.name()) && living.contains(backup.vmId()))
                     .collect(Collectors.groupingBy(Backup::vmId, TreeMap::new, Collectors.toList()))
                     .values()
-                    .forEach(ofVm -> expired.addAll(expired(policy, ofVm)));
+                    .forEach(ofVm -> expired.addAll(expired(policy, ofVm, nowMillis)));
         }
         expired.removeIf(backup -> needed.contains(backup.id()));
         return expired;
     }
 
     /** A damaged or an unverified backup expires as any other, but pushes no other backup out. */
-    private static List<Backup> expired(BackupPolicy policy, List<Backup> ofVm) {
-        ZoneId zone = ZoneId.of(policy.schedule().timeZone());
-        Set<Long> kept = policy.keep()
-                .kept(
-                        ofVm.stream()
-                                .filter(Backup::sound)
-                                .map(Backup::takenMillis)
-                                .toList(),
-                        zone);
+    private static List<Backup> expired(BackupPolicy policy, List<Backup> ofVm, long nowMillis) {
+        Set<Backup> kept = kept(policy, ofVm.stream().filter(Backup::sound).toList(), nowMillis);
         return ofVm.stream()
-                .filter(backup -> !kept.contains(backup.takenMillis()))
+                .filter(backup -> !kept.contains(backup))
                 .filter(backup -> backup.sound()
-                        || !policy.keep()
-                                .kept(
-                                        Stream.concat(kept.stream(), Stream.of(backup.takenMillis()))
+                        || !kept(
+                                        policy,
+                                        Stream.concat(kept.stream(), Stream.of(backup))
                                                 .toList(),
-                                        zone)
-                                .contains(backup.takenMillis()))
+                                        nowMillis)
+                                .contains(backup))
                 .toList();
+    }
+
+    /**
+     * The latest ones stay by their rank. A date in the future may be wrong, or the present time may be. So what the
+     * policy keeps with such dates stays, and also what it keeps without them.
+     */
+    private static Set<Backup> kept(BackupPolicy policy, List<Backup> some, long nowMillis) {
+        ZoneId zone = ZoneId.of(policy.schedule().timeZone());
+        List<Long> dates = some.stream().map(Backup::takenMillis).toList();
+        Set<Long> keptDates = new HashSet<>(policy.keep().kept(dates, zone));
+        keptDates.addAll(policy.keep()
+                .kept(
+                        dates.stream()
+                                .filter(date -> !WallDates.inFuture(date, nowMillis))
+                                .toList(),
+                        zone));
+        return Stream.concat(
+                        some.stream().filter(backup -> keptDates.contains(backup.takenMillis())),
+                        some.stream()
+                                .sorted(Comparator.comparingLong(Backup::rank).reversed())
+                                .limit(policy.keep().last()))
+                .collect(Collectors.toSet());
     }
 }

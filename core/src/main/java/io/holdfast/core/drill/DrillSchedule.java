@@ -29,7 +29,7 @@ public record DrillSchedule(String id, DrillTarget target, String actor, long ne
                         id,
                         target,
                         actor,
-                        nextWallMillis + ((wallMillis - nextWallMillis) / period + 1) * period,
+                        nextWallMillis + (Math.floorDiv(wallMillis - nextWallMillis, period) + 1) * period,
                         everyDays);
     }
 }

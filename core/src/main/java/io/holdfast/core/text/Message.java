@@ -640,6 +640,10 @@ public enum Message implements Wording {
             WARNING,
             "The certificate of {0} ends on {1}. After that day its connections are refused. Have it renewed.",
             "{0} 的证书将于 {1} 到期，此后其连接会被拒绝。请更新证书。"),
+    ALARM_CERTIFICATE_EARLY(
+            WARNING,
+            "The certificate of host {0} begins only on {1}, so other hosts refuse it. The manager replaces it when both clocks are right. Check them.",
+            "主机 {0} 的证书要到 {1} 才生效，因此其他主机会拒绝它。待主机与管理节点的时钟都正确后，管理节点会自动更换证书。请检查时钟。"),
     ALARM_VM_HELD(
             WARNING,
             "{1} holds {0} down. Make sure that it can't return as a primary, then: \"holdfast vm release {0}\".",
@@ -665,6 +669,10 @@ public enum Message implements Wording {
             WARNING,
             "The clock of host {0} differs from the manager's by {1} s. Let both follow a time server, with chrony for example.",
             "主机 {0} 的时钟与管理节点相差 {1} 秒。请让两者都与时间服务器同步，例如使用 chrony。"),
+    ALARM_CLOCK_STEPPED(
+            WARNING,
+            "The manager's clock has jumped by {0} s, and the hosts' clocks do not confirm that. The manager keeps to the time from before. Check its time server. If the new time is right, correct the hosts' clocks.",
+            "管理节点的时钟跳变了 {0} 秒，但各主机的时钟未能印证。管理节点继续沿用跳变前的时间。请检查其时间服务器。如果新时间正确，请校正各主机的时钟。"),
     ALARM_BACKUP_LATE(
             WARNING,
             "A backup of the manager is due every night, and none was made for {0} days. Find out why: \"journalctl -u holdfast-backup\". Then make one: \"holdfast backup create\".",

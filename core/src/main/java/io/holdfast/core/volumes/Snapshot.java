@@ -1,8 +1,11 @@
 package io.holdfast.core.volumes;
 
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -16,6 +19,7 @@ import java.util.List;
  * @param frozen the guest's file systems were frozen for it, so that programs find their files whole
  * @param problem why the last work on it broke off; empty: it did not
  * @param displayName its name as people write it; empty: it has only its name
+ * @param rank orders the snapshots of a VM, also where a wrong clock has dated one; 0: its date does
  */
 public record Snapshot(
         SnapshotId id,
@@ -28,12 +32,49 @@ public record Snapshot(
         boolean frozen,
         String problem,
         String displayName,
-        String description) {
+        String description,
+        long rank) {
     /** Its id follows this in its {@link #tag}. */
     public static final String TAG_PREFIX = "holdfast-";
 
+    /** The oldest first. */
+    public static final Comparator<Snapshot> IN_ORDER =
+            Comparator.comparingLong(Snapshot::rankOrDate).thenComparing(Snapshot::id);
+
     public Snapshot {
         disks = List.copyOf(disks);
+    }
+
+    /** One without a rank. */
+    public Snapshot(
+            SnapshotId id,
+            VmId vm,
+            String name,
+            List<Disk> disks,
+            long takenWallMillis,
+            Stage stage,
+            boolean inRun,
+            boolean frozen,
+            String problem,
+            String displayName,
+            String description) {
+        this(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, 0);
+    }
+
+    private long rankOrDate() {
+        return WallDates.rank(rank, takenWallMillis);
+    }
+
+    /** This snapshot as the newest of its VM. */
+    public Snapshot after(Collection<Snapshot> all) {
+        long highest = all.stream()
+                .filter(other -> other.vm.equals(vm))
+                .mapToLong(Snapshot::rankOrDate)
+                .max()
+                .orElse(0);
+        long next = WallDates.rankAfter(highest, takenWallMillis);
+        return new Snapshot(
+                id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, next);
     }
 
     /** How far it is. */
@@ -82,12 +123,14 @@ public record Snapshot(
 
     /** This snapshot with other words about it. */
     public Snapshot described(String otherName, String otherText) {
-        return new Snapshot(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, otherName, otherText);
+        return new Snapshot(
+                id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, otherName, otherText, rank);
     }
 
     /** Begins to be something else. */
     public Snapshot to(Stage next, boolean byRun) {
-        return new Snapshot(id, vm, name, disks, takenWallMillis, next, byRun, frozen, "", displayName, description);
+        return new Snapshot(
+                id, vm, name, disks, takenWallMillis, next, byRun, frozen, "", displayName, description, rank);
     }
 
     /** It can be gone back to. */
@@ -103,22 +146,25 @@ public record Snapshot(
                 withFrozenGuest,
                 "",
                 displayName,
-                description);
+                description,
+                rank);
     }
 
     /** It lies in these disks alone. */
     public Snapshot onlyIn(List<Disk> left) {
         return new Snapshot(
-                id, vm, name, left, takenWallMillis, stage, inRun, frozen, problem, displayName, description);
+                id, vm, name, left, takenWallMillis, stage, inRun, frozen, problem, displayName, description, rank);
     }
 
     /** Says why the work on it fails. */
     public Snapshot because(String why) {
-        return new Snapshot(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, why, displayName, description);
+        return new Snapshot(
+                id, vm, name, disks, takenWallMillis, stage, inRun, frozen, why, displayName, description, rank);
     }
 
     /** The work on it broke off. */
     public Snapshot brokenOff(String why) {
-        return new Snapshot(id, vm, name, disks, takenWallMillis, stage, false, frozen, why, displayName, description);
+        return new Snapshot(
+                id, vm, name, disks, takenWallMillis, stage, false, frozen, why, displayName, description, rank);
     }
 }

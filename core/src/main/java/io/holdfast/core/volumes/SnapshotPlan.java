@@ -2,7 +2,6 @@ package io.holdfast.core.volumes;
 
 import io.holdfast.core.inventory.VmId;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ public record SnapshotPlan(VmId vm, int everyMinutes, int keep) {
         return all.stream()
                 .filter(snapshot ->
                         snapshot.vm().equals(vm) && snapshot.id().value().startsWith(OWN))
-                .sorted(Comparator.comparingLong(Snapshot::takenWallMillis))
+                .sorted(Snapshot.IN_ORDER)
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class PruningTest {
             0);
 
     private static Pruning.Backup backup(long taken, String vm, String policy, boolean sound) {
-        return new Pruning.Backup(vm + taken, vm + taken + "@digest", vm, policy, taken, sound);
+        return new Pruning.Backup(vm + taken, vm + taken + "@digest", vm, policy, taken, taken, sound);
     }
 
     private static List<Pruning.Backup> series(String vm, String policy) {
@@ -29,7 +30,7 @@ class PruningTest {
 
     private static List<String> expired(List<Pruning.Backup> all, String... needed) {
         return new Pruning(List.of(LAST_TWO), Set.of("a", "b"), Set.of(needed))
-                .expired(all).stream().map(Pruning.Backup::id).toList();
+                .expired(all, 5).stream().map(Pruning.Backup::id).toList();
     }
 
     @Test
@@ -37,6 +38,29 @@ class PruningTest {
         List<Pruning.Backup> all = Stream.concat(series("a", "nightly").stream(), series("b", "nightly").stream())
                 .toList();
         assertThat(expired(all, "b1")).containsExactly("a2", "a1", "b2");
+    }
+
+    /** Backups of these days, in this order, under a policy that keeps one last and three daily ones. */
+    private static List<Long> expiredDays(long today, long... days) {
+        long day = 86_400_000;
+        BackupPolicy daily =
+                new BackupPolicy("nightly", "nas", "", LAST_TWO.schedule(), new Retention(1, 3, 0, 0, 0), 0, 0);
+        List<Pruning.Backup> all = IntStream.range(0, days.length)
+                .mapToObj(at -> new Pruning.Backup("b" + at, "b" + at, "a", "nightly", days[at] * day, at + 1, true))
+                .toList();
+        return new Pruning(List.of(daily), Set.of("a"), Set.of())
+                .expired(all, today * day).stream()
+                        .map(backup -> backup.takenMillis() / day)
+                        .toList();
+    }
+
+    @Test
+    void wrongDatesPushNoBackupOut() {
+        assertThat(expiredDays(504, 500, 501, 800, 801, 802, 503, 504))
+                .as("the clock was ahead")
+                .containsExactly(500L);
+        assertThat(expiredDays(504, 500, 501, 502, 503, 200)).as("was behind").containsExactly(500L);
+        assertThat(expiredDays(200, 500, 501, 502, 503, 200)).as("is behind").containsExactly(500L);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.holdfast.manager.access;
 
+import io.holdfast.core.dates.WallDates;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -49,8 +50,9 @@ public record Account(
         return new Account(name, roles, "", source, subject, true, nowWallMillis, 0, 0, nowWallMillis);
     }
 
-    boolean locked(long now) {
-        return lockedUntilWallMillis > now;
+    /** Whether wrong passwords keep it locked now. */
+    public boolean locked(long now) {
+        return WallDates.lasts(lockedUntilWallMillis, SignIn.LOCKED.toMillis(), now);
     }
 
     /** As a security officer changes it; switched off, its sessions end. */

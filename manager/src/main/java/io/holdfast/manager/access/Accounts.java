@@ -2,7 +2,7 @@ package io.holdfast.manager.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.Alarm;
-import io.holdfast.core.Now;
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.AuditedRequest;
@@ -10,6 +10,7 @@ import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.work.ManagerClock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +43,7 @@ public final class Accounts {
     private final Ledger ledger;
     private final LeadershipView leadership;
     private final LongSupplier wallMillis;
+    private final LongSupplier earliestWallMillis;
     private final LongSupplier nanos;
     private final RecordJson json = new RecordJson();
     private final AtomicLong changes = new AtomicLong();
@@ -66,10 +67,11 @@ public final class Accounts {
             Map<String, Passkey> passkeys) {}
 
     /** @param clock links, tokens and sessions end by its wall time */
-    public Accounts(Ledger ledger, LeadershipView leadership, Supplier<Now> clock) {
+    public Accounts(Ledger ledger, LeadershipView leadership, ManagerClock clock) {
         this.ledger = ledger;
         this.leadership = leadership;
         wallMillis = () -> clock.get().wallMillis();
+        earliestWallMillis = clock::earliestWallMillis;
         nanos = () -> clock.get().monotonicNanos();
     }
 
@@ -380,7 +382,9 @@ public final class Accounts {
                 return Optional.empty();
             }
             store(new AccessRecord(LINK, id, null));
-            return link.endsWallMillis() > wallMillis.getAsLong() ? Optional.of(link) : Optional.empty();
+            return WallDates.lasts(link.endsWallMillis(), SignIn.LINK.toMillis(), wallMillis.getAsLong())
+                    ? Optional.of(link)
+                    : Optional.empty();
         }
     }
 
@@ -398,7 +402,7 @@ public final class Accounts {
     /** With what has ended by now it goes away. */
     private void store(AccessRecord... records) throws DeposedException {
         List<AccessRecord> all = new ArrayList<>(List.of(records));
-        long now = wallMillis.getAsLong();
+        long now = earliestWallMillis.getAsLong();
         Known before = known();
         all.forEach(record -> audit(before, record));
         before.links().forEach((id, link) -> {

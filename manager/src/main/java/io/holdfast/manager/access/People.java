@@ -1,13 +1,12 @@
 package io.holdfast.manager.access;
 
-import io.holdfast.core.Now;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.work.ManagerClock;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** All that lets people and programs in, put together. */
 public record People(
@@ -30,15 +29,15 @@ public record People(
             ClusterSecret secret,
             SecretBox box,
             boolean apart,
-            Supplier<Now> clock) {
+            ManagerClock clock) {
         LongSupplier wallMillis = () -> clock.get().wallMillis();
         LongSupplier nanos = () -> clock.get().monotonicNanos();
         Accounts accounts = new Accounts(ledger, leadership, clock);
         DirectorySignIn directory = new DirectorySignIn(accounts, box, leadership, nanos);
-        SecondFactors factors = new SecondFactors(accounts, box, secret, wallMillis);
+        SecondFactors factors = new SecondFactors(accounts, box, secret, clock);
         return new People(
                 accounts,
-                new SignIn(accounts, secret, directory, factors, apart, wallMillis),
+                new SignIn(accounts, secret, directory, factors, apart, clock),
                 directory,
                 new OpenIdSignIn(accounts, box, secret, wallMillis, nanos),
                 factors,

@@ -1,6 +1,7 @@
 package io.holdfast.manager.access;
 
 import io.holdfast.core.Alarm;
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.text.Message;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +51,6 @@ public record Reminder(Alarm alarm, String by, long endsWallMillis) {
     }
 
     boolean ended(long now) {
-        return endsWallMillis <= now;
+        return !WallDates.lasts(endsWallMillis, endsWallMillis - alarm.sinceWallMillis(), now);
     }
 }

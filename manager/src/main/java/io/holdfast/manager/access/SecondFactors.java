@@ -3,15 +3,16 @@ package io.holdfast.manager.access;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.unboundidds.OneTimePassword;
 import com.unboundid.util.Base32;
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.work.ManagerClock;
 import java.security.SecureRandom;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -27,15 +28,14 @@ public final class SecondFactors {
     private final Accounts accounts;
     private final SecretBox box;
     private final ClusterSecret key;
-    private final LongSupplier wallMillis;
+    private final ManagerClock clock;
     private final SecureRandom random = new SecureRandom();
 
-    /** @param wallMillis wall clock */
-    SecondFactors(Accounts accounts, SecretBox box, ClusterSecret key, LongSupplier wallMillis) {
+    SecondFactors(Accounts accounts, SecretBox box, ClusterSecret key, ManagerClock clock) {
         this.accounts = accounts;
         this.box = box;
         this.key = key;
-        this.wallMillis = wallMillis;
+        this.clock = clock;
     }
 
     /** Whether this account is asked for a code. */
@@ -94,10 +94,18 @@ public final class SecondFactors {
         accounts.removeDevices(account);
     }
 
+    /** After a step of this machine's clock, the device may agree with either time. */
     private Optional<SecondFactor> afterCode(SecondFactor factor, String code) {
-        long now = wallMillis.getAsLong() / STEP_MILLIS;
+        return afterCode(factor, code, clock.get().wallMillis())
+                .or(() -> afterCode(factor, code, clock.systemWallMillis()));
+    }
+
+    private Optional<SecondFactor> afterCode(SecondFactor factor, String code, long wallMillis) {
+        long now = wallMillis / STEP_MILLIS;
+        long latest = Math.max(clock.get().wallMillis(), clock.systemWallMillis());
+        long used = WallDates.inFuture(factor.lastStep() * STEP_MILLIS, latest) ? 0 : factor.lastStep();
         String secret = box.open(factor.secret());
-        return LongStream.rangeClosed(Math.max(now - DRIFT, factor.lastStep() + 1), now + DRIFT)
+        return LongStream.rangeClosed(Math.max(now - DRIFT, used + 1), now + DRIFT)
                 .filter(step -> ClusterSecret.same(code(secret, step), code))
                 .boxed()
                 .findFirst()

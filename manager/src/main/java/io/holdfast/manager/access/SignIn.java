@@ -1,8 +1,10 @@
 package io.holdfast.manager.access;
 
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.work.ManagerClock;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -60,7 +62,6 @@ public final class SignIn {
      * @param directory null: only local accounts
      * @param factors null: nobody has a second one
      * @param apart nobody acts both as administrator, security officer and auditor
-     * @param wallMillis wall clock
      */
     public SignIn(
             Accounts accounts,
@@ -68,14 +69,15 @@ public final class SignIn {
             @Nullable DirectorySignIn directory,
             @Nullable SecondFactors factors,
             boolean apart,
-            LongSupplier wallMillis) {
+            ManagerClock clock) {
         this.factors = factors;
         this.apart = apart;
         this.directory = directory;
         this.accounts = accounts;
         this.secret = secret;
-        this.wallMillis = wallMillis;
-        this.signatures = new RootSignatures(secret, wallMillis);
+        this.wallMillis = () -> clock.get().wallMillis();
+        // Root's command line signs with this machine's clock.
+        this.signatures = new RootSignatures(secret, clock::systemWallMillis);
     }
 
     /** A session that has begun. @param key what the client shows from now on */
@@ -491,7 +493,7 @@ public final class SignIn {
         String[] parts = text.substring(0, end).split("\\.", -1);
         String name = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
         long ends = Long.parseLong(parts[3]);
-        if (ends <= wallMillis.getAsLong() || accounts.sessionEnded(parts[2])) {
+        if (!WallDates.lasts(ends, SESSION.toMillis(), wallMillis.getAsLong()) || accounts.sessionEnded(parts[2])) {
             return Optional.empty();
         }
         return accounts.find(name)

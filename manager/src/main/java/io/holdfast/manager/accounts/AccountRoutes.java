@@ -94,7 +94,7 @@ public final class AccountRoutes {
                 .name(account.name())
                 .roles(words.words(account.roles()))
                 .enabled(account.enabled())
-                .locked(account.lockedUntilWallMillis() > wallMillis.getAsLong())
+                .locked(account.locked(wallMillis.getAsLong()))
                 .hasPassword(!account.password().isEmpty())
                 .secondFactor(signIn.hasSecondFactor(account.name()))
                 .passkeys(accounts.passkeys(account.name()).size())

@@ -62,6 +62,7 @@ public record BackupTasks(
     public StoredBackup backUp(BackupJob job, ClusterLoop loop, @Nullable BackupPolicy policy, boolean full)
             throws IOException, InterruptedException {
         VmId id = Objects.requireNonNull(job.vm).id();
+        StoredBackup.Builder backup = client.newBackup(job);
         State state = afterDiskWork(job, loop, id);
         Vm vm = state.vms().get(id);
         Alarm unverified = Unverified.mark(state.stored(), id);
@@ -82,12 +83,10 @@ public record BackupTasks(
             throw BackupText.NO_HOST_FOR_VM.failure();
         }
         TakeBackup.Builder take = TakeBackup.newBuilder()
-                .setBackup(StoredBackup.newBuilder()
-                        .setBackupId(job.id)
+                .setBackup(backup.setBackupId(job.id)
                         .setVmId(vm.id().value())
                         .setVmName(vm.name())
-                        .setPolicy(policy == null ? "" : policy.name())
-                        .setTakenWallMillis(wallMillis.getAsLong()))
+                        .setPolicy(policy == null ? "" : policy.name()))
                 .setRun(live == null ? 0 : live.servingRun())
                 .setDefinition(VmDefinition.of(state, vm))
                 .setFull(full)
@@ -192,15 +191,18 @@ public record BackupTasks(
                         .toList(),
                 vms().stream().map(vm -> vm.id().value()).collect(Collectors.toSet()),
                 needed);
-        List<Pruning.Backup> expired = pruning.expired(all.stream()
-                .map(backup -> new Pruning.Backup(
-                        backup.getBackupId(),
-                        BackupSignatures.reference(backup),
-                        backup.getVmId(),
-                        backup.getPolicy(),
-                        backup.getTakenWallMillis(),
-                        verified.test(backup) && !backup.getDamaged()))
-                .toList());
+        List<Pruning.Backup> expired = pruning.expired(
+                all.stream()
+                        .map(backup -> new Pruning.Backup(
+                                backup.getBackupId(),
+                                BackupSignatures.reference(backup),
+                                backup.getVmId(),
+                                backup.getPolicy(),
+                                backup.getTakenWallMillis(),
+                                BackupRanks.of(backup),
+                                verified.test(backup) && !backup.getDamaged()))
+                        .toList(),
+                wallMillis.getAsLong());
         deleteUnlessPinned(
                 job,
                 Stream.concat(

@@ -40,9 +40,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Has hosts work with repositories, and waits for them. The manager itself never opens a repository. */
 public final class RepositoryClient implements VolumeMaker.Restorer {
+    private static final Logger LOG = LoggerFactory.getLogger(RepositoryClient.class);
+
     /** A person waits for these answers, and the command line gives up after 120 s. */
     private static final long QUESTION_SECONDS = 100;
 
@@ -52,6 +56,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     private final BackupRecords records;
     private final Workers workers;
     private final BackupSignatures signatures;
+    private final BackupRanks ranks = new BackupRanks();
     private final Map<HostId, String> restics = new ConcurrentHashMap<>();
 
     public RepositoryClient(Clusters clusters, HostCalls hosts, SecretBox box, BackupRecords records, Workers workers) {
@@ -129,6 +134,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     }
 
     List<StoredBackup> list(Repository repository, Watcher watcher) throws IOException, InterruptedException {
+        long epoch = epoch();
         Output output = new Output(watcher);
         List<StoredBackup> all = new ArrayList<>(onAnyHost(
                         repository,
@@ -136,8 +142,31 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
                         output)
                 .getBackupsList());
         all.addAll(output.messages(StoredBackup.parser()));
-        all.sort(Comparator.comparingLong(StoredBackup::getTakenWallMillis).reversed());
+        all.sort(Comparator.comparingLong(BackupRanks::of).reversed());
+        ranks.saw(repository.location(), epoch, all.stream().filter(signatures.verifier(repository)));
         return all;
+    }
+
+    /** Dates a new backup, and ranks it above all in the repository. Each leader lists that once. */
+    StoredBackup.Builder newBackup(BackupJob job) throws IOException, InterruptedException {
+        String location = job.repository.location();
+        if (!ranks.listed(location, epoch())) {
+            try {
+                List<StoredBackup> _ = list(job.repository, progress -> job.check());
+            } catch (IOException unlisted) {
+                job.check();
+                LOG.warn(
+                        "A backup is ranked by its date, for {} can't be listed: {}",
+                        job.repository.name(),
+                        unlisted.getMessage());
+            }
+        }
+        long now = workers.wallMillis();
+        return StoredBackup.newBuilder().setTakenWallMillis(now).setRank(ranks.next(location, now));
+    }
+
+    private long epoch() {
+        return clusters.states().stream().mapToLong(State::epoch).max().orElse(0);
     }
 
     /**

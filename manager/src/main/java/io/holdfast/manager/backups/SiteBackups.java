@@ -155,11 +155,11 @@ public final class SiteBackups {
                 .anyMatch(last -> !last.getDamaged() && last.getContentHash().equals(hash))) {
             return;
         }
-        StoredBackup.Builder backup = StoredBackup.newBuilder()
+        StoredBackup.Builder backup = tasks.client()
+                .newBackup(job)
                 .setBackupId(UUID.randomUUID().toString())
                 .setVmId(SITE)
                 .setVmName(kind)
-                .setTakenWallMillis(tasks.wallMillis().getAsLong())
                 .setReadBytes(size)
                 .setContentHash(hash);
         tasks.client()

@@ -5,6 +5,7 @@ import io.holdfast.core.Now;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.decision.readiness.DrillPlan;
 import io.holdfast.core.decision.readiness.ReserveCheck;
 import io.holdfast.core.decision.request.DrillRequests;
@@ -100,6 +101,9 @@ public final class DrillDesk {
         records.schedules().stream()
                 .filter(schedule -> schedule.nextWallMillis() <= wall())
                 .forEach(this::due);
+        records.schedules().stream()
+                .filter(this::putOffByAWrongClock)
+                .forEach(schedule -> records.put(schedule.id(), schedule.after(wall())));
         List<Alarm> alarms = records.alarms(wall());
         told.stream()
                 .filter(alarm -> !alarms.contains(alarm))
@@ -108,6 +112,18 @@ public final class DrillDesk {
                 .filter(alarm -> !told.contains(alarm))
                 .forEach(alarm -> parts.tell().accept(alarm, true));
         told = alarms;
+    }
+
+    /** A clock that was ahead has found its drill missed, and has moved it to a day after that wrong one. */
+    private boolean putOffByAWrongClock(DrillSchedule schedule) {
+        long now = wall();
+        return schedule.everyDays() > 0
+                && schedule.nextWallMillis() - now > TimeUnit.DAYS.toMillis(schedule.everyDays())
+                && records.drills().stream()
+                        .anyMatch(drill -> drill.id().startsWith(schedule.id() + "-")
+                                && drill.outcome() instanceof Drill.Outcome outcome
+                                && outcome.result() == Drill.Result.REFUSED
+                                && WallDates.inFuture(drill.beganWallMillis(), now));
     }
 
     /** Stores a schedule, or removes it for null. */

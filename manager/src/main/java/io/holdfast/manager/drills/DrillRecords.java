@@ -1,6 +1,7 @@
 package io.holdfast.manager.drills;
 
 import io.holdfast.core.Alarm;
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.drill.Drill;
 import io.holdfast.core.drill.DrillSchedule;
 import io.holdfast.core.drill.DrillTarget;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The stored reports and schedules. Reading never waits for the database. */
@@ -28,8 +30,10 @@ public final class DrillRecords {
     private static final long ALARM_MILLIS = TimeUnit.DAYS.toMillis(7);
 
     private final Records stored;
+    private final LongSupplier wallMillis;
 
-    public DrillRecords(Ledger ledger, LeadershipView leadership) {
+    public DrillRecords(Ledger ledger, LeadershipView leadership, LongSupplier wallMillis) {
+        this.wallMillis = wallMillis;
         stored = new Records(ledger, leadership::epoch, List.of(REPORT, SCHEDULE));
     }
 
@@ -41,8 +45,10 @@ public final class DrillRecords {
 
     /** Newest first. */
     public List<Drill> drills() {
+        long now = wallMillis.getAsLong();
         return stored.all(REPORT).values().stream()
-                .sorted(Comparator.comparingLong(Drill::beganWallMillis).reversed())
+                .sorted(Comparator.comparingLong((Drill drill) -> WallDates.rankByDate(drill.beganWallMillis(), now))
+                        .reversed())
                 .toList();
     }
 
@@ -72,7 +78,7 @@ public final class DrillRecords {
             if (outcome != null
                     && seen.add(subject)
                     && outcome.result() != Drill.Result.PASSED
-                    && wallMillis - outcome.wallMillis() < ALARM_MILLIS) {
+                    && Math.abs(wallMillis - outcome.wallMillis()) < ALARM_MILLIS) {
                 alarms.add(new Alarm(
                         Message.ALARM_DRILL,
                         subject,

@@ -16,7 +16,7 @@ public final class DrillsFeature {
             CephWatch ceph,
             ManagementRoutes management,
             ManagementRoutes.HandOver handOver) {
-        DrillRecords records = new DrillRecords(frame.ledger(), frame.leadership());
+        DrillRecords records = new DrillRecords(frame.ledger(), frame.leadership(), frame::wallMillis);
         DrillDesk desk = new DrillDesk(
                 new DrillDesk.Parts(
                         frame.clusters(),

@@ -2,11 +2,13 @@ package io.holdfast.manager.hosts;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.Request;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.RecordWrites;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.pki.HostCertificate;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.IssuedCertificate;
 import io.holdfast.manager.pki.LazyAuthority;
@@ -49,11 +51,10 @@ public final class EnrolmentRoutes {
         Host host = found.thing();
         writes.carryOut(context, found.loop(), "EnrolHost", new Request.EnrolHost(host.id()));
         IssuedCertificate issued = authority.get().issueForHost(host.id().value());
-        long begins = PemKeyStore.certificates(issued.certificate())
-                .getFirst()
-                .getNotBefore()
-                .getTime();
-        RecordWrites.changing(() -> certificates.made(host.id().value(), begins));
+        var made = HostCertificate.of(
+                PemKeyStore.certificates(issued.certificate()).getFirst());
+        long slotKey = found.loop().state().facts().get(host.id()) instanceof HostFacts facts ? facts.slotKey() : 0;
+        RecordWrites.changing(() -> certificates.made(host.id().value(), made, slotKey));
         List<String> addresses = managers.get();
         String properties = "host.id=" + host.id().value() + "\nmanagers=" + String.join(",", addresses)
                 + "\ntls.ca=ca.pem\ntls.certificate=certificate.pem\ntls.key=key.pem\n";

@@ -15,11 +15,12 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.grpc.util.AdvancedTlsX509KeyManager;
-import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.CertificateUtils;
-import io.holdfast.manager.pki.CertificateAuthority;
+import io.holdfast.manager.pki.HostCertificate;
 import io.holdfast.manager.pki.IssuedCertificate;
 import io.holdfast.manager.pki.LazyAuthority;
+import io.holdfast.manager.pki.PemKeyStore;
+import io.holdfast.manager.pki.Validity;
 import io.holdfast.protocol.agent.AgentLinkGrpc;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Authorities;
@@ -72,6 +73,9 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             "This host has been enrolled anew since:" + " copy the folder of the last enrolment, or enrol it again";
     private static final long RENEWAL_PAUSE_NANOS = TimeUnit.HOURS.toNanos(12);
 
+    /** While the clocks of host and manager differ by more, one is wrong, and no certificate is renewed. */
+    private static final long CLOCKS_MILLIS = TimeUnit.HOURS.toMillis(12);
+
     /** A host that refuses a step, or can't store it, is asked again after this time. */
     private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -92,7 +96,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     public AgentLinkServer(
             InetSocketAddress address, LazyAuthority authority, List<String> names, AgentListener listener)
             throws IOException, GeneralSecurityException {
-        this(address, authority, names, listener, System::currentTimeMillis);
+        this(address, authority, names, listener, authority::wallMillis);
     }
 
     /** @param wallMillis wall clock, by which certificates are renewed */
@@ -106,13 +110,13 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
         this.wallMillis = wallMillis;
         this.authority = authority;
         var keys = new AdvancedTlsX509KeyManager();
-        var trust = AdvancedTlsX509TrustManager.newBuilder().build();
+        var trust = new HostTrust(authority::wallMillis);
         authority.follow(() -> {
             IssuedCertificate own = authority.managerCertificate(names);
             keys.updateIdentityCredentials(
                     CertificateUtils.getX509Certificates(pem(own.certificate())),
                     CertificateUtils.getPrivateKey(pem(own.key())));
-            trust.updateTrustCredentials(CertificateUtils.getX509Certificates(pem(authority.pem())));
+            trust.trust(PemKeyStore.certificates(authority.pem()));
         });
         this.listener = listener;
         var credentials = TlsServerCredentials.newBuilder()
@@ -205,7 +209,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                 call.close(Status.UNAUTHENTICATED.withDescription("A host certificate is required"), new Metadata());
                 return new ServerCall.Listener<>() {};
             }
-            if (!listener.trusts(name, certificate.getNotBefore().getTime())) {
+            if (!listener.trusts(name, HostCertificate.of(certificate))) {
                 call.close(Status.UNAUTHENTICATED.withDescription(REPLACED), new Metadata());
                 return new ServerCall.Listener<>() {};
             }
@@ -280,6 +284,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
         private final String hostId;
         private final Object ofHost;
         private final X509Certificate certificate;
+        private final HostCertificate shown;
         /** When it was looked last whether a newer certificate is due. */
         private long lookedNanos = System.nanoTime() - RENEWAL_PAUSE_NANOS;
 
@@ -301,6 +306,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             this.hostId = hostId;
             ofHost = locks.computeIfAbsent(hostId, _ -> new Object());
             this.certificate = certificate;
+            shown = HostCertificate.of(certificate);
             this.localAddress = localAddress;
             this.remoteAddress = remoteAddress;
             this.answers = answers;
@@ -328,7 +334,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
 
         @Override
         public void onNext(AgentMessage message) {
-            if (!listener.trusts(hostId, certificate.getNotBefore().getTime())) {
+            if (!listener.trusts(hostId, shown)) {
                 end(Status.UNAUTHENTICATED.withDescription(REPLACED));
                 return;
             }
@@ -347,7 +353,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                     listener.certificate(hostId, message.getCertificateEndsWallMillis());
                 } else if (report != null) {
                     authorities = report.getAuthorities();
-                    lookAtCertificate();
+                    lookAtCertificate(report.getWallMillis());
                     listener.reported(hostId, report);
                 } else if (message.hasUsage()) {
                     listener.sampled(hostId, message.getUsage());
@@ -358,36 +364,34 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
         }
 
         /** Not on the network's thread: the database is asked, and the first new certificate costs half a second. */
-        private void lookAtCertificate() {
+        private void lookAtCertificate(long hostWallMillis) {
             long now = System.nanoTime();
-            if (now - lookedNanos >= RENEWAL_PAUSE_NANOS) {
+            if (now - lookedNanos >= RENEWAL_PAUSE_NANOS
+                    && (hostWallMillis == 0 || Math.abs(hostWallMillis - wallMillis.getAsLong()) < CLOCKS_MILLIS)) {
                 lookedNanos = now;
                 Thread.ofVirtual().start(this::renewWhenDue);
             }
         }
 
-        /** Older versions gave certificates for five years: a new one must not end before the present one. */
         private void renewWhenDue() {
-            long begins = certificate.getNotBefore().getTime();
-            long ends = certificate.getNotAfter().getTime();
-            long now = wallMillis.getAsLong();
-            if (now - begins < (ends - begins) / 3 * 2 || ends - now > CertificateAuthority.LEAF_LIFE.toMillis()) {
-                return;
-            }
-            if (!listener.mayRenew(hostId, begins)) {
-                return;
-            }
             try {
-                String next = authority.get().renewForHost(hostId, certificate.getPublicKey());
-                boolean sent =
-                        send(ManagerMessage.newBuilder().setCertificate(next).build());
-                LOG.info("A newer certificate was {} host {}", sent ? "sent to" : "made, but not sent to", hostId);
+                if (Validity.due(certificate, wallMillis.getAsLong()) && nextCertificate() instanceof String next) {
+                    boolean sent = send(
+                            ManagerMessage.newBuilder().setCertificate(next).build());
+                    LOG.info("A newer certificate was {} host {}", sent ? "sent to" : "made, but not sent to", hostId);
+                }
             } catch (IOException | GeneralSecurityException failure) {
                 LOG.error("The certificate of host {} can't be renewed: {}", hostId, failure.getMessage(), failure);
             }
         }
 
-        /** A certificate from before the host's last enrolment may be stolen: it earns no new one. */
+        /** Null: a certificate from before the host's last enrolment may be stolen, and earns no new one. */
+        private @Nullable String nextCertificate() throws IOException, GeneralSecurityException {
+            String next = authority.get().renewForHost(hostId, certificate);
+            var made = HostCertificate.of(PemKeyStore.certificates(next).getFirst());
+            return listener.mayRenew(hostId, shown, made) ? next : null;
+        }
+
         void sendAuthorities() throws IOException, GeneralSecurityException {
             String trusted = authority.pem();
             if (trusted.equals(sentAuthorities) && System.nanoTime() - sentNanos < REPEAT_NANOS) {
@@ -395,8 +399,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             }
             sentAuthorities = trusted;
             sentNanos = System.nanoTime();
-            if (listener.mayRenew(hostId, certificate.getNotBefore().getTime())) {
-                String next = authority.get().renewForHost(hostId, certificate.getPublicKey());
+            if (nextCertificate() instanceof String next) {
                 send(ManagerMessage.newBuilder()
                         .setAuthorities(
                                 Authorities.newBuilder().setTrusted(trusted).setCertificate(next))

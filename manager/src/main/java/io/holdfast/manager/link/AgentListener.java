@@ -3,6 +3,7 @@ package io.holdfast.manager.link;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.manager.pki.HostCertificate;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Hello;
@@ -24,13 +25,13 @@ public interface AgentListener {
     /** An agent has been admitted with a certificate that begins then; before its {@link #welcome}. */
     default void admitted(String hostId, long beginsWallMillis) {}
 
-    /** Whether a certificate of a host counts that begins then; false: a newer one has taken its place. */
-    default boolean trusts(String hostId, long beginsWallMillis) {
+    /** Whether this certificate of a host counts; false: a newer one has taken its place. */
+    default boolean trusts(String hostId, HostCertificate shown) {
         return true;
     }
 
-    /** Whether this certificate may earn a newer one. May wait for the database. */
-    default boolean mayRenew(String hostId, long beginsWallMillis) {
+    /** Whether this certificate may be followed by the next one. May wait for the database. */
+    default boolean mayRenew(String hostId, HostCertificate shown, HostCertificate next) {
         return true;
     }
 

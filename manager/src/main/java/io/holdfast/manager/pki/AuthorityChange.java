@@ -36,7 +36,7 @@ public record AuthorityChange(Step step, List<IssuedCertificate> authorities, lo
         return new AuthorityChange(Step.TRUSTING, List.of(present.export(), next.export()), wallMillis);
     }
 
-    /** The present authority with a key identifier. Its key stays, so machines may take this in any order. */
+    /** The present authority, signed anew. Its key stays, so machines may take this in any order. */
     public static AuthorityChange signedAnew(CertificateAuthority present, long wallMillis)
             throws IOException, GeneralSecurityException {
         return new AuthorityChange(Step.DONE, List.of(present.signedAnew().export()), wallMillis);

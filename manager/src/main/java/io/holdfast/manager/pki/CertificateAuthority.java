@@ -73,11 +73,6 @@ public final class CertificateAuthority {
 
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
 
-    /** Of the certificates of hosts and nodes. They are renewed when two thirds have passed. */
-    public static final Duration LEAF_LIFE = Duration.ofDays(365);
-    /** A certificate is valid a day before it was made: hosts' clocks may be behind the manager's. */
-    private static final Duration BACKDATE = Duration.ofDays(1);
-
     private final X509Certificate certificate;
     private final PrivateKey key;
     private final InstantSource clock;
@@ -109,31 +104,34 @@ public final class CertificateAuthority {
      * A certificate for the manager from this directory, made anew when it isn't there, lacks one of these names, is of
      * another authority, or has passed two thirds of its life. Kept, because a start that needs no new certificate
      * needs none of the cryptographic library either, and is half a second faster.
+     *
+     * @param forBrowsers some refuse a certificate that lasts for years, so its time does not grow with each renewal
      */
-    static IssuedCertificate kept(Path directory, String file, List<String> names, LazyAuthority authority)
+    static IssuedCertificate kept(
+            Path directory, String file, List<String> names, LazyAuthority authority, boolean forBrowsers)
             throws IOException, GeneralSecurityException {
         Path certificateFile = directory.resolve(file + ".pem");
         Path keyFile = directory.resolve(file + ".key");
+        Instant now = Instant.ofEpochMilli(authority.wallMillis());
+        Validity validity = Validity.fresh(now, Validity.LEAF_LIFE);
         if (Files.exists(certificateFile) && Files.exists(keyFile)) {
             String pem = Files.readString(certificateFile);
             X509Certificate present = PemKeyStore.certificates(pem).getFirst();
+            if (!forBrowsers) {
+                validity = Validity.of(present).renewed(now);
+            }
             if (covers(present, names, authority)) {
                 if (present.getExtensionValue(AUTHORITY_KEY_ID) == null) {
                     // The key stays, for clients may have pinned it.
-                    pem = pem(authority
-                            .get()
-                            .certificate(
-                                    MANAGER_NAME,
-                                    present.getPublicKey(),
-                                    LEAF_LIFE,
-                                    names,
-                                    KeyPurposeId.id_kp_serverAuth));
+                    pem = authority.get().forManager(present.getPublicKey(), validity, names);
                     writePrivate(certificateFile, pem);
                 }
                 return new IssuedCertificate(pem, SealedKeys.read(keyFile));
             }
         }
-        IssuedCertificate issued = authority.get().issueForManager(names);
+        KeyPair pair = newKeyPair();
+        var issued = new IssuedCertificate(
+                authority.get().forManager(pair.getPublic(), validity, names), pem(pair.getPrivate()));
         // A crash must not leave the former certificate beside the new key.
         Files.deleteIfExists(certificateFile);
         writePrivate(keyFile, issued.key());
@@ -143,7 +141,7 @@ public final class CertificateAuthority {
 
     private static boolean covers(X509Certificate certificate, List<String> names, LazyAuthority authority)
             throws IOException, GeneralSecurityException {
-        if (due(certificate, authority.wallMillis())
+        if (Validity.due(certificate, authority.wallMillis())
                 || !signedBy(
                         certificate, PemKeyStore.certificates(authority.pem()).getFirst())) {
             return false;
@@ -151,13 +149,6 @@ public final class CertificateAuthority {
         var alternatives = certificate.getSubjectAlternativeNames();
         return alternatives != null
                 && alternatives.stream().map(entry -> entry.get(1)).toList().containsAll(names);
-    }
-
-    /** Two thirds of its life have passed, or a wrong clock has dated it into the future. */
-    private static boolean due(X509Certificate certificate, long wallMillis) {
-        long begins = certificate.getNotBefore().getTime();
-        return wallMillis < begins
-                || wallMillis - begins >= (certificate.getNotAfter().getTime() - begins) / 3 * 2;
     }
 
     private static boolean signedBy(X509Certificate certificate, X509Certificate authority) {
@@ -175,12 +166,12 @@ public final class CertificateAuthority {
     }
 
     /** A newer certificate for a supervisor as PEM, for the key that it has. */
-    public String renewForSupervisor(String node, String address, PublicKey key)
+    public String renewForSupervisor(String node, String address, X509Certificate present)
             throws IOException, GeneralSecurityException {
         return pem(certificate(
                 node,
-                key,
-                LEAF_LIFE,
+                present.getPublicKey(),
+                Validity.of(present).renewed(clock.instant()),
                 List.of(SUPERVISOR_NAME, address),
                 KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth));
@@ -197,15 +188,22 @@ public final class CertificateAuthority {
      */
     public IssuedCertificate issueForHost(String hostId) throws IOException, GeneralSecurityException {
         KeyPair pair = newKeyPair();
-        return new IssuedCertificate(renewForHost(hostId, pair.getPublic()), pem(pair.getPrivate()));
+        return new IssuedCertificate(
+                forHost(hostId, pair.getPublic(), Validity.fresh(clock.instant(), Validity.LEAF_LIFE)),
+                pem(pair.getPrivate()));
     }
 
     /** A certificate for an agent as PEM, for a key that it has: a newer one before the present one ends. */
-    public String renewForHost(String hostId, PublicKey key) throws IOException, GeneralSecurityException {
+    public String renewForHost(String hostId, X509Certificate present) throws IOException, GeneralSecurityException {
+        return forHost(hostId, present.getPublicKey(), Validity.of(present).renewed(clock.instant()));
+    }
+
+    private String forHost(String hostId, PublicKey subjectKey, Validity validity)
+            throws IOException, GeneralSecurityException {
         return pem(certificate(
                 hostId,
-                key,
-                LEAF_LIFE,
+                subjectKey,
+                validity,
                 List.of(hostId + AGENT_SUFFIX),
                 KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth));
@@ -230,13 +228,18 @@ public final class CertificateAuthority {
         return issue(MANAGER_NAME, namesAndAddresses, KeyPurposeId.id_kp_serverAuth);
     }
 
+    private String forManager(PublicKey subjectKey, Validity validity, List<String> namesAndAddresses)
+            throws IOException, GeneralSecurityException {
+        return pem(certificate(MANAGER_NAME, subjectKey, validity, namesAndAddresses, KeyPurposeId.id_kp_serverAuth));
+    }
+
     /** A new key with a certificate that lasts as long as a new authority, for asking and for answering. */
     IssuedCertificate issueForDatabase(String member) throws IOException, GeneralSecurityException {
         KeyPair pair = newKeyPair();
         X509Certificate issued = certificate(
                 member,
                 pair.getPublic(),
-                AUTHORITY_LIFE,
+                Validity.fresh(clock.instant(), AUTHORITY_LIFE),
                 List.of(),
                 KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth);
@@ -252,32 +255,29 @@ public final class CertificateAuthority {
     static CertificateAuthority create(String commonName, InstantSource clock)
             throws GeneralSecurityException, IOException {
         KeyPair pair = newKeyPair();
-        Instant now = clock.instant();
-        return selfSigned(name(commonName), pair, now.minus(BACKDATE), now.plus(AUTHORITY_LIFE), clock);
+        return selfSigned(name(commonName), pair, Validity.fresh(clock.instant(), AUTHORITY_LIFE), clock);
     }
 
     /**
-     * This authority with a key identifier. Name, key and dates stay, so the old certificate and the new one vouch for
-     * the same certificates. The serial number differs: browsers refuse two certificates that share one.
+     * This authority with a key identifier, and valid now. Name and key stay, so the old certificate and the new one
+     * vouch for the same certificates. The serial number differs: browsers refuse two certificates that share one.
      */
     CertificateAuthority signedAnew() throws GeneralSecurityException {
         return selfSigned(
                 X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
                 new KeyPair(certificate.getPublicKey(), key),
-                certificate.getNotBefore().toInstant(),
-                certificate.getNotAfter().toInstant(),
+                Validity.of(certificate).begun(clock.instant()),
                 clock);
     }
 
     private static CertificateAuthority selfSigned(
-            X500Name subject, KeyPair pair, Instant begins, Instant ends, InstantSource clock)
-            throws GeneralSecurityException {
+            X500Name subject, KeyPair pair, Validity validity, InstantSource clock) throws GeneralSecurityException {
         try {
             var builder = new JcaX509v3CertificateBuilder(
                     subject,
                     new BigInteger(120, new SecureRandom()),
-                    Date.from(begins),
-                    Date.from(ends),
+                    Date.from(validity.begins()),
+                    Date.from(validity.ends()),
                     subject,
                     pair.getPublic());
             SubjectKeyIdentifier own = keyId(pair.getPublic());
@@ -299,24 +299,28 @@ public final class CertificateAuthority {
             throws IOException, GeneralSecurityException {
         KeyPair pair = newKeyPair();
         return new IssuedCertificate(
-                pem(certificate(commonName, pair.getPublic(), LEAF_LIFE, namesAndAddresses, purposes)),
+                pem(certificate(
+                        commonName,
+                        pair.getPublic(),
+                        Validity.fresh(clock.instant(), Validity.LEAF_LIFE),
+                        namesAndAddresses,
+                        purposes)),
                 pem(pair.getPrivate()));
     }
 
     private X509Certificate certificate(
             String commonName,
             PublicKey subjectKey,
-            Duration life,
+            Validity validity,
             List<String> namesAndAddresses,
             KeyPurposeId... purposes)
             throws IOException, GeneralSecurityException {
-        Instant now = clock.instant();
         try {
             var builder = new JcaX509v3CertificateBuilder(
                     certificate,
                     new BigInteger(120, random),
-                    Date.from(now.minus(BACKDATE)),
-                    Date.from(now.plus(life)),
+                    Date.from(validity.begins()),
+                    Date.from(validity.ends()),
                     new X500Principal(name(commonName).getEncoded()),
                     subjectKey);
             builder.addExtension(Extension.subjectKeyIdentifier, false, keyId(subjectKey));

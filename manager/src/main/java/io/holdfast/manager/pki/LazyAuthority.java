@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,12 +52,12 @@ public final class LazyAuthority {
 
     /** The manager's own certificate for these names, kept beside the authority. */
     public IssuedCertificate managerCertificate(List<String> names) throws IOException, GeneralSecurityException {
-        return CertificateAuthority.kept(directory, "manager", names, this);
+        return CertificateAuthority.kept(directory, "manager", names, this, false);
     }
 
     /** The certificate that browsers see under these names, kept beside the authority. */
     public IssuedCertificate webCertificate(List<String> names) throws IOException, GeneralSecurityException {
-        return CertificateAuthority.kept(directory, "web", names, this);
+        return CertificateAuthority.kept(directory, "web", names, this, true);
     }
 
     /** Certificates of the trusted authorities as PEM: two during a change. The first one signs. */
@@ -65,11 +66,14 @@ public final class LazyAuthority {
         return Files.exists(file) ? Files.readString(file) : get().authorityPem();
     }
 
-    /** Whether strict clients refuse the signing authority, which an earlier release has made. */
-    public boolean lacksKeyId() throws IOException, GeneralSecurityException {
-        return Files.exists(directory.resolve("ca.pem"))
-                && PemKeyStore.certificates(pem()).getFirst().getExtensionValue(CertificateAuthority.SUBJECT_KEY_ID)
-                        == null;
+    /** Whether clients refuse the signing authority: an earlier release has made it, or a clock that was ahead. */
+    public boolean needsSigningAnew() throws IOException, GeneralSecurityException {
+        if (!Files.exists(directory.resolve("ca.pem"))) {
+            return false;
+        }
+        X509Certificate signing = PemKeyStore.certificates(pem()).getFirst();
+        return signing.getExtensionValue(CertificateAuthority.SUBJECT_KEY_ID) == null
+                || signing.getNotBefore().getTime() > clock.millis();
     }
 
     /**
@@ -92,7 +96,8 @@ public final class LazyAuthority {
         CertificateAuthority.writePrivate(directory.resolve(FIRST_FORM), pem);
     }
 
-    long wallMillis() {
+    /** By which certificates are valid, and due. */
+    public long wallMillis() {
         return wallMillis.getAsLong();
     }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostSights {
     private final Map<HostId, Long> aheadMillis = new ConcurrentHashMap<>();
     private final Map<HostId, DiskSpace> disks = new ConcurrentHashMap<>();
+    private final Map<HostId, Long> certificateBegins = new ConcurrentHashMap<>();
     private final Map<HostId, Long> certificateEnds = new ConcurrentHashMap<>();
     private final Map<HostId, Map<String, String>> unsavedTpms = new ConcurrentHashMap<>();
     private final Map<HostId, Set<VmId>> oldSecureBoot = new ConcurrentHashMap<>();
@@ -58,6 +59,17 @@ public final class HostSights {
     /** @param endsWallMillis when the certificate ends with which its agent has connected */
     public void certificate(HostId host, long endsWallMillis) {
         certificateEnds.put(host, endsWallMillis);
+        certificateBegins.remove(host);
+    }
+
+    /** When that certificate begins. It is forgotten when the host tells of another one. */
+    public void certificateBegins(HostId host, long beginsWallMillis) {
+        certificateBegins.put(host, beginsWallMillis);
+    }
+
+    @Nullable
+    Long certificateBegins(HostId host) {
+        return certificateBegins.get(host);
     }
 
     /** @param reasons why the host can't save a TPM, by the name of the VM */

@@ -64,6 +64,10 @@ final class MachineAlarms {
             for (Host host : state.hosts().values()) {
                 disk(found, host.id().value(), host.name(), hosts.disk(host.id()), wallMillis);
                 certificate(found, host.id().value(), host.name(), hosts.certificateEnds(host.id()), wallMillis);
+                if (hosts.certificateBegins(host.id()) instanceof Long begins && begins > wallMillis) {
+                    List<String> arguments = List.of(host.name(), day(begins));
+                    add(found, Message.ALARM_CERTIFICATE_EARLY, host.id().value(), arguments, wallMillis);
+                }
                 hosts.unsavedTpms(host.id()).entrySet().stream()
                         .min(Map.Entry.comparingByKey())
                         .ifPresent(first -> add(
@@ -95,9 +99,12 @@ final class MachineAlarms {
 
     private void certificate(List<Alarm> found, String subject, String name, @Nullable Long ends, long wallMillis) {
         if (ends != null && ends - wallMillis < CERTIFICATE_MILLIS) {
-            String day = Instant.ofEpochMilli(ends).toString().substring(0, "2026-12-31".length());
-            add(found, Message.ALARM_CERTIFICATE, subject, List.of(name, day), wallMillis);
+            add(found, Message.ALARM_CERTIFICATE, subject, List.of(name, day(ends)), wallMillis);
         }
+    }
+
+    private static String day(long wallMillis) {
+        return Instant.ofEpochMilli(wallMillis).toString().substring(0, "2026-12-31".length());
     }
 
     private void disk(List<Alarm> found, String subject, String name, @Nullable DiskSpace disk, long wallMillis) {

@@ -3,6 +3,7 @@ package io.holdfast.manager.renewal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.holdfast.core.Alarm;
+import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.text.Message;
@@ -18,6 +19,7 @@ import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.RecordJson;
 import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.work.SteadyClock;
 import io.holdfast.manager.work.Workers;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -46,7 +48,7 @@ public final class CertificateRenewal {
     private static final RecordKind<FirstForm> FIRST_FORM = new RecordKind<>("authority-first", FirstForm.class);
     private static final long IDLE_MILLIS = 5000;
     private static final long CHANGING_MILLIS = 500;
-    private static final long RELOAD_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long RELOAD_MILLIS = TimeUnit.HOURS.toMillis(1);
     private static final long LATE_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
     private final Parts parts;
@@ -54,7 +56,7 @@ public final class CertificateRenewal {
     private volatile Runnable wake = () -> {};
     private volatile @Nullable AuthorityChange change;
     private volatile String inForce = "";
-    private long reloadedNanos;
+    private Now reloaded = new Now(1, 0);
 
     /**
      * What it works on.
@@ -87,10 +89,10 @@ public final class CertificateRenewal {
 
     /** Begins to look. */
     public void start(Workers workers) {
-        reloadedNanos = workers.now().monotonicNanos();
+        reloaded = workers.now();
         Supplier<Duration> pause = () -> Duration.ofMillis(underWay().isPresent() ? CHANGING_MILLIS : IDLE_MILLIS);
         wake = workers.every("certificates", Duration.ZERO, pause, () -> {
-            renew(workers.now().monotonicNanos());
+            renew(workers.now());
             look();
         })::wake;
     }
@@ -99,10 +101,13 @@ public final class CertificateRenewal {
         return Optional.ofNullable(change).filter(known -> known.step() != AuthorityChange.Step.DONE);
     }
 
-    private void renew(long nanos) throws IOException, GeneralSecurityException {
-        if (nanos - reloadedNanos > RELOAD_NANOS) {
+    /** Also when the clock was set: what the wrong one has dated must not stay in force for an hour. */
+    private void renew(Now now) throws IOException, GeneralSecurityException {
+        long passed = now.millisSince(reloaded.monotonicNanos());
+        if (passed > RELOAD_MILLIS
+                || Math.abs(now.wallMillis() - reloaded.wallMillis() - passed) > SteadyClock.STEP_MILLIS) {
             parts.authority().reload();
-            reloadedNanos = nanos;
+            reloaded = now;
         }
     }
 
@@ -114,7 +119,7 @@ public final class CertificateRenewal {
         }
         if (underWay().isEmpty()
                 && parts.leadership().mayAct(epoch)
-                && parts.authority().lacksKeyId()
+                && parts.authority().needsSigningAnew()
                 && !parts.settingUp().getAsBoolean()) {
             present = signAnew();
             putInForce(present);

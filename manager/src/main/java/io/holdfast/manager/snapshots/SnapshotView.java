@@ -7,7 +7,6 @@ import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.manager.problem.Texts;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,7 +18,7 @@ public final class SnapshotView {
     public static List<Api.VmSnapshot> snapshots(State state, VmId vm) {
         return state.snapshots().values().stream()
                 .filter(snapshot -> snapshot.vm().equals(vm))
-                .sorted(Comparator.comparingLong(Snapshot::takenWallMillis).thenComparing(Snapshot::id))
+                .sorted(Snapshot.IN_ORDER)
                 .map(snapshot -> snapshot(state, snapshot))
                 .toList();
     }

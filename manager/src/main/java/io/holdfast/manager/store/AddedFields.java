@@ -56,6 +56,7 @@ final class AddedFields {
                             + "\"firstSizeBytes\":0}"),
             Field.of(Snapshot.class, "displayName", "\"\""),
             Field.of(Snapshot.class, "description", "\"\""),
+            Field.of(Snapshot.class, "rank", "0"),
             Field.of(Hardware.class, "machineVersion", "\"\""),
             Field.of(Hardware.class, "bootDisks", "[]"),
             Field.of(

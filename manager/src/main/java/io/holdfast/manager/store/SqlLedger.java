@@ -64,6 +64,7 @@ public final class SqlLedger implements Ledger {
     private final RecordJson json;
     private final SecretBox box;
     private final LongSupplier wallMillis;
+    private final LongSupplier earliestWallMillis;
     private final Session writing;
     private final Session reading;
     private final LedgerReads reads;
@@ -82,6 +83,17 @@ public final class SqlLedger implements Ledger {
 
     /** @param wallMillis wall clock, for people only */
     public SqlLedger(Database database, RecordJson json, SecretBox box, LongSupplier wallMillis) {
+        this(database, json, box, wallMillis, wallMillis);
+    }
+
+    /** @param earliestWallMillis the earliest that it may be now; rows are deleted for their age by it */
+    public SqlLedger(
+            Database database,
+            RecordJson json,
+            SecretBox box,
+            LongSupplier wallMillis,
+            LongSupplier earliestWallMillis) {
+        this.earliestWallMillis = earliestWallMillis;
         this.json = json;
         this.box = box;
         this.wallMillis = wallMillis;
@@ -288,7 +300,7 @@ public final class SqlLedger implements Ledger {
                     .where(TIMELINE.ID.lt(next.timeline() - TIMELINE_LENGTH))
                     .execute();
             write.deleteFrom(OPERATIONS)
-                    .where(OPERATIONS.CREATED_AT.lt(wallMillis.getAsLong() - OPERATION_LIFE_MILLIS))
+                    .where(OPERATIONS.CREATED_AT.lt(earliestWallMillis.getAsLong() - OPERATION_LIFE_MILLIS))
                     .execute();
         }
     }
@@ -481,10 +493,18 @@ public final class SqlLedger implements Ledger {
                 .set(AUDIT_ENTRIES.HASH, entry.hash())
                 .execute();
         if (entry.id() % 100 == 0) {
-            write.deleteFrom(AUDIT_ENTRIES)
-                    .where(AUDIT_ENTRIES.RECORDED_AT.lt(
-                            wallMillis.getAsLong() - reads.auditRetention(write).toMillis()))
-                    .execute();
+            // Only from the oldest end: an entry that a wrong clock has dated back must not tear the chain.
+            long keptSince =
+                    earliestWallMillis.getAsLong() - reads.auditRetention(write).toMillis();
+            write.select(AUDIT_ENTRIES.ID)
+                    .from(AUDIT_ENTRIES)
+                    .where(AUDIT_ENTRIES.RECORDED_AT.ge(keptSince))
+                    .orderBy(AUDIT_ENTRIES.ID)
+                    .limit(1)
+                    .fetchOptional(AUDIT_ENTRIES.ID)
+                    .ifPresent(first -> write.deleteFrom(AUDIT_ENTRIES)
+                            .where(AUDIT_ENTRIES.ID.lt(first))
+                            .execute());
         }
     }
 

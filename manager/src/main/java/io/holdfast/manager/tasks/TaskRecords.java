@@ -188,7 +188,7 @@ final class TaskRecords {
     void prune(long wallMillis) {
         all()
                 .filter(TaskStatus::over)
-                .sorted(TaskStatus.ORDER)
+                .sorted(TaskStatus.order(wallMillis))
                 .map(TaskStatus::task)
                 .collect(Collectors.partitioningBy(task -> task.actor().equals(Commits.HOLDFAST)))
                 .values()

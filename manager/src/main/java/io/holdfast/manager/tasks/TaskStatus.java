@@ -2,6 +2,7 @@ package io.holdfast.manager.tasks;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
+import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.manager.access.Scope;
 import io.holdfast.manager.problem.Texts;
@@ -12,9 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** A task as it stood at one moment. */
 public record TaskStatus(Task task, Progress progress) {
     /** Those under way first, then the newest. */
-    static final Comparator<TaskStatus> ORDER = Comparator.comparing(TaskStatus::over)
-            .thenComparingLong(each -> -Math.max(each.task.startedMillis(), each.task.endedMillis()))
-            .thenComparing(each -> each.task.id());
+    static Comparator<TaskStatus> order(long wallMillis) {
+        return Comparator.comparing(TaskStatus::over)
+                .thenComparingLong(each ->
+                        -WallDates.rankByDate(Math.max(each.task.startedMillis(), each.task.endedMillis()), wallMillis))
+                .thenComparing(each -> each.task.id());
+    }
 
     public boolean over() {
         return progress.over();

@@ -248,7 +248,7 @@ public final class Tasks {
         records.open().stream().limit(EVENTS_PER_LOOK).forEach(this::refresh);
         return records.all()
                 .filter(each -> wanted.test(each.task()))
-                .sorted(TaskStatus.ORDER)
+                .sorted(TaskStatus.order(wallMillis()))
                 .toList();
     }
 

@@ -16,6 +16,16 @@ import java.util.function.Supplier;
  */
 @FunctionalInterface
 public interface ManagerClock extends Supplier<Now> {
+    /** This machine's own wall clock, for comparing with what other programs on it have dated. */
+    default long systemWallMillis() {
+        return get().wallMillis();
+    }
+
+    /** The earliest that it may be now. What is deleted for its age goes by this. */
+    default long earliestWallMillis() {
+        return get().wallMillis();
+    }
+
     default void sleep(Duration time) throws InterruptedException {
         Thread.sleep(time);
     }

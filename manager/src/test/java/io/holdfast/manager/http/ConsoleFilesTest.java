@@ -149,7 +149,7 @@ final class ConsoleFilesTest {
                 null,
                 null,
                 false,
-                () -> 1);
+                () -> new Now(1, 1));
         return new Gate(
                 leadership,
                 () -> false,

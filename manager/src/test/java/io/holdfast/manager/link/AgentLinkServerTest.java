@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.manager.pki.AuthorityChange;
 import io.holdfast.manager.pki.CertificateAuthority;
+import io.holdfast.manager.pki.HostCertificate;
 import io.holdfast.manager.pki.IssuedCertificate;
 import io.holdfast.manager.pki.LazyAuthority;
 import io.holdfast.manager.pki.PemKeyStore;
@@ -26,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -75,7 +77,7 @@ class AgentLinkServerTest {
         }
 
         @Override
-        public boolean trusts(String hostId, long beginsWallMillis) {
+        public boolean trusts(String hostId, HostCertificate shown) {
             return !enrolledAnew;
         }
 
@@ -132,8 +134,7 @@ class AgentLinkServerTest {
     @BeforeEach
     void start() throws Exception {
         authority = CertificateAuthority.openOrCreate(directory, InstantSource.system());
-        kept = new LazyAuthority(
-                directory, InstantSource.system(), () -> System.currentTimeMillis() + ahead.toMillis());
+        kept = new LazyAuthority(directory, () -> Instant.now().plus(ahead));
         server = new AgentLinkServer(
                 new InetSocketAddress("127.0.0.1", 0), kept, List.of("127.0.0.1"), new Listener(), this::serverClock);
     }
@@ -236,6 +237,66 @@ class AgentLinkServerTest {
         old.onNext(AgentMessage.newBuilder().setCertificateEndsWallMillis(7).build());
         old.onCompleted();
         await().until(() -> certificateEnds == 7);
+    }
+
+    /** What a host gets for its first report, made with a clock that is so far ahead. */
+    private @Nullable Object afterReport(IssuedCertificate present, Duration hostAhead, long waitMillis)
+            throws Exception {
+        Client client = new Client();
+        var agent = open(present, client);
+        agent.onNext(hello("h1"));
+        assertThat(client.next()).as("welcome").isInstanceOf(ManagerMessage.class);
+        agent.onNext(AgentMessage.newBuilder()
+                .setReport(Report.newBuilder()
+                        .setWallMillis(Instant.now().plus(hostAhead).toEpochMilli()))
+                .build());
+        return client.got.poll(waitMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private X509Certificate renewed(IssuedCertificate present, Duration hostAhead) throws Exception {
+        var sent = (ManagerMessage) Objects.requireNonNull(afterReport(present, hostAhead, 10_000));
+        return PemKeyStore.certificates(sent.getCertificate()).getFirst();
+    }
+
+    @Test
+    void aClockThatIsAheadDatesNoCertificateIntoTheFuture() throws Exception {
+        IssuedCertificate present = authority.issueForHost("h1");
+        ahead = Duration.ofDays(300);
+        kept.reload();
+        assertThat(renewed(present, ahead).getNotBefore())
+                .as("both clocks are wrong")
+                .isInThePast();
+        assertThat(afterReport(present, Duration.ZERO, 500))
+                .as("the clocks differ")
+                .isNull();
+    }
+
+    @Test
+    void aClockThatIsBehindLocksNoHostOut() throws Exception {
+        ahead = Duration.ofDays(-400);
+        kept.reload();
+        assertThat(greeted(authority.issueForHost("h1"))).isInstanceOf(ManagerMessage.class);
+    }
+
+    @Test
+    void aHostWithACertificateFromTheFutureConnectsAndGetsAnother() throws Exception {
+        IssuedCertificate early = CertificateAuthority.openOrCreate(
+                        directory, () -> Instant.now().plus(Duration.ofDays(300)))
+                .issueForHost("h1");
+        X509Certificate next = renewed(early, Duration.ZERO);
+        assertThat(next.getNotBefore()).isInThePast();
+        assertThat(next.getNotAfter())
+                .as("an older agent takes none that ends sooner")
+                .isEqualTo(
+                        PemKeyStore.certificates(early.certificate()).getFirst().getNotAfter());
+    }
+
+    @Test
+    void refusesACertificateThatHasEndedOrIsNoHosts() throws Exception {
+        var longAgo =
+                CertificateAuthority.openOrCreate(directory, () -> Instant.now().minus(Duration.ofDays(366)));
+        assertThat(greeted(longAgo.issueForHost("h1"))).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(greeted(authority.issueForManager(List.of("127.0.0.1")))).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
     @Test

@@ -20,6 +20,11 @@ public final class CertificateRenewal implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
+    /**
+     * What a renewal adds. The certificate keeps its beginning, so that a wrong clock can't date it into the future.
+     */
+    private static final Duration LIFE = Duration.ofDays(365);
+
     private static final String SUBJECT_KEY_ID = "2.5.29.14";
     private static final String AUTHORITY_KEY_ID = "2.5.29.35";
 
@@ -66,8 +71,9 @@ public final class CertificateRenewal implements Runnable {
         }
         List<X509Certificate> wanted = PeerTls.certificates(managers);
         long begins = tls.own().getNotBefore().getTime();
+        long ends = tls.own().getNotAfter().getTime();
         boolean due = wallMillis < begins
-                || wallMillis - begins >= (tls.own().getNotAfter().getTime() - begins) / 3 * 2
+                || ends - wallMillis <= Math.min(ends - begins, LIFE.toMillis()) / 3
                 || lacksKeyId(wanted.getFirst());
         if (!due && tls.authorities().equals(PeerTls.stamp(wanted, wanted.getFirst()))) {
             return;

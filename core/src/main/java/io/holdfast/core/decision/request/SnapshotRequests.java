@@ -61,22 +61,19 @@ final class SnapshotRequests {
         if (count >= MOST) {
             return reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_SNAPSHOT_MANY, vm.name(), String.valueOf(MOST));
         }
-        begin(
-                turn,
-                vm,
-                new Snapshot(
-                        add.id(),
-                        vm.id(),
-                        add.name(),
-                        written(vm),
-                        turn.wall(),
-                        Snapshot.Stage.CREATING,
-                        false,
-                        false,
-                        "",
-                        add.displayName(),
-                        add.description()),
-                Snapshot.Stage.CREATING);
+        Snapshot taken = new Snapshot(
+                add.id(),
+                vm.id(),
+                add.name(),
+                written(vm),
+                turn.wall(),
+                Snapshot.Stage.CREATING,
+                false,
+                false,
+                "",
+                add.displayName(),
+                add.description());
+        begin(turn, vm, taken.after(turn.snapshots().values()), Snapshot.Stage.CREATING);
         return null;
     }
 
