@@ -48,10 +48,18 @@ public final class ManagerMain {
     /** Above the longest write pause of the replicated database (1.3 s): a pause alone doesn't cost the connection. */
     private static final Duration ROW_LIMIT = Duration.ofSeconds(3);
 
+    /** At most; they are made when needed. */
+    private static final int CARRIERS = 64;
+
     private ManagerMain() {}
 
     /** Starts the program; the arguments are those of {@link ManagerSettings}. */
     public static void main(String[] arguments) {
+        // Jobs that never wait, such as copies through TLS, would else take all carriers from the other virtual
+        // threads.
+        System.setProperty(
+                "jdk.virtualThreadScheduler.parallelism",
+                Integer.toString(Math.max(CARRIERS, Runtime.getRuntime().availableProcessors())));
         System.setProperty("org.jooq.no-logo", "true");
         System.setProperty("org.jooq.no-tips", "true");
         if (arguments.length > 0 && DatabaseCommands.NAMES.contains(arguments[0])) {

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,11 @@ public final class RestServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RestServer.class);
     /** Above what consoles and scripts of a large site hold open; idle ones are closed after 30 s. */
     private static final int MOST_CONNECTIONS = 1_000;
+    /** For Jetty's own work, and for root's socket. */
+    private static final int SPARE_THREADS = 200;
+
+    private static final int IDLE_THREAD_MILLIS = 10_000;
+
     /** A body that comes more slowly is given up, in bytes a second; one lost packet must not make it so. */
     private static final long SLOWEST_BODY = 100;
 
@@ -76,6 +82,7 @@ public final class RestServer implements AutoCloseable {
             config.startup.showOldJavalinVersionWarning = false;
             config.startup.startupWatcherEnabled = false;
             config.concurrency.useVirtualThreads = true;
+            config.jetty.threadPool = threads();
             config.http.maxRequestSize = FrontDoor.MOST_BODY_BYTES;
             ProblemErrors errors = new ProblemErrors();
             config.jetty.modifyServer(server -> {
@@ -111,6 +118,19 @@ public final class RestServer implements AutoCloseable {
             config.routes.error(404, RestServer::nothingThere);
         });
         javalin.start(address.getHostString(), address.getPort());
+    }
+
+    /**
+     * Platform threads, which the kernel interrupts in turn. A virtual one keeps its processor while it never waits, as
+     * in an upload. There is one for each connection that may be open, for event streams keep theirs.
+     */
+    private static QueuedThreadPool threads() {
+        QueuedThreadPool pool = new QueuedThreadPool(MOST_CONNECTIONS + SPARE_THREADS, 4, IDLE_THREAD_MILLIS);
+        pool.setName("http");
+        pool.setDaemon(true);
+        pool.setMaxEvictCount(SPARE_THREADS);
+        pool.setStopTimeout(500);
+        return pool;
     }
 
     /**

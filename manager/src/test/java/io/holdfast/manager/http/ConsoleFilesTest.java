@@ -25,6 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +138,45 @@ final class ConsoleFilesTest {
             assertThat(get(server, "/").statusCode()).isEqualTo(200);
             Files.delete(script);
             assertThat(get(server, "/").statusCode()).isEqualTo(500);
+        }
+    }
+
+    /** Work that never waits, as an upload whose next bytes are always there, on more requests than there are cores. */
+    @Test
+    void busyRequestsKeepNoOtherWaiting() throws Exception {
+        Files.writeString(folder.resolve("index.html"), "<html>");
+        int count = Runtime.getRuntime().availableProcessors() + 1;
+        CountDownLatch busy = new CountDownLatch(count);
+        AtomicBoolean over = new AtomicBoolean();
+        Route computing = Route.get("/status", _ -> {
+            busy.countDown();
+            while (!over.get()) {
+                Thread.onSpinWait();
+            }
+        });
+        try (RestServer server = new RestServer(
+                new InetSocketAddress("127.0.0.1", 0),
+                List.of(),
+                List.of(computing),
+                socket -> {},
+                gate(),
+                () -> "",
+                folder,
+                null)) {
+            try {
+                assertThat(get(server, "/").statusCode()).isEqualTo(200);
+                URI uri = URI.create("http://127.0.0.1:" + server.port() + RestServer.PREFIX + "/status");
+                for (int request = 0; request < count; request++) {
+                    var _ = HttpClient.newHttpClient()
+                            .sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding());
+                }
+                assertThat(busy.await(10, TimeUnit.SECONDS))
+                        .as("all are served at once")
+                        .isTrue();
+                assertThat(get(server, "/").body()).isEqualTo("<html>");
+            } finally {
+                over.set(true);
+            }
         }
     }
 
