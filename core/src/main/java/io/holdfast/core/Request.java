@@ -133,8 +133,14 @@ public sealed interface Request {
     /**
      * A disk becomes larger, never smaller. Its file grows when its VM runs: at once where it does, else at its next
      * start.
+     *
+     * @param grown a host has enlarged it already, so it needs no more room
      */
-    record ResizeVolume(VolumeId volume, long sizeBytes) implements Request {}
+    record ResizeVolume(VolumeId volume, long sizeBytes, boolean grown) implements Request {
+        public ResizeVolume(VolumeId volume, long sizeBytes) {
+            this(volume, sizeBytes, false);
+        }
+    }
 
     record DescribeVolume(VolumeId volume, String displayName) implements Request {}
 

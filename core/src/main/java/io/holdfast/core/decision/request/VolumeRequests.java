@@ -199,7 +199,8 @@ final class VolumeRequests {
         if (range != null) {
             return range;
         }
-        if (DatastoreSpace.refuses(turn, volume.datastore(), datastore.reservedFor(size - volume.sizeBytes()))) {
+        long more = datastore.reservedFor(size - volume.sizeBytes());
+        if (!resize.grown() && DatastoreSpace.refuses(turn, volume.datastore(), more)) {
             return full(turn, volume);
         }
         VolumeIdentity identity = identity(turn, volume);
