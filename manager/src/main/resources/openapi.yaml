@@ -4577,6 +4577,7 @@ components:
         run: {type: integer, format: int64, description: 'The run that this answer is about; 0: the VM has never run'}
         ended: {type: boolean, description: 'The guest of that run, and every earlier one, can neither write nor answer, and never will again'}
         held: {type: boolean, description: The VM is not started until it is released}
+        reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a release whose start leaves the reserve unproven}
         presentRun: {type: integer, format: int64, description: Only while a guest of the VM may run}
         mayAnswerOn: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Hosts with a run that can write no more, but is not proven to be silent'}
         order: {$ref: '#/components/schemas/FenceOrder'}
@@ -5769,7 +5770,7 @@ components:
         datastore: {type: string}
         volume: {type: string, description: 'LUN, file, or name of a volume; left out: a new volume is made'}
         image: {type: string, description: 'Only for a new VM. Name of an image: the new volume begins as a copy of it. The VM is there at once, and starts when the copy is whole.'}
-        sizeBytes: {type: integer, description: Needed unless it is a volume that the platform made}
+        sizeBytes: {type: integer, description: 'Needed for a new volume. One that exists has its real size, also if this is smaller'}
         readOnly: {type: boolean, default: false, description: True needs a volume that exists}
         allowReplaced: {type: boolean, description: 'The volume may be the old copy that a move has left. Default: false'}
         replaces: {type: string, description: 'Only when it is plugged. One of `vacatedDisks`: the disk gets the id, the address and the boot position of that one.'}

@@ -41,6 +41,7 @@ import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.LazyAuthority;
 import io.holdfast.manager.pki.ManagerNames;
 import io.holdfast.manager.power.PowerControl;
+import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.readiness.HostSights;
 import io.holdfast.manager.readiness.OwnFiles;
 import io.holdfast.manager.readiness.ReadinessDesk;
@@ -316,7 +317,7 @@ public final class Manager implements AutoCloseable {
                 hub,
                 views,
                 new Directory(clusters),
-                new Writes(ledger, secret, tasks),
+                new Writes(ledger, secret, tasks, new AdmissionControl(readiness)),
                 new Doorkeeper(people.signIn(), audit, new GrantWords(clusters, folders), settings.signIn()),
                 new ArrayList<>());
         Features features = new Features(

@@ -7,6 +7,7 @@ import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Hello;
@@ -431,7 +432,7 @@ final class TwinHost {
             case READ_VM_COPY ->
                 result.setToken(world.findings.copies.getOrDefault(command.getReadVmCopy(), ByteString.EMPTY));
             case EXAMINE_DISK, MARK_REPLACED -> world.findings.answer(command, result);
-            case INSPECT_DISK -> look(command.getInspectDisk().getDisk().getVolume(), result);
+            case INSPECT_DISK -> look(command.getInspectDisk().getDisk(), result);
             default -> {}
         }
     }
@@ -488,10 +489,12 @@ final class TwinHost {
         public void onCompleted() {}
     }
 
-    /** What lies there is told by the volume's name; an ordinary one is a raw disk with a system. */
-    private static void look(String volume, CommandResult.Builder result) {
+    /** What lies there is told by the volume's name; an ordinary one is a raw disk with a system, as large as said. */
+    private static void look(Disk disk, CommandResult.Builder result) {
+        String volume = disk.getVolume();
+        long size = volume.startsWith("terabyte") ? 1L << 40 : Math.clamp(disk.getSizeBytes(), 1 << 20, 1L << 40);
         DiskContent.Builder content =
-                DiskContent.newBuilder().setFormat("raw").setSizeBytes(1L << 40).setBootRecord(true);
+                DiskContent.newBuilder().setFormat("raw").setSizeBytes(size).setBootRecord(true);
         switch (volume) {
             case "missing" -> result.setOutcome(Outcome.FAILED).setMessage("there is no file missing");
             case "image.qcow2" -> content.setFormat("qcow2");

@@ -67,7 +67,7 @@ final class VmTrials {
         trials.type("vm set web --contact 'Shop team'", "web");
         trials.type("vm show web", "Shop team");
         trials.type("vm schedule web --start 07:30 --days mon-fri", "07:30");
-        trials.type("vm plug web --disk shared:data:20MiB --nic business", "web");
+        trials.type("vm plug web --disk shared:data --nic business", "web");
         trials.type("volume resize data 30MiB", "data");
         trials.type("vm show web", "the shop", "disk1", "07:30", "debian");
         trials.type("vm schedule web --off", "web");

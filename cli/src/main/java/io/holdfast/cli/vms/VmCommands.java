@@ -120,7 +120,7 @@ public final class VmCommands implements Runnable {
                             names = "--disk",
                             paramLabel = "DATASTORE:[VOLUME:]SIZE[:ro]",
                             description =
-                                    "Without a volume a new one is made. Volume: name, file, or LUN number; may be repeated, first boots")
+                                    "Without a volume a new one is made. Volume: name, file, or LUN number; a name or file needs no size. May be repeated, first boots")
                     @Nullable
                     List<String> disks,
             @Option(names = "--cdrom", paramLabel = "IMAGE", description = "Disc in its drive: see image upload")
@@ -461,8 +461,8 @@ public final class VmCommands implements Runnable {
     @Command(name = "release", description = "Ends a fence or a hold; a VM that was held down starts")
     int release(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
         Session session = root.session();
-        return session.done(
-                session.api().post(ApiClient.path("vms", name) + "/actions/release", null), "fence.released", name);
+        String answer = session.api().post(ApiClient.path("vms", name) + "/actions/release", null);
+        return session.done(VmStart.warned(session, answer), "fence.released", name);
     }
 
     @Command(name = "accept", description = "Takes the record of an unverified VM as it stands; read vm show first")
@@ -549,18 +549,19 @@ public final class VmCommands implements Runnable {
 
     private Api.NewDisk disk(String text) {
         String[] parts = text.split(":", -1);
-        if (parts.length == 2) {
+        // What only looks like a size, as 20GB does, gets the error of a size.
+        if (parts.length == 2 && !parts[1].matches("[A-Za-z].*")) {
             return new Api.NewDisk().datastore(parts[0]).sizeBytes(root.size("--disk", parts[1], Bytes::ofDevice));
         }
-        boolean readOnly = parts.length == 4 && parts[3].equals("ro");
-        if (parts.length < 3 || parts.length > 4 || (parts.length == 4 && !readOnly)) {
-            throw root.wrong("--disk is '" + text
-                    + "', but must be DATASTORE:SIZE, DATASTORE:VOLUME:SIZE or DATASTORE:VOLUME:SIZE:ro");
+        boolean readOnly = parts.length > 2 && parts[parts.length - 1].equals("ro");
+        int named = parts.length - (readOnly ? 1 : 0);
+        if (named < 2 || named > 3) {
+            throw root.wrong("--disk is '" + text + "', but must be DATASTORE:SIZE or DATASTORE:VOLUME[:SIZE][:ro]");
         }
         return new Api.NewDisk()
                 .datastore(parts[0])
                 .volume(parts[1])
-                .sizeBytes(root.size("--disk", parts[2], Bytes::parse))
+                .sizeBytes(named == 2 ? null : Long.valueOf(root.size("--disk", parts[2], Bytes::parse)))
                 .readOnly(readOnly);
     }
 

@@ -173,7 +173,7 @@ final class VmDetails {
                             .of(
                                     vm.reserveWarning().code().startsWith("service-")
                                             ? "service.warning"
-                                            : "vm.growthTookReserve",
+                                            : asked.hasDesired() ? "check.reserveWarning" : "vm.growthTookReserve",
                                     session.words().text(vm.reserveWarning())));
         }
         if (vm.hasTuningWarning()) {

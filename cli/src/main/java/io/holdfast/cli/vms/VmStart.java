@@ -93,7 +93,11 @@ public final class VmStart {
 
     /** Asks for the start of the VM at this path, and warns a person if the reserve is gone. Returns the answer. */
     static String ask(Session session, String path) {
-        String answer = session.api().post(path + "/actions/start", null);
+        return warned(session, session.api().post(path + "/actions/start", null));
+    }
+
+    /** The same warning for the answer to another request that starts a VM. */
+    static String warned(Session session, String answer) {
         Api.Text warning = new Api.Vm(Json.parseOrMissing(answer)).reserveWarning();
         if (warning.exists() && !session.json()) {
             session.terminal()

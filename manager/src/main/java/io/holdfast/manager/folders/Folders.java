@@ -2,10 +2,16 @@ package io.holdfast.manager.folders;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.Answer;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.store.Ledger;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +25,7 @@ public final class Folders {
 
     private final Ledger ledger;
     private final LongSupplier epoch;
+    private final Set<Request> reserved = ConcurrentHashMap.newKeySet();
     private volatile FolderTree tree = FolderTree.EMPTY;
     private volatile long knownEpoch = UNREAD;
 
@@ -62,7 +69,37 @@ public final class Folders {
     public void requireQuotas(State before, List<Request> requests, State after) {
         if (requests.stream().anyMatch(Folders::mayGrow)) {
             FolderTree now = current();
-            now.requireQuotas(now, before, after);
+            List<Request> growing = List.copyOf(reserved);
+            now.requireQuotas(now, with(before, growing), with(after, growing));
+        }
+    }
+
+    private static State with(State state, List<Request> growing) {
+        State grown = state;
+        for (Request growth : growing) {
+            grown = RequestPreview.after(grown, growth);
+        }
+        return grown;
+    }
+
+    /**
+     * Counts a disk with its new size while a host enlarges it, which can't be taken back.
+     *
+     * @param work has the host do it, and stores it
+     * @throws ProblemException a quota has no room for it; the work was not begun
+     */
+    public void reserving(ClusterLoop loop, Request.ResizeVolume growth, Runnable work) {
+        Request done = new Request.ResizeVolume(growth.volume(), growth.sizeBytes(), true);
+        try {
+            // On the loop, where all other requests are held against the quotas.
+            Commits.store(loop, Commits.HOLDFAST, "ReserveQuota", state -> {
+                requireQuotas(state, List.of(growth), RequestPreview.after(state, growth));
+                reserved.add(done);
+                return List.of();
+            });
+            work.run();
+        } finally {
+            reserved.remove(done);
         }
     }
 
@@ -71,7 +108,8 @@ public final class Folders {
         return switch (request) {
             case Request.AddVm add -> !add.vm().folder().isEmpty();
             case Request.ChangeVm change -> !change.vm().folder().isEmpty();
-            case Request.ImportVm _, Request.GrowVm _, Request.PlugDisk _, Request.ResizeVolume _ -> true;
+            case Request.ImportVm _, Request.GrowVm _, Request.PlugDisk _ -> true;
+            case Request.ResizeVolume resize -> !resize.grown();
             default -> false;
         };
     }

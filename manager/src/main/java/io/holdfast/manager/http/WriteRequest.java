@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a route wants done.
  *
+ * @param requests is asked a second time if they have a VM run, unless the route has had that admitted itself
  * @param task the task that it begins, from the state that it led to; gives null: none
  */
 public record WriteRequest(

@@ -2,6 +2,7 @@ package io.holdfast.manager.http;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.Answer;
@@ -37,8 +38,10 @@ public final class Writes {
     private final Ledger ledger;
     private final ClusterSecret secret;
     private final Tasks tasks;
+    private final Admission admission;
 
-    public Writes(Ledger ledger, ClusterSecret secret, Tasks tasks) {
+    public Writes(Ledger ledger, ClusterSecret secret, Tasks tasks, Admission admission) {
+        this.admission = admission;
         this.tasks = tasks;
         this.secret = secret;
         this.ledger = ledger;
@@ -80,6 +83,10 @@ public final class Writes {
 
     /** Submits, waits for the commit, and answers. */
     public void submit(Context context, ClusterLoop loop, WriteRequest write) {
+        Starts.store(admission, loop, write, admitted -> storeAndAnswer(context, loop, admitted));
+    }
+
+    private void storeAndAnswer(Context context, ClusterLoop loop, WriteRequest write) {
         AuditedRequest request = AuditedRequest.present();
         Submission submission = new Submission(
                 Doorkeeper.name(context),
@@ -126,6 +133,15 @@ public final class Writes {
 
     /** The same for a first step that may begin a task. */
     public void carryOut(Context context, ClusterLoop loop, WriteRequest write) {
+        if (loop.state().cluster().settings().reserve().admission() == ReservePolicy.Admission.WARN) {
+            // No answer could carry the warning, so the proof is spared.
+            store(context, loop, write);
+        } else {
+            Starts.store(admission, loop, write, admitted -> store(context, loop, admitted));
+        }
+    }
+
+    private void store(Context context, ClusterLoop loop, WriteRequest write) {
         AuditedRequest asked = AuditedRequest.present();
         Submission submission = new Submission(
                 Doorkeeper.name(context),

@@ -3,6 +3,7 @@ package io.holdfast.manager.readiness;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.decision.readiness.ReserveCheck;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.ReservePolicy;
@@ -10,11 +11,13 @@ import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.http.Admission;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.problem.HardwareProblem;
 import io.holdfast.manager.problem.ProblemException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Holds a person's start against the cluster's reserve. The check comes before the cluster's loop and not in it,
  * because no failover may wait for a proof.
  */
-public final class AdmissionControl {
+public final class AdmissionControl implements Admission {
+    private static final ScopedValue<Boolean> GRANTED = ScopedValue.newInstance();
     private static final Sentence WITHHELD = new Sentence(Phrase.GAP_WITHHELD, List.of());
 
     private final ReadinessDesk desk;
@@ -32,17 +36,22 @@ public final class AdmissionControl {
         this.desk = desk;
     }
 
-    /**
-     * @param start stores the start; gets the warning for the person, if there is one
-     * @throws ProblemException the cluster refuses starts that leave its reserve unproven, and this one would
-     */
-    public void admit(ClusterLoop loop, Vm vm, Consumer<Optional<Sentence>> start) {
-        admit(loop, vm, new Request.StartVm(vm.id()), start);
+    @Override
+    public boolean granted() {
+        return GRANTED.isBound();
     }
 
-    /** The same for any request that has this VM run. */
+    @Override
+    public void admit(ClusterLoop loop, Vm vm, List<Request> requests, Consumer<Optional<Sentence>> store) {
+        admit(loop, requests, store, why -> refused(loop.state(), vm, why));
+    }
+
+    /**
+     * @param start stores the request, which has this VM run; gets the warning for the person, if there is one
+     * @throws ProblemException the cluster refuses starts that leave its reserve unproven, and this one would
+     */
     public void admit(ClusterLoop loop, Vm vm, Request request, Consumer<Optional<Sentence>> start) {
-        admit(loop, request, start, why -> refused(loop.state(), vm, why));
+        admit(loop, vm, List.of(request), start);
     }
 
     /** The same for a running VM that takes more room. */
@@ -50,7 +59,7 @@ public final class AdmissionControl {
         String cluster = loop.state().cluster().name();
         admit(
                 loop,
-                growth,
+                List.of(growth),
                 store,
                 why -> ProblemException.of(HardwareProblem.GROWTH_NEEDS_RESERVE, cluster, why.asArgument()));
     }
@@ -59,7 +68,7 @@ public final class AdmissionControl {
     public void admitInTask(ClusterLoop loop, Vm vm, Consumer<Optional<Sentence>> start) {
         admit(
                 loop,
-                new Request.StartVm(vm.id()),
+                List.of(new Request.StartVm(vm.id())),
                 why -> start.accept(why.map(_ -> WITHHELD)),
                 _ -> refused(loop.state(), vm, WITHHELD));
     }
@@ -84,37 +93,52 @@ public final class AdmissionControl {
 
     private void admit(
             ClusterLoop loop,
-            Request request,
+            List<Request> requests,
             Consumer<Optional<Sentence>> start,
             Function<Sentence, ProblemException> refusal) {
+        Consumer<Optional<Sentence>> store =
+                warning -> ScopedValue.where(GRANTED, true).run(() -> start.accept(warning));
         State state = loop.state();
         if (state.cluster().settings().reserve().admission() == ReservePolicy.Admission.WARN) {
-            start.accept(
+            store.accept(
                     ReserveCheck.failoverUnderWay(state)
                             ? Optional.empty()
-                            : Optional.ofNullable(objection(state, request)).or(() -> warning(state, request)));
+                            : first(state, requests, this::objection).or(() -> first(state, requests, this::warning)));
             return;
         }
         // Until the start is stored: two starts at once would both count on the same room.
-        synchronized (this) {
-            Sentence why = objection(loop.state(), request);
+        synchronized (desk.admissionTurn) {
+            Sentence why = first(loop.state(), requests, this::objection).orElse(null);
             if (why != null) {
                 throw refusal.apply(why);
             }
-            start.accept(warning(loop.state(), request));
+            store.accept(first(loop.state(), requests, this::warning));
         }
     }
 
+    /** What is said against the first of these requests, each in the state that those before it leave. */
+    private static Optional<Sentence> first(
+            State state, List<Request> requests, BiFunction<State, Request, @Nullable Sentence> judge) {
+        State later = state;
+        for (Request request : requests) {
+            if (judge.apply(later, request) instanceof Sentence why) {
+                return Optional.of(why);
+            }
+            later = RequestPreview.after(later, request);
+        }
+        return Optional.empty();
+    }
+
     /** The same for a start by a schedule, where no person waits for the answer. */
-    public synchronized void judge(ClusterLoop loop, Request request, Consumer<Boolean> store) {
-        store.accept(desk.objection(loop.state(), request) == null);
+    public void judge(ClusterLoop loop, Request request, Consumer<Boolean> store) {
+        synchronized (desk.admissionTurn) {
+            store.accept(desk.objection(loop.state(), request) == null);
+        }
     }
 
     /** A recovery time is a prediction, so it refuses nothing. */
-    private Optional<Sentence> warning(State state, Request request) {
-        return Rights.present().sees(state)
-                ? Optional.ofNullable(desk.recoveryTimes().objection(state, request))
-                : Optional.empty();
+    private @Nullable Sentence warning(State state, Request request) {
+        return Rights.present().sees(state) ? desk.recoveryTimes().objection(state, request) : null;
     }
 
     /** An objection names hosts and other people's VMs, which a role on a group must not see. */

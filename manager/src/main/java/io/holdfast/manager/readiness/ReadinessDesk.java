@@ -68,6 +68,9 @@ public final class ReadinessDesk {
             "recovery-needs-operator",
             "peer-silent");
 
+    /** Held from the proof of a start until that is stored. */
+    final Object admissionTurn = new Object();
+
     private final Parts parts;
     private final MachineAlarms machines;
     private final ReserveWatch reserves = new ReserveWatch();

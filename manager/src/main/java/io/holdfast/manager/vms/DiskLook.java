@@ -27,7 +27,7 @@ public final class DiskLook {
     }
 
     /**
-     * The VM with the formats of its disks.
+     * The VM with the formats and the real sizes of its disks.
      *
      * @param fresh files that are about to be made for it, so that there is nothing to look at yet
      * @throws ProblemException a disk can't be used
@@ -46,7 +46,7 @@ public final class DiskLook {
         return vm.withDisks(disks);
     }
 
-    /** A disk that a VM gets later, with its format. */
+    /** A disk that a VM gets later, with its format and its real size. */
     Disk plugged(State state, VmId vm, Disk disk, Collection<String> fresh) {
         boolean runs = state.placements().get(vm) instanceof Placement placement && placement.live();
         return fresh.contains(disk.volume()) ? disk : seen(state, disk, "volume", false, !runs);
@@ -105,6 +105,7 @@ public final class DiskLook {
         if (boots && !content.getBootRecord()) {
             throw ProblemException.about(field, ProblemText.DISK_NOT_BOOTABLE, volume, datastore.name());
         }
-        return disk.withFormat(format);
+        long size = Math.max(disk.sizeBytes(), content.getSizeBytes());
+        return new Disk(disk.id(), disk.datastore(), volume, size, disk.readOnly(), format);
     }
 }

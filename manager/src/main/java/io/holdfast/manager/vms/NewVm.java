@@ -309,13 +309,14 @@ public final class NewVm {
         if (disk.has("volume")) {
             String file = DiskFiles.of(state, id, datastore, disk);
             Rights.present().requireImage(state, disk.path("volume"), datastore, file);
-            // Of a volume that the platform made the size is known.
+            // Of a volume that the platform made the size is known. Of another one, DiskLook asks a host.
+            long said = disk.number("sizeBytes", 0);
             long size = state.volumes().values().stream()
                     .filter(volume -> volume.datastore().equals(datastore)
                             && volume.file().equals(file))
                     .findFirst()
-                    .map(volume -> disk.number("sizeBytes", volume.sizeBytes()))
-                    .orElseGet(() -> disk.number("sizeBytes"));
+                    .map(volume -> said < 0 ? said : Math.max(said, volume.sizeBytes()))
+                    .orElse(said);
             result = new Disk(diskId, datastore, file, size, disk.flag("readOnly", false));
         } else if (disk.has("image")) {
             Volume image = Directory.volumeIn(state, disk.path("image"), disk.text("image"));

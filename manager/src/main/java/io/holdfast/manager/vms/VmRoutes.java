@@ -1,6 +1,5 @@
 package io.holdfast.manager.vms;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
@@ -11,7 +10,6 @@ import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.text.Sentence;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -27,7 +25,6 @@ import io.holdfast.manager.moves.MoveTask;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Task;
@@ -44,7 +41,6 @@ import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -143,6 +139,8 @@ public final class VmRoutes {
         refuse(loop, snapshot == null ? loop.state() : CloneSnapshots.after(loop.state(), snapshot), asked);
         works.requireRoom(loop.state(), asked.copies());
         Vm vm = look.at(loop.state(), asked.vm(), asked.files());
+        // Only now the sizes of its disks are known.
+        loop.previewLimits(List.of(new Request.AddVm(vm)));
         if (snapshot == null) {
             add(context, loop, vm, asked);
         } else {
@@ -352,23 +350,11 @@ public final class VmRoutes {
         var found = directory.vm(context.pathParam("vm"));
         VmId id = found.thing().id();
         Fields.of(context.body()).end();
-        admission.admit(
+        writes.submit(
+                context,
                 found.loop(),
-                found.thing(),
-                warning -> writes.submit(
-                        context,
-                        found.loop(),
-                        WriteRequest.of(
-                                        "StartVm",
-                                        state -> List.of(new Request.StartVm(id)),
-                                        state -> started(state, id, warning))
-                                .begins(state -> StartTask.of(state, id))));
-    }
-
-    private Answer started(State state, VmId id, Optional<Sentence> warning) {
-        ObjectNode vm = view.vm(state, Objects.requireNonNull(state.vms().get(id)));
-        warning.ifPresent(why -> vm.set("reserveWarning", Texts.text(why)));
-        return new Answer(202, vm.toString());
+                WriteRequest.of("StartVm", _ -> List.of(new Request.StartVm(id)), state -> answer(state, id, 202))
+                        .begins(state -> StartTask.of(state, id)));
     }
 
     private void stop(Context context) {

@@ -15,6 +15,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.folders.Folders;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
@@ -51,10 +52,12 @@ public final class RunChanges {
 
     private final Writes writes;
     private final HostCalls hosts;
+    private final Folders folders;
     /** One change of a VM at a time: its host and its record must see them in the same order. */
     private final Map<VmId, Object> turns = new ConcurrentHashMap<>();
 
-    public RunChanges(Writes writes, HostCalls hosts) {
+    public RunChanges(Writes writes, HostCalls hosts, Folders folders) {
+        this.folders = folders;
         this.writes = writes;
         this.hosts = hosts;
     }
@@ -81,7 +84,7 @@ public final class RunChanges {
     /** Where its VM is off, the file grows at the next start. */
     void resize(Context context, ClusterLoop loop, Volume volume, long sizeBytes) {
         State state = loop.state();
-        Request resize = new Request.ResizeVolume(volume.id(), sizeBytes);
+        var resize = new Request.ResizeVolume(volume.id(), sizeBytes);
         Vm owner = state.vms().values().stream()
                 .filter(vm -> vm.disks().stream().anyMatch(volume::is))
                 .min(Comparator.comparing(vm -> Run.of(state, vm.id()) == null))
@@ -108,7 +111,11 @@ public final class RunChanges {
                             List.of(datastore))
                     .await(hosts.limitFor(datastore));
         };
-        hostFirst(context, loop, owner.id(), resize, grow, (_, _) -> {});
+        Request grown = new Request.ResizeVolume(volume.id(), sizeBytes, true);
+        synchronized (turn(owner.id())) {
+            folders.reserving(
+                    loop, resize, () -> hostFirst(context, loop, owner.id(), resize, grown, grow, (_, _) -> {}));
+        }
     }
 
     public void plug(Context context, ClusterLoop loop, VmId id, Nic nic) {
@@ -116,6 +123,7 @@ public final class RunChanges {
                 context,
                 loop,
                 id,
+                new Request.PlugNic(id, nic),
                 new Request.PlugNic(id, nic),
                 (vm, run) -> hosts.work(
                         loop.state(),
@@ -161,6 +169,7 @@ public final class RunChanges {
     }
 
     /**
+     * @param done is stored in the place of the request, once a host has carried that out
      * @param tell has the run become the VM as it will be stored
      * @param undo takes that back, when the core refuses the request after all
      */
@@ -169,12 +178,12 @@ public final class RunChanges {
             ClusterLoop loop,
             VmId id,
             Request request,
+            Request done,
             BiFunction<Vm, Run, Work> tell,
             BiConsumer<Vm, Run> undo) {
         synchronized (turn(id)) {
             State before = loop.state();
             Vm wanted = vm(judged(before, request), id);
-            loop.previewLimits(List.of(request));
             Run run = answering(before, wanted);
             if (run != null && tell.apply(wanted, run) instanceof Work.Failed failed) {
                 ProblemText text = failed.refused() ? ProblemText.CHANGE_REFUSED : ProblemText.CHANGE_UNCONFIRMED;
@@ -184,7 +193,7 @@ public final class RunChanges {
             try {
                 writes.carryOut(context, loop, request.getClass().getSimpleName(), state -> {
                     stored.set(state);
-                    return List.of(request);
+                    return List.of(run == null ? request : done);
                 });
             } catch (ProblemException refused) {
                 if (run != null && refused.status() < 500) {

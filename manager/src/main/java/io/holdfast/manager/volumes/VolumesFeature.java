@@ -23,7 +23,7 @@ public record VolumesFeature(VolumeMaker maker, VolumeWorks works, SnapshotWorks
                 workers);
         VolumeWorks works = new VolumeWorks(frame.writes(), calls, new Reception(frame.sessions()), maker, workers);
         SnapshotWorks snapshots = new SnapshotWorks(calls);
-        RunChanges runs = new RunChanges(frame.writes(), calls);
+        RunChanges runs = new RunChanges(frame.writes(), calls, frame.folders());
         new DefinitionsKeeper(calls, frame.alarms().standing(), workers).start(clusters::states);
         LeftoverTimer.start(clusters, snapshots, works::removeFile, workers);
         ReplacedDisks.start(clusters, calls, workers);
