@@ -3768,7 +3768,8 @@ components:
         memoryBytes: {type: integer}
         hardware: {$ref: '#/components/schemas/NewHardware'}
         cards: {type: array, items: {$ref: '#/components/schemas/Nic'}, description: With the names that the networks had there}
-        disks: {type: array, items: {$ref: '#/components/schemas/ApplianceDisk'}, description: The first one boots}
+        disconnectedCards: {type: array, items: {type: integer}, description: 'Positions, from 0, of further cards of the file. They were disconnected, and stay behind'}
+        disks: {type: array, items: {$ref: '#/components/schemas/ApplianceDisk'}, description: 'They become `disk0`, `disk1` and so on. The first one boots, unless `hardware` names boot disks'}
         notes: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What stays behind, or changes'}
     ApplianceDisk:
       type: object

@@ -50,6 +50,13 @@ enum ApplianceText {
     SAME_FILE(
             "{0} has two disks named like {1}. Put one into a subfolder, and write that path into the VMX.",
             "{0} 中有两块磁盘与 {1} 同名。请将其中一块放入子文件夹，并在 VMX 中填写该路径。"),
+    SHARED(
+            "The disk {0} is shared with other virtual machines. Here each would write to a copy of its own. Remove it "
+                    + "from the virtual machine, or end the sharing, and export again.",
+            "磁盘 {0} 与其他虚拟机共享。导入后每台虚拟机只会写入各自的副本。请从虚拟机中移除该磁盘或取消共享，然后重新导出。"),
+    PROCESSOR(
+            "The guest of {0} is made for another processor ({1}). Only x86 guests run here. Get its x86 edition.",
+            "{0} 的客户机适用于其他处理器（{1}）。本平台只能运行 x86 客户机，请获取其 x86 版本。"),
 
     NO_SIZE("The file does not name both cores and memory. Check them.", "文件未完整给出 CPU 核数和内存，请核对。"),
     NO_DISK("It has no disk.", "该虚拟机没有磁盘。"),
@@ -61,6 +68,23 @@ enum ApplianceText {
     NEW_MAC(
             "The MAC address {0} is in use here, or not valid. Its card gets a new one.",
             "MAC 地址 {0} 已被占用或无效，该网卡将获得新地址。"),
+    DISCONNECTED(
+            "The card ({0}) was disconnected, and stays behind. Plug a card in if the guest may be on that network.",
+            "网卡（{0}）原本处于断开状态，不会导入。如果客户机可以接入该网络，请另行添加网卡。"),
+    BOOT_GUESSED(
+            "The file does not say which disk boots. A BIOS tries only {0} ({1}). If that is wrong, use vm set --boot-disk.",
+            "文件未指明启动磁盘。BIOS 只会尝试 {0}（{1}）。如不正确，请使用 vm set --boot-disk。"),
+    NONPERSISTENT(
+            "The disk {0} forgot its changes at each power-off. Here it keeps its changes. Revert to a snapshot instead.",
+            "磁盘 {0} 原本在每次关机时丢弃更改，导入后会保留更改。请改用快照还原。"),
+    BIOS_UUID("It gets a new BIOS UUID. A licence may ask to be activated again.", "将使用新的 BIOS UUID，许可证可能需要重新激活。"),
+    SOCKETS(
+            "It had {0} cores in each socket. That layout stays behind. Mind licences that count sockets.",
+            "原来每个插槽有 {0} 个核，该布局不会导入。请注意按插槽计数的许可证。"),
+    NESTED(
+            "Nested virtualization stays behind. Switch it on with vm set --nested-virtualization true.",
+            "嵌套虚拟化设置不会导入。可用 vm set --nested-virtualization true 开启。"),
+    SETTINGS("These settings ({0}) stay behind: {1}.", "以下设置（{0} 项）不会导入：{1}。"),
     DEVICES("These devices stay behind: {0}.", "以下设备不会导入：{0}。"),
     DISC(
             "The disc {0} stays behind. Upload it as an image, and put it into the drive.",

@@ -23,8 +23,13 @@ record Item(Map<String, String> fields) {
                 continue;
             }
             Item item = new Item(new HashMap<>());
-            node.children()
-                    .forEach(field -> item.fields.putIfAbsent(field.element().getLocalName(), field.text()));
+            for (Node field : node.children()) {
+                if (field.isSetting()) {
+                    item.fields.putIfAbsent(field.attribute("key"), field.attribute("value"));
+                } else {
+                    item.fields.putIfAbsent(field.element().getLocalName(), field.text());
+                }
+            }
             if (sizes.isEmpty()) {
                 items.add(item);
                 common.put(item.identity(), item);

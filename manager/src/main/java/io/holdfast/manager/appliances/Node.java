@@ -41,6 +41,11 @@ record Node(Element element) {
                         && attribute("type").replaceFirst(".*:", "").equals(kind + "_Type"));
     }
 
+    /** VMware's key with its value. */
+    boolean isSetting() {
+        return is("Config") || is("ExtraConfig");
+    }
+
     List<Node> children() {
         List<Node> children = new ArrayList<>();
         for (var child = element.getFirstChild(); child != null; child = child.getNextSibling()) {

@@ -8,11 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an OVF descriptor (DMTF DSP0243), with what VMware, VirtualBox and oVirt add to it. */
@@ -134,6 +136,10 @@ final class Ovf {
     private Machine machine(Node system) {
         String name = system.text("Name").isEmpty() ? system.attribute("id") : system.text("Name");
         Machine machine = new Machine(name.isEmpty() ? Appliance.stem(file) : name);
+        for (Node os : system.all("OperatingSystemSection")) {
+            machine.requireX86(os.attribute("osType"));
+            os.all("OSType", "Description").forEach(word -> machine.requireX86(word.text()));
+        }
         List<Item> items = Item.of(system, size);
         List<Item> drives = new ArrayList<>();
         for (Item item : items) {
@@ -145,27 +151,72 @@ final class Ovf {
                 default -> other(item, machine);
             }
         }
-        drives.sort(byAddress(items, List.copyOf(drives)));
-        drives.forEach(drive -> machine.add(disk(drive)));
+        Function<Item, Item> controller = controllers(items);
+        drives.sort(byAddress(controller, List.copyOf(drives)));
+        for (Item drive : drives) {
+            machine.add(disk(drive), shared(drive, controller.apply(drive)), drive.text("backing.diskMode"));
+        }
+        machine.bootOrder.addAll(bootOrder(system, drives));
+        machine.mixedBuses =
+                drives.stream().map(controller).map(Ovf::kind).distinct().count() > 1;
         machine.firmware = firmware(system);
         machine.tpm |= system.all("TrustedPlatformModule").stream()
                 .anyMatch(module -> module.attribute("type").startsWith("v"));
         machine.windows = system.all("OperatingSystemSection").stream()
                 .anyMatch(os -> os.attribute("osType").startsWith("win")
                         || os.text().toLowerCase(Locale.ROOT).contains("windows"));
+        OvfSettings.note(
+                machine,
+                envelope,
+                system,
+                items.stream()
+                        .filter(item -> item.type().matches("3|4|5|6|10|17|20|31"))
+                        .toList());
         return machine;
     }
 
-    /** By controller and slot. Kinds of controllers stay in the order of their first disks. */
-    private static Comparator<Item> byAddress(List<Item> items, List<Item> drives) {
+    private boolean shared(Item drive, Item controller) {
+        return drive.text("backing.sharing").equalsIgnoreCase("sharingMultiWriter")
+                || controller.text("sharedBus").matches("(?i)(physical|virtual)Sharing")
+                || isMarked(drive, "shareable");
+    }
+
+    private boolean isMarked(Item drive, String attribute) {
+        return described.get(lastPart(drive.text("HostResource"))) instanceof Node disk
+                && isTrue(disk.attribute(attribute));
+    }
+
+    /** VMware has sections for it. oVirt numbers its devices, and marks a disk. */
+    private List<Integer> bootOrder(Node system, List<Item> drives) {
+        Stream<Item> named = system.all("BootOrderSection").stream()
+                .map(section -> section.attribute("instanceId"))
+                .flatMap(id -> drives.stream()
+                        .filter(drive -> !id.isEmpty() && drive.id().equals(id)));
+        Stream<Item> numbered = drives.stream()
+                .filter(drive -> drive.position("BootOrder") > 0)
+                .sorted(Comparator.comparingInt(drive -> drive.position("BootOrder")));
+        return Stream.of(named, numbered, drives.stream().filter(drive -> isMarked(drive, "boot")))
+                .flatMap(Function.identity())
+                .map(drives::indexOf)
+                .toList();
+    }
+
+    /** Finds the controller of a drive. */
+    private static Function<Item, Item> controllers(List<Item> items) {
         Map<String, Item> byId = new HashMap<>();
         items.forEach(item -> byId.putIfAbsent(item.id(), item));
         Item none = new Item(Map.of());
-        Function<Item, Item> controller =
-                drive -> drive.text("Parent").isEmpty() ? none : byId.getOrDefault(drive.text("Parent"), none);
-        // SATA and NVMe share one type.
-        Function<Item, String> kind =
-                controller.andThen(of -> of.type().equals("20") ? of.text("ResourceSubType") : of.type());
+        return drive -> drive.text("Parent").isEmpty() ? none : byId.getOrDefault(drive.text("Parent"), none);
+    }
+
+    /** SATA and NVMe share one type. */
+    private static String kind(Item controller) {
+        return controller.type().equals("20") ? controller.text("ResourceSubType") : controller.type();
+    }
+
+    /** By controller and slot. Kinds of controllers stay in the order of their first disks. */
+    private static Comparator<Item> byAddress(Function<Item, Item> controller, List<Item> drives) {
+        Function<Item, String> kind = controller.andThen(Ovf::kind);
         List<String> kinds = drives.stream().map(kind).distinct().toList();
         return Comparator.<Item>comparingInt(drive -> kinds.indexOf(kind.apply(drive)))
                 .thenComparingInt(drive -> controller.apply(drive).position("Address"))
@@ -200,16 +251,21 @@ final class Ovf {
 
     /** VirtualBox has the addresses in a section of its own. */
     private static Machine.Card card(Item item, Node system, int index) {
+        Optional<Node> adapter = system.all("Adapter").stream()
+                .filter(each -> isTrue(each.attribute("enabled")))
+                .skip(index)
+                .findFirst();
         String mac = item.text("Address", "MACAddress");
         if (mac.isEmpty()) {
-            mac = system.all("Adapter").stream()
-                    .filter(adapter -> isTrue(adapter.attribute("enabled")))
-                    .skip(index)
-                    .map(adapter -> adapter.attribute("MACAddress"))
-                    .findFirst()
-                    .orElse("");
+            mac = adapter.map(each -> each.attribute("MACAddress")).orElse("");
         }
-        return new Machine.Card(item.text("Connection"), mac);
+        boolean connected = Stream.of(
+                        item.text("AutomaticAllocation"),
+                        item.text("Linked"),
+                        item.text("IsPlugged"),
+                        adapter.map(each -> each.attribute("cable")).orElse(""))
+                .allMatch(said -> said.isEmpty() || isTrue(said));
+        return new Machine.Card(item.text("Connection"), mac, connected);
     }
 
     private void other(Item item, Machine machine) {

@@ -1,10 +1,13 @@
 package io.holdfast.manager.appliances;
 
 import io.holdfast.api.Api;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -28,6 +31,12 @@ final class Vmx {
     /** By keys in lower case. */
     private final Map<String, String> values = new TreeMap<>();
 
+    /** Each key as it is written, until it is read. */
+    private final Map<String, String> unread = new TreeMap<>();
+
+    /** Of its disks, such as {@code scsi0:1}, in their order. */
+    private final List<String> slots = new ArrayList<>();
+
     Vmx(String file, byte[] content, Disks disks) {
         this.file = file;
         this.disks = disks;
@@ -36,10 +45,12 @@ final class Vmx {
                     .replaceAll(
                             code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
             values.put(line.group(1).toLowerCase(Locale.ROOT), value);
+            unread.put(line.group(1).toLowerCase(Locale.ROOT), line.group(1));
         }
     }
 
     private String text(String key) {
+        unread.remove(key);
         return values.getOrDefault(key, "");
     }
 
@@ -67,7 +78,8 @@ final class Vmx {
         machine.cpuCores = Math.max(1, number("numvcpus"));
         machine.memoryBytes = number("memsize") << 20;
         machine.windows = text("guestos").startsWith("win") || text("guestos").startsWith("longhorn");
-        machine.tpm = isTrue("vtpm.present");
+        machine.requireX86(text("guestos"));
+        machine.tpm = isTrue("vtpm.present") || text("managedvm.autoaddvtpm").equalsIgnoreCase("software");
         if (text("firmware").equalsIgnoreCase("efi")) {
             machine.firmware = isTrue("uefi.secureboot.enabled") ? Machine.SECURE_BOOT : Machine.UEFI;
         }
@@ -77,6 +89,12 @@ final class Vmx {
                         .thenComparingInt(drive -> Integer.parseInt(drive.group(3)))
                         .thenComparingInt(drive -> Integer.parseInt(drive.group(4))))
                 .forEach(drive -> drive(drive.group(1), machine));
+        Stream.of(text("bios.hddorder").toLowerCase(Locale.ROOT).split(",", -1))
+                .map(slot -> slots.indexOf(slot.strip()))
+                .filter(position -> position >= 0)
+                .forEach(machine.bootOrder::add);
+        machine.mixedBuses =
+                slots.stream().map(slot -> slot.substring(0, 3)).distinct().count() > 1;
         keys(CARD).stream()
                 .filter(card -> isTrue(card.group()))
                 .sorted(Comparator.comparingInt(card -> Integer.parseInt(card.group(2))))
@@ -85,7 +103,23 @@ final class Vmx {
         if (!text("checkpoint.vmstate").isEmpty()) {
             machine.note(ApplianceText.SUSPENDED);
         }
+        noteUnread(machine);
         return machine;
+    }
+
+    /** A device that is absent, or that stays behind as a whole, needs no word on each of its settings. */
+    private void noteUnread(Machine machine) {
+        ForeignSettings settings = new ForeignSettings(machine);
+        Set<String> leftOut = new HashSet<>(machine.leftOut);
+        unread.forEach((key, written) -> {
+            String device = key.split("\\.", 2)[0];
+            if (!leftOut.contains(device)
+                    && !values.getOrDefault(device + ".present", "").equalsIgnoreCase("false")
+                    && !values.getOrDefault(device + ".devicetype", "").contains("cdrom")) {
+                settings.offer(written, values.getOrDefault(key, ""));
+            }
+        });
+        settings.noteTheRest();
     }
 
     private void drive(String slot, Machine machine) {
@@ -103,7 +137,10 @@ final class Vmx {
             if (machine.has(disk)) {
                 throw ApplianceText.SAME_FILE.refusal(file, name);
             }
-            machine.add(disk);
+            boolean shared = text(slot + ".sharing").equalsIgnoreCase("multi-writer")
+                    || text(slot.split(":", 2)[0] + ".sharedbus").matches("(?i)physical|virtual");
+            machine.add(disk, shared, text(slot + ".mode"));
+            slots.add(slot);
         }
     }
 
@@ -114,6 +151,9 @@ final class Vmx {
                 .findFirst()
                 .orElse("bridged");
         boolean fixed = text(card + ".addresstype").equalsIgnoreCase("static");
-        return new Machine.Card(network, text(card + (fixed ? ".address" : ".generatedaddress")));
+        return new Machine.Card(
+                network,
+                text(card + (fixed ? ".address" : ".generatedaddress")),
+                !text(card + ".startconnected").equalsIgnoreCase("false"));
     }
 }

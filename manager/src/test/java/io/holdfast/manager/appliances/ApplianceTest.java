@@ -285,4 +285,160 @@ class ApplianceTest {
             refused("a.ovf", "is missing");
         }
     }
+
+    /** A VMX with memory and these lines. Each file that a line names exists. */
+    private void vmx(String... lines) throws IOException {
+        StringBuilder text = new StringBuilder("memsize = \"512\"\n");
+        for (String line : lines) {
+            String[] parts = line.split("=", 2);
+            text.append(parts[0] + " = \"" + parts[1] + "\"\n");
+            if (parts[0].endsWith(".fileName")) {
+                write(parts[1], "a disk");
+            }
+        }
+        write("a.vmx", text.toString());
+    }
+
+    private static String config(String key, String value) {
+        return "<Config key='" + key + "' value='" + value + "'/>";
+    }
+
+    private static String with(String item, String child) {
+        return item.replace("</Item>", child + "</Item>");
+    }
+
+    @Test
+    void disconnectedCardStaysBehindAndIsNamed() throws IOException {
+        vmx(
+                "ethernet0.present=TRUE",
+                "ethernet0.networkName=parked",
+                "ethernet0.startConnected=FALSE",
+                "ethernet0.generatedAddress=" + MAC,
+                "ethernet1.present=TRUE",
+                "ethernet1.networkName=live");
+        List<Api.ApplianceVm> all = new ArrayList<>(List.of(vm("a.vmx")));
+        String live = item(10, "Connection", "live", "AutomaticAllocation", "true");
+        for (String field : List.of("AutomaticAllocation", "Linked", "IsPlugged")) {
+            describe(FILES, DISK + item(10, "Connection", "parked", "Address", MAC, field, "false") + live);
+            all.add(vm("a.ovf"));
+        }
+        describe(
+                FILES,
+                DISK + item(10, "Connection", "parked", "Address", MAC) + live
+                        + "<Adapter enabled='true' cable='false'/><Adapter enabled='true' cable='true'/>");
+        all.add(vm("a.ovf"));
+
+        for (Api.ApplianceVm vm : all) {
+            assertThat(vm.cards()).extracting(Api.Nic::network).containsExactly("live");
+            assertThat(vm.json().path("disconnectedCards")).hasToString("[0]");
+            assertThat(notes(vm)).contains("parked, " + MAC, "disconnected");
+        }
+    }
+
+    @Test
+    void bootDiskIsTheOneThatTheFileNames() throws IOException {
+        vmx("scsi0:0.fileName=data.raw", "scsi0:1.fileName=system.raw", "bios.hddOrder=SCSI0:1,sata3:3");
+        assertThat(vm("a.vmx").hardware().bootDisks()).containsExactly("disk1", "disk0");
+
+        write("b.raw", "the system");
+        String files = FILES + "<File id='g' href='b.raw'/><Disk diskId='e' fileRef='g'/>";
+        String second = item(17, "InstanceID", "8", "AddressOnParent", "1", "HostResource", "ovf:/disk/e");
+        describe(files, DISK + second + "<BootOrderSection instanceId='8' type='disk'/>");
+        assertThat(vm("a.ovf").hardware().bootDisks()).containsExactly("disk1", "disk0");
+        describe(files, with(DISK, "<BootOrder>0</BootOrder>") + with(second, "<BootOrder>1</BootOrder>"));
+        assertThat(vm("a.ovf").hardware().bootDisks()).containsExactly("disk1", "disk0");
+        describe(files.replace("fileRef='g'", "fileRef='g' boot='true'"), DISK + second);
+        assertThat(vm("a.ovf").hardware().bootDisks()).containsExactly("disk1", "disk0");
+        describe(files, DISK + second);
+        assertThat(vm("a.ovf").hardware().bootDisks()).containsExactly("disk0", "disk1");
+    }
+
+    @Test
+    void diskThatWasMadeFirstBootsWhereTheFileDoesNotSay() throws IOException {
+        vmx("nvme0:0.fileName=pc.raw", "scsi0:0.fileName=pc-0.raw");
+        assertThat(vm("a.vmx").hardware().bootDisks()).containsExactly("disk1", "disk0");
+        assertThat(notes(vm("a.vmx"))).contains("which disk boots", "disk1 (pc.raw)");
+    }
+
+    @Test
+    void sharedDiskAndForeignProcessorAreRefused() throws IOException {
+        vmx("scsi1:0.fileName=quorum.raw", "scsi1:0.sharing=multi-writer");
+        refused("a.vmx", "quorum.raw is shared");
+        vmx("scsi1:0.fileName=quorum.raw", "scsi1.sharedBus=physical");
+        refused("a.vmx", "quorum.raw is shared");
+        vmx("scsi0:0.fileName=own.raw", "scsi0.sharedBus=none", "scsi0:0.sharing=none", "scsi1.sharedBus=virtual");
+        assertThat(vm("a.vmx").disks()).hasSize(1);
+        describe(FILES, with(DISK, config("backing.sharing", "sharingMultiWriter")));
+        refused("a.ovf", "a.raw is shared");
+        describe(
+                FILES,
+                with(item(6, "InstanceID", "3"), config("sharedBus", "physicalSharing"))
+                        + with(DISK, "<Parent>3</Parent>"));
+        refused("a.ovf", "a.raw is shared");
+        describe(FILES.replace("fileRef", "shareable='true' fileRef"), DISK);
+        refused("a.ovf", "a.raw is shared");
+
+        vmx("guestOS=arm-debian12-64");
+        refused("a.vmx", "x86");
+        describe(FILES, DISK + "<OperatingSystemSection osType='arm-debian12-64'/>");
+        refused("a.ovf", "x86");
+        describe(FILES, DISK + "<OperatingSystemSection><OSType>Debian_arm64</OSType></OperatingSystemSection>");
+        refused("a.ovf", "x86");
+        describe(FILES, DISK + "<OperatingSystemSection><Info>Arm the alarm</Info></OperatingSystemSection>");
+        assertThat(vm("a.ovf").disks()).hasSize(1);
+    }
+
+    @Test
+    void settingThatStaysBehindIsNamedEvenIfNobodyKnowsIt() throws IOException {
+        vmx(
+                "scsi0:0.fileName=kiosk.raw",
+                "scsi0:0.mode=independent-nonpersistent",
+                "uuid.bios=56 4d",
+                "cpuid.coresPerSocket=4",
+                "vhv.enable=TRUE",
+                "firmware=efi",
+                "managedVM.autoAddVTPM=software",
+                "guestinfo.password=secret",
+                "next.years.switch=FALSE");
+        assertThat(vm("a.vmx").hardware().tpm()).isTrue();
+        String ofVmx = notes(vm("a.vmx"));
+        assertThat(ofVmx).contains("guestinfo.password").doesNotContain("secret");
+        describe(
+                FILES + "<NextSection/>",
+                "<VirtualHardwareSection>"
+                        + with(DISK, config("backing.diskMode", "independent_nonpersistent"))
+                        + item(3, "CoresPerSocket", "4", "Reservation", "900")
+                        + config("uuid", "564d") + config("nestedHVEnabled", "true")
+                        + config("next.years.switch", "false") + "</VirtualHardwareSection><AnnotationSection/>");
+        assertThat(notes(vm("a.ovf"))).contains("Reservation", "AnnotationSection", "NextSection");
+
+        for (String notes : List.of(ofVmx, notes(vm("a.ovf")))) {
+            assertThat(notes)
+                    .contains(
+                            "keeps its changes",
+                            "new BIOS UUID",
+                            "4 cores in each socket",
+                            "--nested-virtualization",
+                            "next.years.switch");
+        }
+    }
+
+    @Test
+    void housekeepingOfVmwareIsNoSetting() throws IOException {
+        vmx(
+                "config.version=8",
+                "virtualHW.version=19",
+                "pciBridge4.present=TRUE",
+                "scsi0.present=TRUE",
+                "scsi0.virtualDev=pvscsi",
+                "scsi0.pciSlotNumber=160",
+                "scsi0:0.present=TRUE",
+                "scsi0:0.fileName=os.raw",
+                "scsi0:0.redo=",
+                "serial0.present=FALSE",
+                "serial0.fileType=pipe",
+                "vhv.enable=FALSE",
+                "cleanShutdown=TRUE");
+        assertThat(notes(vm("a.vmx"))).isEmpty();
+    }
 }
