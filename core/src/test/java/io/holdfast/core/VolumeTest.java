@@ -195,7 +195,7 @@ class VolumeTest {
                 .isNull();
         assertThat(ask(new Request.DeleteVolume(new VolumeId("id-7")))).isNull();
         assertThat(ask(new Request.ForgetVolume(new VolumeId("id-7")))).isNull();
-        assertThat(world.database.timeline.getLast().arguments()).endsWith("spare");
+        assertThat(world.database.timeline.getLast().arguments()).endsWith("spare", "id-7");
     }
 
     @Test

@@ -19,16 +19,6 @@ record RequestText(Phrase what, String subject, About about) {
         this(what, subject, About.CLUSTER);
     }
 
-    /** Its subject has a name only before it is carried out. */
-    static boolean removes(Request request) {
-        return request instanceof Request.RemoveHost
-                || request instanceof Request.RemoveDatastore
-                || request instanceof Request.RemoveVm
-                || request instanceof Request.ForgetVolume
-                || request instanceof Request.ForgetSnapshot
-                || request instanceof Request.ForgetLeftover;
-    }
-
     static RequestText of(StepDraft turn, Request request) {
         String cluster = turn.cluster().name();
         return switch (request) {

@@ -5,6 +5,7 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.About;
 import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
+import io.holdfast.core.Removals;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.movement.BalancingMoves;
@@ -42,11 +43,14 @@ public final class Requests {
         if (!turn.leading && !(request instanceof Request.AdoptRuns)) {
             return reject(Rejected.Code.NOT_NOW, "", Refusal.REJECT_DATABASE_OLD);
         }
-        RequestText before = RequestText.removes(request) ? RequestText.of(turn, request) : null;
+        // What is removed has a name only before.
+        String removed = Removals.idOf(request);
+        RequestText before = removed == null ? null : RequestText.of(turn, request);
         Rejected rejected = apply(turn, actor, request);
         if (rejected == null) {
             RequestText text = before != null ? before : RequestText.of(turn, request);
-            turn.tell(Message.OPERATOR_DID, text.about(), actor, text.what().asArgument(), text.subject());
+            String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);
+            turn.tell(Message.OPERATOR_DID, text.about(), words);
             turn.planDue = true;
         }
         return rejected;
