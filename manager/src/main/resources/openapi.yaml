@@ -2591,7 +2591,7 @@ paths:
             schema: {$ref: '#/components/schemas/RestoreRequest'}
             example: {name: web1-restored}
       responses:
-        '202': {description: Begun, content: {application/json: {schema: {type: object, required: [volumes], properties: {taskId: {type: string}, vm: {$ref: '#/components/schemas/Reference'}, volumes: {type: array, items: {$ref: '#/components/schemas/Reference'}}}}}}}
+        '202': {description: Begun, content: {application/json: {schema: {type: object, required: [volumes], properties: {taskId: {type: string}, vm: {$ref: '#/components/schemas/Reference'}, volumes: {type: array, items: {$ref: '#/components/schemas/Reference'}}, warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What the VM lacks of its original, or has from the backup'}}}}}}
         default: {$ref: '#/components/responses/Problem'}
   /backup-repositories/{repository}/backups/{backup}/actions/test:
     parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}]
@@ -3328,6 +3328,7 @@ components:
       type: object
       required: [id, name, datastore, file, image, format, sizeBytes, stage, sha256, progress, vms]
       properties:
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Of a file that this manager has just received: why a guest may not be able to use it'}
         id: {type: string}
         name: {type: string}
         displayName: {type: string, description: 'As people write it; without one, the name'}
@@ -3503,6 +3504,7 @@ components:
       type: object
       required: [name, repository, groups, datastore, networks, addresses, drillNetwork, waitSeconds]
       properties:
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer to a change: names that neither a VM nor a backup has'}
         name: {type: string}
         repository: {type: string}
         groups: {type: array, description: 'In the order of their start', items: {type: object, required: [vms], properties: {vms: {type: array, items: {type: string}}}}}
@@ -5276,6 +5278,7 @@ components:
         folder: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/FolderReference'}], description: 'Null: it lies in none'}
         cluster: {$ref: '#/components/schemas/Reference'}
         reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a start or a growth that leaves the reserve unproven}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore'}
         tuningWarning: {$ref: '#/components/schemas/Text', description: 'Only in the answer to a change: why the running guest does not have the new size or limits yet'}
         withoutHugePages: {type: boolean, description: 'Only while it runs without the huge pages that it should have'}
         cpuCores: {type: integer}
@@ -5959,6 +5962,7 @@ components:
         host: {type: [string, 'null'], description: Id}
         vm: {type: [string, 'null'], description: Id}
         failover: {type: [string, 'null'], description: Id}
+        removed: {type: string, description: 'Only for a removal: the id of the VM, host, datastore, volume or snapshot'}
     Alarm:
       type: object
       required: [id, code, severity, since, active, text]

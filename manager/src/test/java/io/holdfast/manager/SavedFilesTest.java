@@ -76,7 +76,9 @@ class SavedFilesTest {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(folder, agents, panel)) {
             SmallCluster.build(manager, agents, panel, 1, 1);
-            assertThat(create(manager, "users: []\n").code()).isEqualTo("user-data-kind");
+            assertThat(create(manager, "machine: {type: worker}\n").body().at("/warnings/0/code"))
+                    .hasToString("\"user-data-kind\"");
+            manager.send("DELETE", "/vms/web?disks=true", null);
             assertThat(create(manager, "# cloud-config\nusers: []\n").code()).isEqualTo("user-data-kind");
             assertThat(create(manager, "#cloud-config\npassword:secret\n").code())
                     .isEqualTo("user-data-yaml");

@@ -26,6 +26,7 @@ import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
@@ -261,6 +262,7 @@ public record BackupRoutes(
         Function<String, Datastore> target = former -> target(loop.state(), datastore.isEmpty() ? former : datastore);
         Api.RestoreVmBackupAnswer answer = new Api.RestoreVmBackupAnswer();
         List<Request> requests;
+        List<Words> warnings = new ArrayList<>();
         if (disk.isEmpty()) {
             VmId id = Lineage.ofRestored(
                     Writes.id(context), definition.vmId(), name.equals(definition.name()), tasks.vms());
@@ -277,6 +279,12 @@ public record BackupRoutes(
             requests = atOnce
                     ? restored.atOnce().requests(vm.withRequested(RequestedState.STARTED))
                     : restored.requests(vm);
+            if (!vm.folder().isEmpty() && Rights.present().folders().get().find(loop.state(), vm.folder()) == null) {
+                warnings.add(BackupText.FOLDER.of(name));
+            }
+            if (name.equals(definition.name()) && !macs(vm).equals(macs(restored.vm()))) {
+                warnings.add(BackupText.NEW_MAC.of(name));
+            }
             CopyRoom.require(loop.state(), restored.volumes(), definition.dataBytes());
             answer.vm(References.of(restored.vm().id().value(), name));
         } else {
@@ -292,16 +300,35 @@ public record BackupRoutes(
         Task.Subject subject = requests.getLast() instanceof Request.AddVm(Vm vm)
                 ? Task.Subject.of(vm)
                 : Task.Subject.of(made.getFirst());
+        // The switches are read when the request has its turn, so that no change of them is overwritten.
+        List<Inheritance> inherited = new ArrayList<>();
+        Function<State, List<Request>> all = state -> {
+            if (requests.getLast() instanceof Request.AddVm(Vm vm)) {
+                inherited.add(new Inheritance(state, definition, vm, !unverified));
+            }
+            return Stream.concat(inherited.stream().flatMap(one -> one.requests().stream()), requests.stream())
+                    .toList();
+        };
+        Function<State, Answer> render = state -> {
+            inherited.forEach(one -> warnings.addAll(0, one.warnings(state)));
+            return new Answer(
+                    202,
+                    answer.warnings(warnings.stream().map(Words::text).toList()).toString());
+        };
         Runnable store = () -> writes.submit(
                 context,
                 loop,
-                WriteRequest.of("Restore", state -> requests, state -> new Answer(202, answer.toString()))
+                WriteRequest.of("Restore", all, render)
                         .begins(_ -> VolumeTask.of(TaskKind.RESTORE, subject, repository.name(), made)));
         if (atOnce && requests.getLast() instanceof Request.AddVm add) {
             admission.admit(loop, add.vm(), add, warning -> store.run());
         } else {
             store.run();
         }
+    }
+
+    private static List<String> macs(Vm vm) {
+        return vm.nics().stream().map(Nic::mac).toList();
     }
 
     private static Datastore target(State state, String name) {

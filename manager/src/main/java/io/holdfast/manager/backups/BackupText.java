@@ -64,6 +64,21 @@ enum BackupText {
     NO_GUEST_AGENT(
             "the disks were restored, but no guest agent has answered within {0} minutes", "磁盘已恢复，但客户机代理在 {0} 分钟内没有应答"),
 
+    FILTERS_BACK(
+            "{0} has its firewall rules and bound addresses ({1}) from the backup. Later changes to them are lost.",
+            "{0} 的防火墙规则和绑定地址（{1}）已从备份恢复，此后对它们的修改已丢失。"),
+    FILTERS_DIFFER(
+            "The rules for all VMs of {1} differ from those that {0} had. Check them with port-group show.",
+            "{1} 中适用于所有虚拟机的规则与 {0} 原来的不同。请用 port-group show 检查。"),
+    UNKNOWN("{0} lacks settings that only a newer version knows: {1}.", "{0} 缺少只有更新版本才支持的设置：{1}。"),
+    UNRECORDED(
+            "The backup is of an older version. It does not tell which firewall rules, rules, services, policy rows "
+                    + "and plans {0} had. Check them.",
+            "该备份来自旧版本，未记录 {0} 原有的防火墙规则、规则、服务、策略行和计划。请自行检查。"),
+    FOLDER("{0} lies in no folder, because its own is not here. No role or quota of a folder covers it.", "{0} 原来的文件夹不在此处，因此它不属于任何文件夹，也不受文件夹的角色和配额约束。"),
+    NEW_MAC("{0} has a new MAC address, because its own is in use.", "{0} 原来的 MAC 地址已被占用，因此使用了新地址。"),
+    LIKEWISE("{0} The like holds for: {1}.", "{0}以下虚拟机也有类似情况：{1}。"),
+
     RUN_INTERRUPTED("the run was interrupted; repeat it", "执行被中断；请重新执行"),
     ORIGINAL_HERE("the original {0} is at this site; run the plan at the second site", "原虚拟机 {0} 就在本站点；请在第二站点执行该计划"),
     LEFT_OVER(

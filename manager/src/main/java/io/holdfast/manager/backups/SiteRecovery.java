@@ -30,7 +30,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Carries out a {@link RecoveryPlan}: restores the latest verified backup of each VM, and starts the groups in turn. A
@@ -119,7 +121,27 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             requireNotLeft(loop.state(), each.getValue());
             vms.put(each.getKey(), each.getValue());
         });
-        forEach(job, entries, failures, entry -> vms.put(entry.name(), addVm(job, loop, plan, entry)));
+        Map<String, Words> warnings = new LinkedHashMap<>();
+        Map<String, List<String>> likewise = new TreeMap<>();
+        try {
+            forEach(job, entries, failures, entry -> {
+                Consumer<Words> warn = warning -> {
+                    if (warnings.putIfAbsent(warning.code(), warning) != null) {
+                        likewise.computeIfAbsent(warning.code(), _ -> new ArrayList<>())
+                                .add(entry.name());
+                    }
+                };
+                vms.put(entry.name(), addVm(job, loop, plan, entry, warn));
+            });
+        } finally {
+            // Each kind is spelled out once: a plan may have hundreds of VMs.
+            warnings.forEach((code, first) -> {
+                Words said = likewise.containsKey(code)
+                        ? BackupText.LIKEWISE.of(first, String.join(", ", likewise.get(code)))
+                        : first;
+                job.warning = job.warning instanceof Words former ? BackupText.BOTH.of(former, said) : said;
+            });
+        }
         return vms;
     }
 
@@ -131,7 +153,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
         }
     }
 
-    private VmId addVm(BackupJob job, ClusterLoop loop, RecoveryPlan plan, PlanEntry entry)
+    private VmId addVm(BackupJob job, ClusterLoop loop, RecoveryPlan plan, PlanEntry entry, Consumer<Words> warn)
             throws IOException, InterruptedException {
         BackupHistory.Backup backup = backup(entry);
         Optional<Vm> present = Lineage.member(backup.lineage(), tasks.vms());
@@ -139,11 +161,17 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             throw BackupText.RESTORED_BEFORE.failure(entry.name(), present.get().name());
         }
         VmId id = Lineage.ofRestored(UUID.randomUUID().toString(), backup.vmId(), true, tasks.vms());
-        VmDefinition.Restored restored = restored(job, loop.state(), plan, backup, id, backup.vmName());
+        VmDefinition definition = definition(job, backup);
+        VmDefinition.Restored restored = restored(definition, loop.state(), plan, id, backup.vmName());
         Vm vm = restored.vm().withNics(plan.nics(restored.vm().nics())).withSchedule(null);
         requireFreeAddresses(plan, vm);
         note(job, plan, INTERRUPTED, Map.of(entry.name(), id));
-        RestoreSteps.store(loop, restored.requests(vm));
+        Inheritance inheritance = new Inheritance(loop.state(), definition, vm, true);
+        RestoreSteps.store(
+                loop,
+                Stream.concat(inheritance.requests().stream(), restored.requests(vm).stream())
+                        .toList());
+        inheritance.warnings(loop.state()).forEach(warn);
         // After a disaster, an old backup is better than none.
         age(plan, entry)
                 .ifPresent(old ->
@@ -159,10 +187,9 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             age(plan, entry).ifPresent(failures::add);
             String name = "drill-" + job.id.substring(0, 4) + "-" + (copies.size() + 1) + "-" + backup.vmName();
             VmDefinition.Restored restored = restored(
-                    job,
+                    definition(job, backup),
                     loop.state(),
                     plan,
-                    backup,
                     new VmId(UUID.randomUUID().toString()),
                     name.substring(0, Math.min(name.length(), LONGEST_NAME)));
             RestoreSteps.requireKnownKernel(loop.state(), restored.vm());
@@ -242,11 +269,14 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
                         entry.name(), TimeUnit.MILLISECONDS.toHours(now - backup.takenMillis()), plan.maxAgeHours()));
     }
 
-    private VmDefinition.Restored restored(
-            BackupJob job, State state, RecoveryPlan plan, BackupHistory.Backup backup, VmId id, String name)
-            throws IOException {
+    private VmDefinition definition(BackupJob job, BackupHistory.Backup backup) throws IOException {
         job.check();
-        return new VmDefinition(tasks.client(), job.repository, backup.id(), false).vm(id, name, former -> {
+        return new VmDefinition(tasks.client(), job.repository, backup.id(), false);
+    }
+
+    private static VmDefinition.Restored restored(
+            VmDefinition definition, State state, RecoveryPlan plan, VmId id, String name) {
+        return definition.vm(id, name, former -> {
             String wanted = plan.datastore().isEmpty() ? former : plan.datastore();
             Datastore found = RestoreSteps.datastore(state, wanted);
             if (!found.name().equals(wanted)) {

@@ -1,5 +1,6 @@
 package io.holdfast.manager.backups;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,6 +28,7 @@ import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.store.RequestJson;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.GuestDeviceFields;
@@ -35,9 +37,12 @@ import io.holdfast.manager.view.VmSettings;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
@@ -46,7 +51,7 @@ import java.util.stream.Stream;
 
 /**
  * A VM as a backup describes it. Backups outlive versions and clusters. So the description has the fields of the REST
- * interface, with names in place of ids, and unknown fields are ignored.
+ * interface, with names in place of ids. A restore names the fields that it does not know.
  */
 public final class VmDefinition {
     /** Leaves room for a disk's id and a few digits in the 63 characters of a volume's name. */
@@ -54,6 +59,7 @@ public final class VmDefinition {
 
     private final Repository repository;
     private final StoredBackup backup;
+    private final String text;
     private final Fields fields;
 
     /**
@@ -64,7 +70,8 @@ public final class VmDefinition {
         BackupProgress found = client.find(repository, backupId, unverified);
         this.repository = repository;
         backup = found.getBackups(0);
-        fields = Fields.of(found.getDefinition());
+        text = found.getDefinition();
+        fields = Fields.of(text);
         if (backup.getDamaged() && backup.getDisksList().stream().noneMatch(StoredDisk::getSpared)) {
             throw ProblemException.of(ProblemText.BACKUP_DAMAGED, backupId);
         }
@@ -79,7 +86,43 @@ public final class VmDefinition {
     }
 
     static String of(State state, Vm present) {
-        Vm vm = present.atNextStart();
+        ObjectNode json = described(state, present.atNextStart());
+        Inheritance.put(json, state, present);
+        return json.toString();
+    }
+
+    Fields fields() {
+        return fields;
+    }
+
+    /** The fields of the backup that this version would not write for the same VM. */
+    List<String> unknownFields(State state, Vm former) {
+        List<String> unknown = new ArrayList<>();
+        try {
+            collectUnknown("", RequestJson.READER.readTree(text), described(state, former), unknown);
+        } catch (IOException readBefore) {
+            throw new UncheckedIOException(readBefore);
+        }
+        unknown.removeAll(List.of(Inheritance.BELONGINGS, Inheritance.FILTERS));
+        return unknown.stream().distinct().toList();
+    }
+
+    private static void collectUnknown(String path, JsonNode theirs, JsonNode ours, List<String> unknown) {
+        if (theirs.isArray()) {
+            for (int index = 0; index < Math.min(theirs.size(), ours.size()); index++) {
+                collectUnknown(path, theirs.get(index), ours.get(index), unknown);
+            }
+        }
+        for (Map.Entry<String, JsonNode> field : theirs.properties()) {
+            if (ours.has(field.getKey())) {
+                collectUnknown(path + field.getKey() + ".", field.getValue(), ours.get(field.getKey()), unknown);
+            } else {
+                unknown.add(path + field.getKey());
+            }
+        }
+    }
+
+    private static ObjectNode described(State state, Vm vm) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("cpuCores", vm.cpuCores())
@@ -130,7 +173,7 @@ public final class VmDefinition {
                     .put("unit", slot.unit())
                     .put("scsi", slot.scsi());
         }
-        return json.toString();
+        return json;
     }
 
     /** The name that the VM had. */

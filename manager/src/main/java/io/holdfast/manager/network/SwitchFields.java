@@ -79,7 +79,7 @@ final class SwitchFields {
         return group;
     }
 
-    private static PortGroup.FirewallRule rule(Fields fields, State state) {
+    static PortGroup.FirewallRule rule(Fields fields, State state) {
         String vm = fields.text("vm", "");
         String remote = fields.text("remote", "");
         String ports = fields.text("ports", "");
@@ -110,7 +110,7 @@ final class SwitchFields {
         throw malformed(field, text, "20, 1-" + most);
     }
 
-    private static String cidr(String field, String text) {
+    static String cidr(String field, String text) {
         Matcher cidr = CIDR.matcher(text);
         int prefix = cidr.matches() && cidr.group(2) != null ? Integer.parseInt(cidr.group(2)) : 0;
         if (!cidr.matches() || prefix > bits(cidr.group(1))) {

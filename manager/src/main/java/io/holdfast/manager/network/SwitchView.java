@@ -109,13 +109,7 @@ public final class SwitchView {
         for (PortGroup.FirewallRule rule : group.firewall()) {
             Vm vm = rule.vm() == null ? null : state.vms().get(rule.vm());
             if (rule.vm() == null || vm != null) {
-                rules.add(new Api.FirewallRule()
-                        .action(Texts.code(rule.action()))
-                        .direction(Texts.code(rule.direction()))
-                        .protocol(Texts.code(rule.protocol()))
-                        .ports(rule.firstPort() == 0 ? "" : range(rule.firstPort(), rule.lastPort()))
-                        .remote(rule.remote())
-                        .vm(vm == null ? "" : vm.name()));
+                rules.add(rule(rule, vm == null ? "" : vm.name()));
             }
         }
         return new Api.PortGroup()
@@ -125,6 +119,16 @@ public final class SwitchView {
                 .antiSpoofing(group.antiSpoofing())
                 .addresses(addresses)
                 .firewall(rules);
+    }
+
+    static Api.FirewallRule rule(PortGroup.FirewallRule rule, String vm) {
+        return new Api.FirewallRule()
+                .action(Texts.code(rule.action()))
+                .direction(Texts.code(rule.direction()))
+                .protocol(Texts.code(rule.protocol()))
+                .ports(rule.firstPort() == 0 ? "" : range(rule.firstPort(), rule.lastPort()))
+                .remote(rule.remote())
+                .vm(vm);
     }
 
     private static String ranges(List<Integer> sorted) {

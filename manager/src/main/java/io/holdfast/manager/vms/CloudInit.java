@@ -6,12 +6,14 @@ import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.text.SavedText;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * What cloud-init in a new guest reads: its data source NoCloud, and its network configuration, version 2. All of it is
@@ -28,7 +30,7 @@ final class CloudInit {
     private CloudInit() {}
 
     /** The files of the seed, by their names. */
-    static Map<String, String> contents(Fields fields, VmId id, String vmName, List<Nic> nics) {
+    static Map<String, String> contents(Fields fields, VmId id, String vmName, List<Nic> nics, Consumer<Words> warn) {
         Map<String, String> result = new LinkedHashMap<>();
         String hostName = fields.text("hostName", vmName);
         if (!hostName.matches("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?")) {
@@ -42,7 +44,7 @@ final class CloudInit {
         result.put(
                 "user-data",
                 fields.has("userData")
-                        ? UserData.checked(fields.path("userData"), fields.text("userData"))
+                        ? UserData.checked(fields.path("userData"), fields.text("userData"), warn)
                         : userData(fields));
         Fields address = fields.object("network");
         if (address != null) {

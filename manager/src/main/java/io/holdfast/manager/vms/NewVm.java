@@ -21,6 +21,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.TuningFields;
@@ -53,6 +54,8 @@ public final class NewVm {
     private final Map<Volume, Map<String, String>> made = new LinkedHashMap<>();
     private final List<Volume> copies = new ArrayList<>();
     private Request.@Nullable AddSnapshot snapshot;
+    private final List<Words> doubts = new ArrayList<>();
+    private Map<Belonging, List<String>> ofOriginal = Map.of();
     private final Vm vm;
 
     /** @throws ProblemException a field is wrong, by itself */
@@ -118,6 +121,12 @@ public final class NewVm {
         return snapshot;
     }
 
+    /** What a clone lacks of its original, and what was asked for but is unwise. */
+    List<Words> warnings() {
+        List<Words> lacking = Belonging.lacking(ofOriginal, state, vm, Rights.present().sees(state));
+        return Stream.concat(lacking.stream(), doubts.stream()).toList();
+    }
+
     /** Of all volumes that are made. */
     public List<String> files() {
         return Stream.concat(made.keySet().stream(), copies.stream())
@@ -155,6 +164,7 @@ public final class NewVm {
         List<Disk> disks = new ArrayList<>();
         if (model != null) {
             snapshot = CloneSnapshots.wanted(state, model, id);
+            ofOriginal = Belonging.of(state, model);
             clone(model, fields, disks);
         }
         for (Fields disk : fields.objects("disks")) {
@@ -353,7 +363,7 @@ public final class NewVm {
 
     /** The disk of which cloud-init learns who the guest is. It lies beside the first one, and is only read. */
     private Disk seed(Fields cloudInit, List<Disk> disks, List<Nic> nics) {
-        Map<String, String> contents = CloudInit.contents(cloudInit, id, name, nics);
+        Map<String, String> contents = CloudInit.contents(cloudInit, id, name, nics, doubts::add);
         if (disks.isEmpty()) {
             throw ProblemException.about("disks", ProblemText.FIELD_REQUIRED, "disks");
         }

@@ -1,10 +1,13 @@
 package io.holdfast.manager.vms;
 
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.text.SavedText;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -15,7 +18,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * User data that somebody has written. Cloud-init passes over what it doesn't understand, and the guest then has no
- * user with whom to look for the reason. So that is refused here, without quoting it: it may hold passwords.
+ * user with whom to look for the reason. So that is told here, without quoting it: it may hold passwords.
  */
 final class UserData {
     private static final String CONFIG = "#cloud-config";
@@ -30,12 +33,14 @@ final class UserData {
     /** So far cloud-init looks for the head of a MIME archive. */
     private static final int MIME_HEAD = 4096;
 
+    private static final Pattern MEANT_AS_CONFIG = Pattern.compile("(?m)^#\\h*cloud[-_ ]?config\\h*$");
+
     private static final int MOST_ALIASES = 10_000;
 
     private UserData() {}
 
     /** The text as the guest is to get it. */
-    static String checked(String field, String written) {
+    static String checked(String field, String written, Consumer<Words> warn) {
         String plain = SavedText.plain(written);
         String text = plain.stripLeading();
         String head = text.substring(0, Math.min(text.length(), MIME_HEAD)).toLowerCase(Locale.ROOT);
@@ -45,12 +50,18 @@ final class UserData {
             return text;
         }
         if (!head.startsWith(CONFIG)) {
-            throw ProblemException.said(
+            ProblemException ignored = ProblemException.said(
                     422,
                     "user-data-kind",
                     field,
                     "Cloud-init would ignore this user data. Begin it with the line #cloud-config, or with #! for a script.",
                     "cloud-init 会忽略这份用户数据。首行请写 #cloud-config；脚本请以 #! 开头。");
+            if (MEANT_AS_CONFIG.matcher(head).find()) {
+                throw ignored;
+            }
+            // Talos and others read the same seed, in formats of their own.
+            warn.accept(Words.of(ignored));
+            return plain;
         }
         requireSettings(field, plain);
         return CONFIG + text.substring(CONFIG.length());

@@ -25,6 +25,8 @@ import io.holdfast.manager.moves.MoveTask;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Task;
@@ -174,10 +176,16 @@ public final class VmRoutes {
             List<Request> requests = new ArrayList<>();
             asked.copies().forEach(volume -> requests.add(new Request.AddVolume(volume)));
             requests.add(new Request.AddVm(vm));
+            List<Api.Text> warnings = asked.warnings().stream().map(Words::text).toList();
+            Function<State, Answer> render = state -> new Answer(
+                    201,
+                    new Api.Vm(view.vm(state, present(state, vm.id())))
+                            .warnings(warnings.isEmpty() ? null : warnings)
+                            .toString());
             writes.submit(
                     context,
                     loop,
-                    WriteRequest.of("AddVm", state -> requests, state -> answer(state, vm.id(), 201))
+                    WriteRequest.of("AddVm", state -> requests, render)
                             .begins(_ -> copying(vm, asked)));
         } catch (ProblemException refused) {
             asked.made().keySet().stream()

@@ -1,0 +1,92 @@
+package io.holdfast.manager.backups;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.manager.network.VmFilters;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.vms.Belonging;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What a restored VM takes over beside its own fields, and what it must be told that it lacks. */
+final class Inheritance {
+    static final String BELONGINGS = "belongings";
+    static final String FILTERS = "filters";
+
+    private final Vm heir;
+    private final VmFilters filters;
+    private final boolean recorded;
+    private final Map<Belonging, List<String>> had;
+    private final List<String> unknown;
+
+    /**
+     * @param heir the VM as it is to be stored
+     * @param trusted the backup's signature was checked. Otherwise anybody may have written its firewall rules
+     */
+    Inheritance(State state, VmDefinition definition, Vm heir, boolean trusted) {
+        this.heir = heir;
+        Fields fields = definition.fields();
+        boolean succeeds = Lineage.of(definition.vmId()).equals(Lineage.of(heir));
+        filters = new VmFilters(state, heir, succeeds && trusted ? fields.objects(FILTERS) : List.of());
+        Vm former = definition
+                .vm(new VmId(definition.vmId()), definition.name(), name -> RestoreSteps.datastore(state, name))
+                .vm();
+        had = Belonging.of(state, former);
+        unknown = new ArrayList<>(definition.unknownFields(state, former));
+        Fields stored = fields.object(BELONGINGS);
+        recorded = stored != null;
+        if (stored != null) {
+            stored.names().forEach(name -> remember(name, stored.texts(name)));
+        }
+    }
+
+    /** Adds to the description in a backup what lies outside the VM's own record. */
+    static void put(ObjectNode into, State state, Vm vm) {
+        ObjectNode belongings = into.putObject(BELONGINGS);
+        Belonging.of(state, vm).forEach((kind, things) -> {
+            ArrayNode names = belongings.putArray(Texts.code(kind));
+            things.forEach(names::add);
+        });
+        VmFilters.put(into.putArray(FILTERS), state, vm);
+    }
+
+    /** What the cluster still knows of the original is newer than its backup. */
+    private void remember(String name, List<String> things) {
+        Stream.of(Belonging.values())
+                .filter(kind -> Texts.code(kind).equals(name))
+                .findFirst()
+                .ifPresentOrElse(kind -> had.putIfAbsent(kind, things), () -> unknown.add(name));
+    }
+
+    /** To be stored with the VM. */
+    List<Request> requests() {
+        return filters.requests();
+    }
+
+    /** @param state after the VM and the requests were stored */
+    List<Words> warnings(State state) {
+        List<Words> all = new ArrayList<>(Belonging.lacking(had, state, heir, true));
+        warn(all, BackupText.FILTERS_BACK, filters.fromBackup());
+        warn(all, BackupText.FILTERS_DIFFER, filters.changedSince());
+        warn(all, BackupText.UNKNOWN, unknown);
+        if (!recorded) {
+            all.add(BackupText.UNRECORDED.of(heir.name()));
+        }
+        return all;
+    }
+
+    private void warn(List<Words> all, BackupText text, List<String> things) {
+        if (!things.isEmpty()) {
+            all.add(text.of(heir.name(), String.join(", ", things)));
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.holdfast.manager.network;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.inventory.DistributedSwitch;
+import io.holdfast.core.inventory.PortGroup;
+import io.holdfast.core.inventory.PortGroup.FirewallRule;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.view.Fields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a restored VM the firewall rules and the bound addresses of the VM whose place it takes. A switch keeps those
+ * of a deleted VM until its next change, and they are the newer ones. After that, only the backup has them.
+ */
+public final class VmFilters {
+    private final State state;
+    private final Vm heir;
+    private final List<Fields> backedUp;
+    private final List<Request> requests = new ArrayList<>();
+    private final List<String> fromBackup = new ArrayList<>();
+    private final List<String> changedSince = new ArrayList<>();
+
+    /** @param backedUp what {@link #put} has written */
+    public VmFilters(State state, Vm heir, List<Fields> backedUp) {
+        this.state = state;
+        this.heir = heir;
+        this.backedUp = backedUp;
+        for (DistributedSwitch one : state.cluster().switches()) {
+            // A change would go on with a rollout that a failure has stopped.
+            if (SwitchSights.failure(state, one) == null) {
+                carry(one);
+            }
+        }
+    }
+
+    /** Writes a VM's filters for its backup. The rules for all VMs stand between them, because their order decides. */
+    public static void put(ArrayNode into, State state, Vm vm) {
+        for (DistributedSwitch one : state.cluster().switches()) {
+            for (PortGroup group : one.portGroups()) {
+                if (named(group).noneMatch(vm.id()::equals)) {
+                    continue;
+                }
+                ObjectNode json = into.addObject().put("network", group.name());
+                ArrayNode addresses = json.putArray("addresses");
+                group.addresses().stream()
+                        .filter(address -> address.vm().equals(vm.id()))
+                        .forEach(address -> addresses.add(address.cidr()));
+                ArrayNode rules = json.putArray("firewall");
+                group.firewall().stream()
+                        .filter(rule -> rule.vm() == null || vm.id().equals(rule.vm()))
+                        .forEach(rule -> rules.addObject()
+                                .put("own", rule.vm() != null)
+                                .set("rule", SwitchView.rule(rule, "").json()));
+            }
+        }
+    }
+
+    /** The changes of switches. The core takes each of them. */
+    public List<Request> requests() {
+        return requests;
+    }
+
+    /** Networks whose filters come from the backup, and may be older than the last ones. */
+    public List<String> fromBackup() {
+        return fromBackup;
+    }
+
+    /** Those of them whose rules for all VMs are not as they were. */
+    public List<String> changedSince() {
+        return changedSince;
+    }
+
+    private static Stream<VmId> named(PortGroup group) {
+        return Stream.concat(
+                group.addresses().stream().map(PortGroup.Address::vm),
+                group.firewall().stream().flatMap(rule -> Stream.ofNullable(rule.vm())));
+    }
+
+    private void carry(DistributedSwitch one) {
+        List<PortGroup> groups = one.portGroups().stream()
+                .map(group -> named(group).anyMatch(this::precedes) ? inherited(group) : restored(group))
+                .toList();
+        Request change = new Request.PutSwitch(new DistributedSwitch(
+                one.name(), one.uplinks(), one.hostUplinks(), one.bond(), one.mtu(), groups, one.revision(), false));
+        if (!groups.equals(one.portGroups()) && RequestPreview.refusal(state, change) == null) {
+            requests.add(change);
+        } else {
+            fromBackup.removeIf(one::carries);
+            changedSince.removeIf(one::carries);
+        }
+    }
+
+    private boolean precedes(@Nullable VmId other) {
+        return other != null && Lineage.of(other.value()).equals(Lineage.of(heir));
+    }
+
+    private PortGroup inherited(PortGroup group) {
+        return with(
+                group,
+                group.addresses().stream()
+                        .map(each -> precedes(each.vm()) ? new PortGroup.Address(heir.id(), each.cidr()) : each)
+                        .toList(),
+                group.firewall().stream()
+                        .map(rule -> precedes(rule.vm()) ? own(rule) : rule)
+                        .toList());
+    }
+
+    private PortGroup restored(PortGroup group) {
+        if (!group.antiSpoofing()
+                || heir.nics().stream().noneMatch(nic -> nic.network().equals(group.name()))) {
+            return group;
+        }
+        try {
+            return backedUp.stream()
+                    .filter(former -> former.text("network").equals(group.name()))
+                    .findFirst()
+                    .map(former -> restored(group, former))
+                    .orElse(group);
+        } catch (ProblemException ofNewerVersion) {
+            // The restore then warns that the VM lacks them.
+            return group;
+        }
+    }
+
+    /** Each of its own rules comes right behind the rule that it followed. */
+    private PortGroup restored(PortGroup group, Fields former) {
+        List<PortGroup.Address> addresses = new ArrayList<>(group.addresses());
+        former.texts("addresses")
+                .forEach(cidr -> addresses.add(new PortGroup.Address(heir.id(), SwitchFields.cidr("addresses", cidr))));
+        List<FirewallRule> rules = new ArrayList<>(group.firewall());
+        List<FirewallRule> general = new ArrayList<>();
+        int next = 0;
+        for (Fields entry : former.objects("firewall")) {
+            FirewallRule rule = SwitchFields.rule(entry.object("rule") instanceof Fields its ? its : entry, state);
+            if (entry.flag("own")) {
+                rules.add(next++, own(rule));
+            } else {
+                general.add(rule);
+                next += rules.subList(next, rules.size()).indexOf(rule) + 1;
+            }
+        }
+        fromBackup.add(group.name());
+        if (!general.equals(rules.stream().filter(rule -> rule.vm() == null).toList())) {
+            changedSince.add(group.name());
+        }
+        return with(group, addresses, rules);
+    }
+
+    private FirewallRule own(FirewallRule rule) {
+        return new FirewallRule(
+                heir.id(),
+                rule.direction(),
+                rule.action(),
+                rule.protocol(),
+                rule.remote(),
+                rule.firstPort(),
+                rule.lastPort());
+    }
+
+    private static PortGroup with(PortGroup group, List<PortGroup.Address> addresses, List<FirewallRule> rules) {
+        return new PortGroup(group.name(), group.vlan(), group.trunk(), group.antiSpoofing(), addresses, rules);
+    }
+}
