@@ -3,6 +3,7 @@ import { preferences } from "../app/preferences";
 import { connection } from "./connection";
 import type { ExactClient } from "./exact";
 import type { components, paths } from "./schema";
+import { tellWarnings } from "./warnings";
 
 export type Schemas = components["schemas"];
 
@@ -29,6 +30,8 @@ async function fetchWithLimit(request: Request): Promise<Response> {
   // An error of the manager is contact too; a gateway's is not.
   if (response.status < 502) connection.contact();
   if (response.status === 401 && !request.url.endsWith("/session")) refused();
+  if (isWrite && response.ok && response.headers.get("Content-Type")?.includes("json"))
+    await response.clone().json().then(tellWarnings, () => undefined);
   return response;
 }
 

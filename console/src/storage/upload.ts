@@ -1,4 +1,5 @@
 import { ApiError, apiBase, client, type Schemas, unwrap } from "../api/client";
+import { tellWarnings } from "../api/warnings";
 import { preferences } from "../app/preferences";
 import { i18next } from "../i18n";
 
@@ -94,10 +95,11 @@ function put(volume: string, query: string, file: Blob, offset: number, watcher:
     request.setRequestHeader("Accept-Language", preferences().locale);
     request.responseType = "json";
     request.upload.onprogress = (sent) => tell(sent.loaded);
-    request.onload = () =>
-      request.status < 300
-        ? resolve(request.response)
-        : reject(new ApiError(request.status, request.response, "upload"));
+    request.onload = () => {
+      if (request.status >= 300) return reject(new ApiError(request.status, request.response, "upload"));
+      tellWarnings(request.response);
+      resolve(request.response);
+    };
     request.onerror = () => reject(new ApiError(0, null, "upload"));
     request.onabort = () => reject(signal?.reason);
     signal?.throwIfAborted();

@@ -100,21 +100,27 @@ public final class Main {
     }
 
     /** Runs one command; its exit code. Nothing is kept between calls. */
-    public static int run(Terminal terminal, PrintStream err, Environment environment, String... arguments) {
+    public static int run(Terminal terminal, PrintStream err, Environment environment, String... typed) {
+        List<String> arguments = ArgumentFiles.expanded(
+                List.of(typed), named -> commandLine(new Holdfast(terminal, environment), named));
         Holdfast root = new Holdfast(terminal, environment);
-        CommandLine commandLine = new CommandLine(root);
-        addSubcommands(commandLine, root, List.of(arguments));
+        CommandLine commandLine = commandLine(root, arguments);
         Failures failures = new Failures(root, err);
         return commandLine
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
                 .setColorScheme(new ColorScheme.Builder(terminal.colour() ? Ansi.ON : Ansi.OFF).build())
                 .setUsageHelpAutoWidth(false)
-                // "@anna" is a note or a password, not the name of a file with arguments.
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(failures::wrongUsage)
                 .setExecutionExceptionHandler((failure, command, parsed) -> failures.failed(failure))
-                .execute(arguments);
+                .execute(arguments.toArray(String[]::new));
+    }
+
+    private static CommandLine commandLine(Holdfast root, List<String> arguments) {
+        CommandLine commandLine = new CommandLine(root);
+        addSubcommands(commandLine, root, arguments);
+        return commandLine;
     }
 
     /** Every command by its first word, in the order of the help. */

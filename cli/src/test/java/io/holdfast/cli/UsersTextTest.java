@@ -43,6 +43,17 @@ class UsersTextTest {
     }
 
     @Test
+    void argumentsComeFromAFileWhereNoValueIsAwaited() throws IOException {
+        String options = "@" + Files.writeString(folder.resolve("options"), "# mine\n--notes 'two words'\n");
+        String all = "@" + Files.writeString(folder.resolve("all"), "vm set a\n--contact Anna\n");
+
+        assertThat(sent("vm set a " + options).path("notes").asText()).isEqualTo("two words");
+        assertThat(sent("vm set a --json " + options).path("notes").asText()).isEqualTo("two words");
+        assertThat(sent(all).path("contact").asText()).isEqualTo("Anna");
+        assertThat(sent(all + " --notes " + options).path("notes").asText()).isEqualTo(options);
+    }
+
+    @Test
     void controlCharactersAreShownAsSignsAndJsonKeepsItsMeaning() {
         String vm = "{\"notes\": \"a\\u001b[31m\\nSTATE ok\u009b\u202e\"}";
         server.text("GET /vms/a", 200, vm).text("GET /vms/b", 404, "{\"title\": \"\\u001b]0;mine\\u0007\"}");

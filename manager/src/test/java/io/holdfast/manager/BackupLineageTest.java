@@ -33,10 +33,9 @@ class BackupLineageTest extends BackupRoutesRig {
     void secondSiteFollowsARestoredVmAndSkipsABadEntry(@TempDir Path secondSite) {
         String first = ended(backUp(), "done");
         String plan = "{'repository': 'nas', 'groups': [{'vms': ['wiki']}, {'vms': ['web']}]}";
-        assertThat(send(422, "PUT", PLAN, plan).path("detail").asText()).contains("wiki");
-        assertThat(manager.get("/recovery-plans").items()).isEmpty();
+        assertThat(send(200, "PUT", PLAN, plan).path("warnings").toString()).contains("is called wiki");
         addVm("wiki");
-        send(200, "PUT", PLAN, plan);
+        assertThat(send(200, "PUT", PLAN, plan).has("warnings")).isFalse();
         until(() -> text("/readiness").contains("recovery-plan-no-backup"));
         send(204, "DELETE", "/vms/web", "");
         send(202, "POST", NAS + "/backups/" + first + "/actions/restore", "{}");

@@ -147,7 +147,6 @@ class IncompleteFilesTest {
         AGENTS.transfers.uploads.clear();
 
         refused("import @a.ova --name early", "--map");
-        refused("import @a.ova --name early --nic business --nic business", "one card");
         refused("import @a.ova --name first --nic business", "first");
         Said preview = type("import @a.ova --name early --map DMZ=business --preview");
 
@@ -207,12 +206,68 @@ class IncompleteFilesTest {
                 .isEqualTo(Packing.PACKING_GZIP);
 
         Files.writeString(folder.resolve("a.zip"), "PK\3\4 and more");
-        refused("image upload @a.zip", "Unpack it");
+        refused("import @a.zip", "Unpack it");
+        Said zip = type("image upload @a.zip");
+        assertThat(zip.code()).isZero();
+        assertThat(zip.err()).containsOnlyOnce("is an archive");
     }
 
     @Test
     void hostsReasonIsToldInBothLanguages() throws Exception {
         refused("volume upload cut-off @a.vmdk", "is cut off");
         refused("image upload @a.vmdk --name needs-parent --language zh", "快照");
+    }
+
+    private static String card(String mac, boolean connected) {
+        return "<Item><ResourceType>10</ResourceType><Connection>DMZ</Connection><Address>00:50:56:00:00:" + mac
+                + "</Address><AutomaticAllocation>" + connected + "</AutomaticAllocation></Item>";
+    }
+
+    private static List<String> macs(String vm) {
+        return manager.get("/vms/" + vm).body().path("nics").findValuesAsText("mac");
+    }
+
+    @Test
+    void vmGetsAsManyCardsAsWereTypedAndAWarning() throws Exception {
+        ova(OVF.replace("<Item>", card("01", true) + card("02", true) + "<Item>"), "");
+
+        Said fewer = type("import @a.ova --name fewer --nic business");
+        Said more = type("import @a.ova --name more --nic business --nic business --nic business --new-macs");
+
+        assertThat(macs("fewer")).as("%s", fewer).containsExactly("00:50:56:00:00:01");
+        assertThat(fewer.err()).contains("Cards in the file: 2", "--new-macs");
+        assertThat(macs("more")).as("%s", more).hasSize(3);
+        assertThat(more.err()).contains("Cards in the file: 2").doesNotContain("--new-macs");
+    }
+
+    @Test
+    void networkTypedForADisconnectedCardConnectsNothing() throws Exception {
+        ova(OVF.replace("<Item>", card("03", false) + card("04", true) + "<Item>"), "");
+        taken("import @a.ova --name both --nic nowhere --nic business");
+        assertThat(macs("both")).containsExactly("00:50:56:00:00:04");
+
+        ova(OVF.replace("<Item>", card("05", false) + "<Item>"), "");
+        assertThat(type("import @a.ova --name parked --nic business").out()).contains("disconnected");
+        assertThat(manager.get("/vms/parked").body().get("nics")).isEmpty();
+    }
+
+    @Test
+    void cloneSaysWhatItLacksAlsoToAProgram() throws Exception {
+        taken("vm create model --cpu 1 --memory 64MiB --disk shared:1MiB");
+        taken("vm set model --tag nightly");
+        assertThat(type("vm clone model twin").err()).contains("twin lacks the original's tags (nightly)");
+        assertThat(type("vm clone model third --json").err()).startsWith("{").contains("behind-tags");
+    }
+
+    @Test
+    void eventOfARemovalHasTheNameAndTheId() throws Exception {
+        taken("volume create spare 1MiB --datastore shared");
+        String id = manager.get("/volumes/spare").body().path("id").asText();
+        taken("volume delete spare");
+
+        assertThat(manager.get("/events").items()).anySatisfy(event -> {
+            assertThat(event.path("removed").asText()).isEqualTo(id);
+            assertThat(event.path("arguments")).hasSize(3).last().hasToString("\"spare\"");
+        });
     }
 }

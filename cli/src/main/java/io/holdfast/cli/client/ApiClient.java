@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +62,7 @@ public final class ApiClient implements AutoCloseable {
     private volatile boolean atVirtualIp;
     private volatile String emergency = "";
     private volatile @Nullable List<Path> authorities;
+    private volatile Consumer<Api.Text> warnings = _ -> {};
     private final String language;
     private final String key;
     private final Transport transport = new Transport(CONNECT_TIMEOUT, ANSWER_TIMEOUT, this::http, this::trust);
@@ -95,6 +97,20 @@ public final class ApiClient implements AutoCloseable {
     public ApiClient preferring(@Nullable Path socket) {
         rootSocket = socket == null ? null : new RootSocket(socket, ANSWER_TIMEOUT);
         return this;
+    }
+
+    /** @param shown gets each of the warnings in the answer to a change */
+    public ApiClient warningBy(Consumer<Api.Text> shown) {
+        warnings = shown;
+        return this;
+    }
+
+    /** Passes the warnings of an answer on, and gives that answer. */
+    public String warned(String answer) {
+        if (answer.contains("\"warnings\"")) {
+            Json.parseOrMissing(answer).path("warnings").forEach(each -> warnings.accept(new Api.Text(each)));
+        }
+        return answer;
     }
 
     /** @param reason why root does alone what takes two people; empty: it does not */
@@ -190,8 +206,8 @@ public final class ApiClient implements AutoCloseable {
     /** Sends a file as what is at the path; the body of the answer. */
     public String upload(String path, InputStream content, long length) {
         try {
-            return open(path, Map.of("Content-Type", "application/octet-stream"), content, length)
-                    .text();
+            return warned(open(path, Map.of("Content-Type", "application/octet-stream"), content, length)
+                    .text());
         } catch (IOException lost) {
             throw ApiException.unreachable(server, lost);
         }
@@ -305,8 +321,9 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private String send(String method, String path, @Nullable JsonNode body) {
-        return sent(method, method.equals("GET") ? path : withEmergency(path, emergency), body)
-                .body();
+        return method.equals("GET")
+                ? sent(method, path, body).body()
+                : warned(sent(method, withEmergency(path, emergency), body).body());
     }
 
     private Transport.Answer sent(String method, String path, @Nullable JsonNode body) {

@@ -98,7 +98,14 @@ public final class Holdfast implements Runnable {
         boolean chosen = serverChosen();
         URI leader = chosen ? null : Credentials.virtualAddress();
         ApiClient api =
-                new ApiClient(manager, words.language(), credentials().of(manager), leader).breakingGlass(emergency);
+                new ApiClient(manager, words.language(), credentials().of(manager), leader).breakingGlass(emergency)
+                .warningBy(warning -> {
+                    if (json) {
+                        warnProgram(warning);
+                    } else {
+                        warn(words.text(warning));
+                    }
+                });
         return new Session(
                 terminal, api.preferring(chosen ? null : credentials().socket(manager)), words, json);
     }

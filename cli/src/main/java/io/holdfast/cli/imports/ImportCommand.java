@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -311,9 +312,13 @@ public final class ImportCommand implements Callable<Integer> {
 
     private List<Api.Nic> cards(Session session, Api.ApplianceVm source) {
         List<Api.Nic> there = source.cards();
-        if (nics != null && !there.isEmpty() && nics.size() != there.size()) {
-            throw root.wrong("the file has " + (there.size() == 1 ? "one card" : there.size() + " cards")
-                    + "; give --nic once for each");
+        List<String> typed = nics == null
+                ? there.stream()
+                        .map(card -> networks.getOrDefault(card.network(), card.network()))
+                        .toList()
+                : forConnectedCards(source, nics);
+        if (typed.size() != there.size() && !there.isEmpty()) {
+            root.warn(session.words().of("import.otherCards", there.size(), typed.size()));
         }
         TreeSet<String> known = new TreeSet<>();
         session.api()
@@ -321,19 +326,39 @@ public final class ImportCommand implements Callable<Integer> {
                 .items()
                 .forEach(host -> host.networks().forEach(network -> known.add(network.name())));
         List<Api.Nic> cards = new ArrayList<>();
-        while (cards.size() < (nics != null ? nics.size() : there.size())) {
-            Api.Nic former = there.isEmpty() ? new Api.Nic() : there.get(cards.size());
-            String[] typed = nics != null
-                    ? nics.get(cards.size()).split("=", 2)
-                    : new String[] {networks.getOrDefault(former.network(), former.network())};
-            if (!known.contains(typed[0])) {
-                throw root.wrong("there is no network '" + typed[0]
+        List<String> kept = new ArrayList<>();
+        for (String word : typed) {
+            String[] parts = nics == null ? new String[] {word} : word.split("=", 2);
+            if (!known.contains(parts[0])) {
+                throw root.wrong("there is no network '" + parts[0]
                         + "' here; name one for each card with --nic, or with --map THERE=HERE: "
                         + String.join(", ", known));
             }
-            String kept = former.hasMac() && !newMacs ? former.mac() : null;
-            cards.add(new Api.Nic().network(typed[0]).mac(typed.length == 2 ? typed[1] : kept));
+            Api.Nic former = cards.size() < there.size() ? there.get(cards.size()) : new Api.Nic();
+            Api.Nic card = new Api.Nic().network(parts[0]);
+            if (parts.length == 2) {
+                card.mac(parts[1]);
+            } else if (former.hasMac() && !newMacs) {
+                card.mac(former.mac());
+                kept.add(former.mac());
+            }
+            cards.add(card);
+        }
+        if (!kept.isEmpty()) {
+            root.warn(session.words().of("import.keptMacs", String.join(", ", kept)));
         }
         return cards;
+    }
+
+    /** People name a network for each card of the file, or only for those that come along. */
+    private static List<String> forConnectedCards(Api.ApplianceVm source, List<String> typed) {
+        if (typed.size() <= source.cards().size()) {
+            return typed;
+        }
+        List<Long> disconnected = source.disconnectedCards();
+        return IntStream.range(0, typed.size())
+                .filter(position -> !disconnected.contains((long) position))
+                .mapToObj(typed::get)
+                .toList();
     }
 }

@@ -276,7 +276,7 @@ public record VolumeWork(Holdfast root) {
         String answer = VolumeProgress.follow(session, id, called);
         if (VolumeProgress.made(answer)) {
             return session.done(
-                    answer,
+                    session.api().warned(answer),
                     "volume.fetched",
                     called,
                     Json.parse(answer, Api.Volume::new).sha256());

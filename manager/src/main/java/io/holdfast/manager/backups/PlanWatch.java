@@ -71,20 +71,24 @@ public final class PlanWatch {
     }
 
     /**
-     * Refuses a name that neither a VM nor a backup has. A second site takes any name: backups may be on their way
+     * A warning for each name that neither a VM nor a backup has. A second site has none: backups may be on their way
      * there.
      */
-    void requireKnownVms(RecoveryPlan plan) {
+    List<Words> unknownVms(RecoveryPlan plan) {
         if (plan.lineages().keySet().containsAll(plan.vms())
                 || tasks.records().has(BackupRecords.KEYS, plan.repository())) {
-            return;
+            return List.of();
         }
         Repository repository = tasks.records().repository(plan.repository());
-        for (PlanEntry entry :
-                PlanEntry.of(plan, tasks.history(repository, tasks.client().list(repository)))) {
-            if (entry.candidates().isEmpty() && !plan.lineages().containsKey(entry.name())) {
-                throw ProblemException.about("groups", ProblemText.PLAN_UNKNOWN_VM, entry.name(), repository.name());
-            }
+        try {
+            return PlanEntry.of(plan, tasks.history(repository, tasks.client().list(repository))).stream()
+                    .filter(entry ->
+                            entry.candidates().isEmpty() && !plan.lineages().containsKey(entry.name()))
+                    .map(entry ->
+                            Words.of(ProblemException.of(ProblemText.PLAN_UNKNOWN_VM, entry.name(), repository.name())))
+                    .toList();
+        } catch (ProblemException unread) {
+            return List.of(Words.of(unread));
         }
     }
 

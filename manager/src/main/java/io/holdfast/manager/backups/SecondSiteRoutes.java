@@ -10,6 +10,7 @@ import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.agent.StoredBackup;
@@ -103,9 +104,9 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecov
         RecoveryPlan before = records().all(BackupRecords.PLAN).get(asked.name());
         RecoveryPlan plan =
                 asked.knowing(before == null ? Map.of() : before.lineages()).naming(watch.nameable(asked.repository()));
-        watch.requireKnownVms(plan);
+        List<Api.Text> warnings = watch.unknownVms(plan).stream().map(Words::text).toList();
         records().put(BackupRecords.PLAN, plan.name(), plan);
-        Answers.json(context, view(context, plan));
+        Answers.json(context, view(context, plan).warnings(warnings.isEmpty() ? null : warnings));
     }
 
     private void remove(Context context) {

@@ -289,8 +289,8 @@ public enum ProblemText implements ProblemKind {
             "`pieces` 应列出各部分的长度，总和等于请求体的长度，例如 3x2048,512。分卷 VMDK 最多 500 个部分。"),
     FILE_ARCHIVE(
             422,
-            "The file for volume {0} is an archive, such as a ZIP. Unpack it, and send the disk or disc that it holds.",
-            "用于卷 {0} 的文件是 ZIP 之类的压缩包。请先解压，再上传其中的磁盘或光盘。"),
+            "The file for volume {0} is an archive, such as a ZIP, and no guest boots from it. Unpack it, and send the disk or disc that it holds.",
+            "用于卷 {0} 的文件是 ZIP 之类的压缩包，客户机无法从中启动。请先解压，再上传其中的磁盘或光盘。"),
     FILE_CUT_OFF(
             422,
             "The file for volume {0} is cut off: it ends before its data does. Fetch or export it again.",

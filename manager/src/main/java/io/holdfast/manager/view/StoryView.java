@@ -3,6 +3,7 @@ package io.holdfast.manager.view;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Alarm;
+import io.holdfast.core.Removals;
 import io.holdfast.core.State;
 import io.holdfast.core.availability.ServiceMeter;
 import io.holdfast.core.guests.Service;
@@ -255,7 +256,7 @@ public final class StoryView {
 
     public static Api.Event event(TimelineRecord line) {
         Message message = line.entry().message();
-        List<String> arguments = line.entry().arguments();
+        List<String> arguments = Removals.shown(line.entry());
         return new Api.Event()
                 .id(line.id())
                 .at(Texts.instant(line.entry().wallMillis()))
@@ -267,7 +268,8 @@ public final class StoryView {
                 .cluster(line.cluster().value())
                 .host(text(line.entry().host()))
                 .vm(text(line.entry().vm()))
-                .failover(text(line.entry().failover()));
+                .failover(text(line.entry().failover()))
+                .removed(Removals.idOf(line.entry()));
     }
 
     /** The first word of the message's name, such as {@code host} or {@code vm}. */

@@ -6,11 +6,13 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Packing;
@@ -22,11 +24,17 @@ import java.io.PushbackInputStream;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a file to a host, which makes a volume of it. */
-public record Reception(HostSessions sessions) {
+public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn) {
+    /** For a sender of nothing but disks. */
+    public Reception(HostSessions sessions) {
+        this(sessions, (_, _) -> {});
+    }
+
     /** A slow storage writes out what was sent last, or the disk of another platform is made into a QCOW2. */
     private static final Duration FINISH = Duration.ofHours(24);
 
@@ -78,7 +86,7 @@ public record Reception(HostSessions sessions) {
                 byte[] beginning = peeked.readNBytes(Packed.BYTES);
                 peeked.unread(beginning);
                 if (Packed.isArchive(beginning)) {
-                    throw ProblemException.of(ProblemText.FILE_ARCHIVE, volume.name());
+                    warn.accept(volume.id(), Words.of(ProblemException.of(ProblemText.FILE_ARCHIVE, volume.name())));
                 }
                 asked.setPacking(Packed.of(beginning));
             }

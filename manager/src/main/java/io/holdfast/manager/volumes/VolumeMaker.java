@@ -21,6 +21,7 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.StandingAlarms;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.Command;
@@ -58,6 +59,7 @@ public final class VolumeMaker {
     private final Clusters clusters;
     private final HostSessions sessions;
     private final Map<VolumeId, Work> works = new ConcurrentHashMap<>();
+    private final Map<VolumeId, Words> warnings = new ConcurrentHashMap<>();
 
     private final Restorer restorer;
     private final RemoteOverlays remotes;
@@ -275,10 +277,24 @@ public final class VolumeMaker {
         return String.valueOf((cause == null ? failure : cause).getMessage());
     }
 
+    /** Takes uploads and fetched files in. */
+    Reception reception() {
+        return new Reception(sessions, (volume, warning) -> {
+            warnings.keySet().removeIf(id -> clusters.states().stream().noneMatch(state -> state.volumes().containsKey(id)));
+            warnings.put(volume, warning);
+        });
+    }
+
+    /** Of the file that this process has received for it; null: none. */
+    @Nullable
+    Words warning(Volume volume) {
+        return warnings.get(volume.id());
+    }
+
     private Request.FinishVolume downloaded(State state, Volume volume, Volume.Source.Download download, Work work)
             throws IOException {
         try (WebFile file = WebFile.open(download.url())) {
-            return new Reception(sessions)
+            return reception()
                     .send(
                             state,
                             volume,

@@ -29,6 +29,7 @@ import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
@@ -322,7 +323,8 @@ public final class VolumeRoutes {
 
     private Api.Volume view(State state, Volume volume) {
         if (volume.source() == null) {
-            return VolumeView.volume(state, volume, null);
+            return VolumeView.volume(state, volume, null)
+.warnings(maker.warning(volume) instanceof Words warning ? List.of(warning.text()) : null);
         }
         VolumeMaker.Progress made = maker.progress(state, volume);
         Api.Volume.Progress progress = new Api.Volume.Progress()

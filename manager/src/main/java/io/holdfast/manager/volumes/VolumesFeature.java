@@ -21,7 +21,7 @@ public record VolumesFeature(VolumeMaker maker, VolumeWorks works, SnapshotWorks
                 new MirrorDriver(calls, workers),
                 frame.alarms().standing(),
                 workers);
-        VolumeWorks works = new VolumeWorks(frame.writes(), calls, new Reception(frame.sessions()), maker, workers);
+        VolumeWorks works = new VolumeWorks(frame.writes(), calls, maker.reception(), maker, workers);
         SnapshotWorks snapshots = new SnapshotWorks(calls);
         RunChanges runs = new RunChanges(frame.writes(), calls, frame.folders());
         new DefinitionsKeeper(calls, frame.alarms().standing(), workers).start(clusters::states);
