@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads a text file as any editor has saved it: settings, keys, passwords, user data. */
 public final class SavedText {
@@ -18,6 +20,11 @@ public final class SavedText {
     private static final int MOST_BYTES = 4 << 20;
 
     private static final char MARK = '\uFEFF';
+
+    /** A name, and then a # behind a blank. */
+    private static final Pattern COMMENTED = Pattern.compile("\\h*+([\\w.-]++)(?=[\\h=:]).*\\h#.*");
+
+    private static final Pattern QUOTED = Pattern.compile("\\h*+[\\w.-]++[\\h=:]++(\"[^\"]*+\"|'[^']*+')\\h*+");
 
     private SavedText() {}
 
@@ -69,6 +76,7 @@ public final class SavedText {
 
     /** As {@link #properties(Path)}. */
     public static Properties properties(String text) throws IOException {
+        requireNoComments(plain(text));
         Properties settings = new Properties();
         // Told in the order of the lines, so the last one counts, however its name is written.
         Properties lines = new Properties() {
@@ -86,6 +94,23 @@ public final class SavedText {
             throw new IOException(escape.getMessage() + "; write \\\\ for one backslash", escape);
         }
         return settings;
+    }
+
+    /** The comment would become part of the value, and a manager would begin empty in a folder of that name. */
+    private static void requireNoComments(String text) throws IOException {
+        String[] lines = text.split("\n", -1);
+        for (int index = 0; index < lines.length; index++) {
+            Matcher line = COMMENTED.matcher(lines[index]);
+            if (line.matches() && !QUOTED.matcher(lines[index]).matches()) {
+                throw new IOException("line " + (index + 1) + " has a # behind the value of " + line.group(1)
+                        + "; put a comment on a line of its own, or write \\# if it belongs to the value");
+            }
+        }
+    }
+
+    /** A value as a line of settings must have it, to be read the same again. */
+    public static String escaped(String value) {
+        return value.replace("\\", "\\\\").replaceAll("(?<=\\h)#", "\\\\#");
     }
 
     /** People quote a value as in a shell. The quotes would become part of a folder's name. */

@@ -51,6 +51,19 @@ class SavedTextTest {
     }
 
     @Test
+    void commentBehindAValueIsRefusedWithoutQuotingTheValue() throws IOException {
+        for (String line :
+                List.of("state=/srv/big   # why", "state = \"/srv/big\"\t#why", "state= # big", "state: big #")) {
+            assertThatThrownBy(() -> SavedText.properties("a=b\n" + line + "\n"))
+                    .hasMessageContainingAll("line 2", "state", "line of its own")
+                    .hasMessageNotContaining("big");
+        }
+        assertThat(SavedText.properties(" # a=b # c\na=x#1\nb=\"x #2\"\nc=x \\#3\nd=#4\n"))
+                .isEqualTo(Map.of("a", "x#1", "b", "x #2", "c", "x #3", "d", "#4"));
+        assertThat(SavedText.properties("a=" + SavedText.escaped("x\\y #1"))).isEqualTo(Map.of("a", "x\\y #1"));
+    }
+
+    @Test
     void whatWouldBeMisreadIsRefusedByItsName() {
         assertThatThrownBy(() -> SavedText.read(saved("name=北京", "GBK"))).hasMessageContainingAll("saved", "UTF-8");
         assertThatThrownBy(() -> SavedText.read(saved("a=b", "UTF-32LE"))).hasMessageContaining("UTF-8");

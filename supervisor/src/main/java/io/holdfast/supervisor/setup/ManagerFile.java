@@ -131,6 +131,6 @@ final class ManagerFile {
     }
 
     private String line(String key) {
-        return key + "=" + text(key, "").replace("\\", "\\\\") + "\n";
+        return key + "=" + SavedText.escaped(text(key, "")) + "\n";
     }
 }
