@@ -52,6 +52,11 @@ public final class AgentMain {
         }
         try {
             if (arguments[0].equals(TRAIN)) {
+                // Threads of a server would keep the process alive after a failure.
+                Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+                    failure.printStackTrace(System.err);
+                    System.exit(1);
+                });
                 TrainingRun.run();
                 System.exit(0);
             }

@@ -88,6 +88,11 @@ public final class Main {
     /** Runs one command and ends the process with its exit code. */
     public static void main(String[] arguments) throws IOException {
         if (List.of(arguments).equals(List.of("--train"))) {
+            // Threads of a server would keep the process alive after a failure.
+            Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+                failure.printStackTrace(System.err);
+                System.exit(1);
+            });
             System.exit(TrainingRun.run());
         }
         if (arguments.length == 2 && arguments[0].equals("--manual")) {

@@ -66,6 +66,11 @@ public final class ManagerMain {
             System.exit(DatabaseCommands.run(arguments, System.out, System.err));
         }
         if (List.of(arguments).equals(List.of("--train"))) {
+            // Threads of a server would keep the process alive after a failure.
+            Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+                failure.printStackTrace(System.err);
+                System.exit(1);
+            });
             System.exit(trained());
         }
         if (arguments.length > 0 && NodeCommands.NAMES.contains(arguments[0])) {

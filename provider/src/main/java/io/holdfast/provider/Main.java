@@ -16,6 +16,11 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws Exception {
+        // Threads of a server would keep the process alive after a failure.
+        Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+            failure.printStackTrace(System.err);
+            System.exit(1);
+        });
         if (List.of(arguments).equals(List.of("--train"))) {
             train();
             System.exit(0);
