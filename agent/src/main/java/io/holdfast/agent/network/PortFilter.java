@@ -19,13 +19,20 @@ final class PortFilter {
     /** Neighbour discovery and multicast listeners: IPv6 does not work without them. */
     private static final List<Integer> VITAL_ICMP6 = List.of(130, 131, 133, 134, 135, 136, 143);
 
+    /** Where the part of a UUID begins that a restored VM inherits. */
+    private static final int LINEAGE_AT = 19;
+
     private final StringBuilder flows = new StringBuilder();
     private final PortGroupConfig group;
 
     /** @param zone of connection tracking, 1..65535: two VMs may have the same IP address */
     record Guest(String port, String mac, String uuid, int zone) {
+        /**
+         * Also a VM in whose place it was restored: their ids end alike. So it is behind its firewall from its first
+         * packet on, and not only when the changed switch has reached this host.
+         */
         boolean is(String vmId) {
-            return DomainXml.uuid(vmId).equals(uuid);
+            return uuid.endsWith(DomainXml.uuid(vmId).substring(LINEAGE_AT));
         }
     }
 
