@@ -130,8 +130,7 @@ public final class MigrationSource {
     public CommandResult migrate(Command command) {
         MigrateVm migrate = command.getMigrateVm();
         String id = command.getOperationId();
-        String asked = "asked to hand VM " + migrate.getVmId() + " run " + migrate.getRun() + " over from host "
-                + parts.hostId() + " to host " + migrate.getTargetHostId() + " as run " + migrate.getTargetRun() + ": ";
+        String asked = "on the source: ";
         // A manager that has adopted this move asks for it under another operation. A refusal would end the target.
         if (ongoing.get(migrate.getVmId()) instanceof Ongoing its && its.targetRun == migrate.getTargetRun()) {
             try {

@@ -79,8 +79,7 @@ public final class MigrationTarget implements Runnable {
     public CommandResult prepare(Command command) {
         PrepareIncoming prepare = command.getPrepareIncoming();
         StartVm start = prepare.getVm();
-        String asked = "asked to accept VM " + start.getVmName() + " run " + start.getRun() + " from host "
-                + prepare.getSourceHostId() + " on host " + parts.hostId() + ": ";
+        String asked = "on the target: ";
         Key key = new Key(start.getVmId(), start.getRun());
         if (incoming(key).filter(LocalRun::lasting).isPresent()) {
             spoken(key);
@@ -335,8 +334,7 @@ public final class MigrationTarget implements Runnable {
         ResumeVm resume = command.getResumeVm();
         Key key = new Key(resume.getVmId(), resume.getRun());
         String id = command.getOperationId();
-        String asked = "asked to let VM " + resume.getVmId() + " run " + resume.getRun() + " run on host "
-                + parts.hostId() + ": ";
+        String asked = "on the target: ";
         spoken(key);
         Optional<LocalRun> here = parts.localRuns().find(key.vmId()).filter(r -> r.run() == key.run());
         if (here.isEmpty()) {

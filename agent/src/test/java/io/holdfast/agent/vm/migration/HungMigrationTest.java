@@ -69,6 +69,9 @@ class HungMigrationTest {
         }
 
         assertThat(answer.get().getOutcome()).isEqualTo(Outcome.FAILED);
+        assertThat(answer.get().getMessage())
+                .as("the manager's event names VM and hosts already")
+                .startsWith("on the source: ");
         assertThat(hungCalls).as("the migration's own, and one abort").hasValue(2);
     }
 
