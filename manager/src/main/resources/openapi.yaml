@@ -4056,7 +4056,7 @@ components:
       description: 'A role, and where it holds: `operator` everywhere, `operator@east` in the cluster east, `operator@east/shop` on its VMs with the tag shop, `operator@east:/Web shop/Test` on that folder and its subfolders'
       oneOf:
         - {$ref: '#/components/schemas/Role'}
-        - {type: string, pattern: '^(viewer|operator|administrator)@[^/]+(/[^/=]+|:/.+)?$'}
+        - {type: string, pattern: '^(viewer|operator|administrator|fencer)@[^/]+(/[^/=]+|:/.+)?$'}
     Role: {type: string, enum: [viewer, operator, administrator, security-officer, auditor, fencer], description: 'viewer: looks; fencer: ends guests, holds them down and releases them; operator: virtual machines and maintenance; administrator: everything but accounts; security-officer: accounts and tokens; auditor: who did what'}
     Session:
       type: object
@@ -4599,8 +4599,8 @@ components:
       properties:
         kind: {type: string, enum: [tcp, http, https, command]}
         port: {type: integer, minimum: 0, maximum: 65535, description: 'Needed for tcp; 80 for http, 443 for https; 0 for a command'}
-        path: {type: string, description: 'Of http and https; a status of 200 to 399 is an answer'}
-        command: {type: array, items: {type: string}, description: 'A program and its arguments, which the guest agent runs; exit code 0 is an answer'}
+        path: {type: string, description: 'Of http and https; a status of 200 to 399 is an answer. All but global administrators read `…`'}
+        command: {type: array, items: {type: string}, description: 'A program and its arguments, which the guest agent runs; exit code 0 is an answer. All but global administrators read `…`'}
         from: {type: string, enum: [host, manager], default: host, description: 'Who connects: the host of the VM, or the leading manager'}
         timeoutMillis: {type: integer, minimum: 100, maximum: 20000, default: 2000}
     ServiceNeeds: {type: string, enum: [all, any], description: Which of its VMs must answer}
@@ -5278,7 +5278,7 @@ components:
         folder: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/FolderReference'}], description: 'Null: it lies in none'}
         cluster: {$ref: '#/components/schemas/Reference'}
         reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a start or a growth that leaves the reserve unproven}
-        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore. Or in the answer that plugs a disk in beside a free place'}
         tuningWarning: {$ref: '#/components/schemas/Text', description: 'Only in the answer to a change: why the running guest does not have the new size or limits yet'}
         withoutHugePages: {type: boolean, description: 'Only while it runs without the huge pages that it should have'}
         cpuCores: {type: integer}

@@ -44,6 +44,9 @@ public enum Phrase implements Wording {
     LOSS_OF_HOST("host {0}", "主机 {0} "),
     LOSS_OF_RACK("rack {0}", "机架 {0} "),
     PROBE_NO_HOST("its host does not answer", "其主机无应答"),
+    PROBE_SEALED(
+            "the probe was sealed with another secrets.key. Restore that file, or set the service anew",
+            "该探测由另一个 secrets.key 加密。请恢复该文件，或重新设置服务"),
     PROBE_NO_ADDRESS(
             "no guest agent tells its address; install one, or name the address", "没有客户机代理报告其地址；请安装代理，或直接指定地址"),
     PROBE_NO_COMMAND(

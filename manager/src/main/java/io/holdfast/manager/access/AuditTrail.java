@@ -29,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -257,6 +258,9 @@ public final class AuditTrail {
                 String name = field.getKey().toLowerCase(Locale.ROOT);
                 if (SECRET.stream().anyMatch(name::endsWith)) {
                     field.setValue(TextNode.valueOf("…"));
+                } else if (name.equals("probe") && field.getValue() instanceof ObjectNode probe) {
+                    Stream.of("path", "command").filter(probe::has).forEach(part -> probe.put(part, "…"));
+                    hide(probe);
                 } else if (name.endsWith("url")) {
                     Matcher server = SERVER.matcher(field.getValue().asText());
                     field.setValue(TextNode.valueOf(server.matches() ? server.group(1) + "/…" : "…"));

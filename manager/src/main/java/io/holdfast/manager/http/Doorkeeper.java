@@ -84,7 +84,13 @@ public final class Doorkeeper {
                 if (needed != null) {
                     readFolders(rights);
                 }
-                rights.answer(context, _ -> answer(context, operation, handler, changes));
+                try {
+                    rights.answer(context, _ -> answer(context, operation, handler, changes));
+                } catch (ProblemException refused) {
+                    throw rights.global()
+                            ? refused
+                            : refused.withholding(name -> words.isForeignVm(rights, name) && !names(context, name));
+                }
             } catch (ProblemException refused) {
                 if (changes || refused.status() == FORBIDDEN) {
                     audit.keep(deed(context, operation, refused.status(), refused.code()), outcome(refused.status()));
@@ -97,6 +103,14 @@ public final class Doorkeeper {
                 throw failure;
             }
         };
+    }
+
+    /** The caller has written this name, so it tells nothing new. */
+    private static boolean names(Context context, String name) {
+        return context.pathParamMap().containsValue(name)
+                || (!FrontDoor.isContent(context)
+                        && !FrontDoor.isLarge(context)
+                        && context.body().contains('"' + name + '"'));
     }
 
     /** Once in each epoch. Only roles on folders need them: others can still look while the database is away. */

@@ -88,4 +88,14 @@ public final class GrantWords {
     public List<String> words(List<Grant> roles) {
         return roles.stream().map(this::word).toList();
     }
+
+    /** Whether only VMs that these rights do not see have this name. */
+    boolean isForeignVm(Rights rights, String name) {
+        List<Boolean> seen = clusters.states().stream()
+                .flatMap(state -> state.vms().values().stream()
+                        .filter(vm -> vm.name().equals(name))
+                        .map(vm -> rights.sees(state, vm)))
+                .toList();
+        return !seen.isEmpty() && !seen.contains(true);
+    }
 }

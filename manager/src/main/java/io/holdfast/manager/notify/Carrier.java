@@ -189,15 +189,16 @@ final class Carrier {
 
     private String post(Webhook webhook, String storedToken, Letter letter) throws UndeliveredException {
         URI address = URI.create(webhook.url());
-        Optional<Chat> chat = Chat.at(address);
+        Optional<Chat> known = Chat.at(address);
+        Optional<Chat> chat = known.filter(Chat::isRobot);
         // Earlier releases have stored a token with whatever it came with.
         String token = storedToken.strip();
         try (HttpClient client = client(webhook)) {
             if (!Webhook.isToken(token)) {
                 throw new IOException("the token has a character that HTTP can't carry; give it again");
             }
-            Chat.Post post = chat.isPresent()
-                    ? chat.get().post(address, token, letter, wallMillis.getAsLong())
+            Chat.Post post = known.isPresent()
+                    ? known.get().post(address, token, letter, wallMillis.getAsLong())
                     : new Chat.Post(address, letter.json());
             HttpRequest.Builder request = HttpRequest.newBuilder(post.address())
                     .timeout(LIMIT)

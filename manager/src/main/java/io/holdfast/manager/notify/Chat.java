@@ -16,13 +16,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Chats whose group robots take only a body of their own, and refuse with status 200. Each is known by the path of its
+ * Chats that take only a body of their own, and do not refuse others by their status. Each is known by the path of its
  * address, which is the same in a company's own installation and behind a relay.
  */
 enum Chat {
     DINGTALK("/robot/send", "errcode", 16_000),
     WECOM("/cgi-bin/webhook/send", "errcode", 2_048),
-    FEISHU("/open-apis/bot/v2/hook/", "code", 16_000);
+    FEISHU("/open-apis/bot/v2/hook/", "code", 16_000),
+    /** Its workflow answers before it runs, and then fails unseen on a body without an Adaptive Card. */
+    TEAMS("/triggers/manual/paths/invoke", "", 8_000);
 
     private static final String MORE = "…\nholdfast alarm list";
 
@@ -48,6 +50,9 @@ enum Chat {
     Post post(URI address, String secret, Letter letter, long wallMillis) throws GeneralSecurityException {
         String text = fitted(letter.subject() + "\n\n" + letter.text());
         ObjectNode body = JsonNodeFactory.instance.objectNode();
+        if (this == TEAMS) {
+            return new Post(address, withCard(letter.json().deepCopy(), text));
+        }
         if (this == FEISHU) {
             body.put("msg_type", "text").putObject("content").put("text", text);
             if (!secret.isEmpty()) {
@@ -65,6 +70,29 @@ enum Chat {
                 URI.create(address + (address.getRawQuery() == null ? "?" : "&") + "timestamp=" + wallMillis + "&sign="
                         + sign),
                 body);
+    }
+
+    /** Other workflows of Microsoft's have the same kind of address, and go on reading the usual fields. */
+    private static ObjectNode withCard(ObjectNode body, String text) {
+        body.put("type", "message")
+                .putArray("attachments")
+                .addObject()
+                .put("contentType", "application/vnd.microsoft.card.adaptive")
+                .putObject("content")
+                .put("type", "AdaptiveCard")
+                .put("version", "1.2")
+                .putArray("body")
+                .addObject()
+                .put("type", "TextBlock")
+                .put("wrap", true)
+                // A card joins lines that no empty one parts.
+                .put("text", text.replaceAll("\n+", "\n\n"));
+        return body;
+    }
+
+    /** A robot signs with its secret, and answers with a code. */
+    boolean isRobot() {
+        return this != TEAMS;
     }
 
     /** Only the code 0 says that the message has arrived; a proxy's page does not. */

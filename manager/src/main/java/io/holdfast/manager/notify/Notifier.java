@@ -132,6 +132,12 @@ public final class Notifier {
             return;
         }
         raise();
+        for (Mailbox box : boxes.values()) {
+            // An older version has stored the address in plain.
+            if (box.receiver.channel() instanceof Receiver.Webhook hook && !hook.equals(hook.withheld())) {
+                box.receiver = store(box.receiver, box.stored, Map.of());
+            }
+        }
         List<Notice> present = boxes.isEmpty() ? null : standing.get().orElse(null);
         if (present == null) {
             return;
@@ -163,11 +169,35 @@ public final class Notifier {
         }
     }
 
+    /** Seals the address of a webhook, and gives the receiver as it is stored. */
+    private Receiver store(Receiver receiver, Outbox outbox, Map<String, String> secrets) throws DeposedException {
+        Receiver stored = receiver;
+        Map<String, String> all = new TreeMap<>(secrets);
+        if (receiver.channel() instanceof Receiver.Webhook hook) {
+            stored = receiver.by(hook.withheld());
+            all.put(ReceiverRecord.addressSecret(receiver.name()), hook.url());
+        }
+        ledger.store(new ReceiverRecord(receiver.name(), write(stored), write(outbox)), all);
+        return stored;
+    }
+
+    /** With the whole address of its webhook. */
+    Receiver opened(Receiver stored) {
+        if (!(stored.channel() instanceof Receiver.Webhook hook) || !hook.equals(hook.withheld())) {
+            return stored;
+        }
+        String url = ledger.secret(ReceiverRecord.addressSecret(stored.name())).orElse(hook.url());
+        Receiver.Webhook whole = new Receiver.Webhook(url, hook.proxy());
+        // It may have been changed since, and its token is for the former server only.
+        return whole.server().equals(hook.server()) ? stored.by(whole) : stored;
+    }
+
     private void send(Receiver receiver, List<Entry> news, Letter letter) {
         String refused = "";
         String why = null;
         try {
-            refused = carrier.deliver(receiver, ledger.secret(receiver.secret()).orElse(""), letter);
+            refused = carrier.deliver(
+                    opened(receiver), ledger.secret(receiver.secret()).orElse(""), letter);
         } catch (Carrier.UndeliveredException failure) {
             why = failure.getMessage();
         } catch (RuntimeException failure) {
@@ -251,10 +281,8 @@ public final class Notifier {
                 && !known.receiver.channel().server().equals(receiver.channel().server());
         String secret = password == null && elsewhere ? "" : password;
         AuditedRequest.changes("receiver " + receiver.name(), known == null ? null : known.receiver, receiver);
-        ledger.store(
-                new ReceiverRecord(receiver.name(), write(receiver), write(outbox)),
-                secret == null ? Map.of() : Map.of(receiver.secret(), secret));
-        Mailbox box = new Mailbox(receiver, outbox);
+        Receiver stored = store(receiver, outbox, secret == null ? Map.of() : Map.of(receiver.secret(), secret));
+        Mailbox box = new Mailbox(stored, outbox);
         box.sending = known != null && known.sending;
         boxes.put(receiver.name(), box);
     }
@@ -282,7 +310,9 @@ public final class Notifier {
     public String test(Receiver receiver) {
         try {
             String refused = carrier.deliver(
-                    receiver, ledger.secret(receiver.secret()).orElse(""), Letter.test(receiver, leadership.node()));
+                    opened(receiver),
+                    ledger.secret(receiver.secret()).orElse(""),
+                    Letter.test(receiver, leadership.node()));
             arrived(receiver.name());
             return refused;
         } catch (Carrier.UndeliveredException failure) {

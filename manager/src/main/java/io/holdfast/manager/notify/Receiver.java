@@ -82,7 +82,12 @@ public record Receiver(String name, Severity severity, String language, Channel 
 
         @Override
         public String server() {
-            return URI.create(url).resolve("/").toString();
+            return URI.create(url).resolve("/").toString().replaceFirst("://.*@", "://");
+        }
+
+        /** Without what lets anybody write there. */
+        Webhook withheld() {
+            return new Webhook(server() + "…", proxy);
         }
     }
 
@@ -93,6 +98,11 @@ public record Receiver(String name, Severity severity, String language, Channel 
      * @param acknowledged informs instead of traps
      */
     public record Snmp(String server, int port, String username, boolean acknowledged) implements Channel {}
+
+    /** The same with another way to it. */
+    Receiver by(Channel other) {
+        return new Receiver(name, severity, language, other);
+    }
 
     /** Under which its password is kept. */
     public String secret() {

@@ -13,6 +13,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.store.DeposedException;
+import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.text.SavedText;
@@ -271,7 +272,7 @@ public final class ReceiverRoutes {
                 .isPresent();
     }
 
-    private static Api.Receiver view(Notifier.Sight sight, boolean all) {
+    private Api.Receiver view(Notifier.Sight sight, boolean all) {
         Receiver receiver = sight.receiver();
         Api.Receiver result = new Api.Receiver()
                 .name(receiver.name())
@@ -292,7 +293,10 @@ public final class ReceiverRoutes {
                         .acknowledged(snmp.acknowledged()));
             case Webhook webhook ->
                 result.webhook(new Api.Receiver.Webhook()
-                        .url(all ? webhook.url() : webhook.server() + "…")
+                        .url(
+                                all
+                                        ? address(receiver, webhook)
+                                        : webhook.withheld().url())
                         .proxy(webhook.proxy()));
         }
         Outbox outbox = sight.outbox();
@@ -304,6 +308,15 @@ public final class ReceiverRoutes {
                 .problem(outbox.problem())
                 .problemSince(Texts.instant(outbox.problemSinceMillis()))
                 .nextAttempt(sight.waiting() == 0 ? null : Texts.instant(outbox.nextMillis())));
+    }
+
+    /** One that can't be opened must still be listed, so that it can be entered anew. */
+    private String address(Receiver receiver, Webhook stored) {
+        try {
+            return notifier.opened(receiver).channel() instanceof Webhook whole ? whole.url() : stored.url();
+        } catch (StorageException closed) {
+            return stored.url();
+        }
     }
 
     private static String state(Outbox outbox) {

@@ -3,8 +3,10 @@ package io.holdfast.manager.problem;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
+import io.holdfast.core.text.Phrase;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A request that is refused, with all that its problem document says. */
@@ -15,6 +17,7 @@ public final class ProblemException extends RuntimeException {
     private final String code;
     private final @Nullable String field;
     private final transient Sentence sentence;
+    private transient @Nullable Rejected rejected;
 
     /** The detail in a language. */
     private interface Sentence {
@@ -65,13 +68,26 @@ public final class ProblemException extends RuntimeException {
             case INVALID -> 422;
             case CONFLICT, NOT_NOW -> 409;
         };
-        return new ProblemException(
+        ProblemException problem = new ProblemException(
                 status,
                 Texts.code(rejected.message()),
                 rejected.field().isEmpty() ? null : rejected.field(),
                 language -> Texts.isChinese(language)
                         ? rejected.message().chinese(rejected.arguments())
                         : rejected.message().english(rejected.arguments()));
+        problem.rejected = rejected;
+        return problem;
+    }
+
+    /** The same without the names that its reader must not learn. Only the core names things unasked. */
+    public ProblemException withholding(Predicate<String> foreign) {
+        if (!(rejected instanceof Rejected said)) {
+            return this;
+        }
+        List<String> arguments = said.arguments().stream()
+                .map(each -> foreign.test(each) ? Phrase.TRANSLATED.asArgument("(withheld)", "（已隐去）") : each)
+                .toList();
+        return of(new Rejected(said.code(), said.field(), said.message(), arguments));
     }
 
     /** The problem document. */

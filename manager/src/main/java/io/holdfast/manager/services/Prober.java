@@ -18,6 +18,7 @@ import io.holdfast.core.text.Phrase;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.HostCalls;
+import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.Command;
@@ -91,6 +92,9 @@ final class Prober {
     }
 
     private CommandResult ask(State state, Probe probe, Service.Member member, Placement placement) {
+        if (SecretBox.isMarked(probe.path())) {
+            return NetworkProbe.result(Outcome.REFUSED, Phrase.PROBE_SEALED.asArgument());
+        }
         ProbeGuest question = ProbeGuest.newBuilder()
                 .setVmId(member.vm().value())
                 .setRun(placement.servingRun())

@@ -13,10 +13,13 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.Outlook;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.manager.access.Role;
+import io.holdfast.manager.access.Scope;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Directory;
+import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
@@ -33,6 +36,8 @@ import java.util.List;
 
 /** The services of a cluster. The core checks what is written. */
 record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness) {
+    private static final String WITHHELD = "…";
+
     List<Route> routes() {
         return List.of(
                 Route.get("/clusters/{cluster}/services", this::list),
@@ -49,7 +54,7 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
         State state = loop(context).state();
         List<Outlook> outlooks = readiness.recoveryTimes().of(state);
         List<Api.Service> items = state.services().values().stream()
-                .map(service -> view(state, service, outlooks))
+                .map(service -> view(state, service, outlooks, seesProbes()))
                 .toList();
         Answers.json(context, new Api.ListServicesAnswer().items(items));
     }
@@ -61,7 +66,8 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                 view(
                         state,
                         known(state, context.pathParam("service")),
-                        readiness.recoveryTimes().of(state)));
+                        readiness.recoveryTimes().of(state),
+                        seesProbes()));
     }
 
     private void put(Context context) {
@@ -75,7 +81,7 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                         _ -> List.of(new Request.PutService(service)),
                         state -> new Answer(
                                 200,
-                                view(state, known(state, service.name()), List.of())
+                                view(state, known(state, service.name()), List.of(), true)
                                         .toString())));
     }
 
@@ -85,6 +91,12 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                 context,
                 loop(context),
                 WriteRequest.of("RemoveService", _ -> List.of(request), _ -> new Answer(204, "")));
+    }
+
+    /** A command or a path may hold a password. */
+    private static boolean seesProbes() {
+        return Rights.present().held().stream()
+                .anyMatch(grant -> grant.spans(Scope.GLOBAL) && grant.role() == Role.ADMINISTRATOR);
     }
 
     private static Service known(State state, String name) {
@@ -137,7 +149,7 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
         return probe;
     }
 
-    private Api.Service view(State state, Service service, List<Outlook> outlooks) {
+    private Api.Service view(State state, Service service, List<Outlook> outlooks, boolean whole) {
         Now now = readiness.now();
         Probe probe = service.probe();
         Service.Status status = service.status();
@@ -152,8 +164,8 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                 .probe(new Api.Probe()
                         .kind(Texts.code(probe.kind()))
                         .port(probe.port())
-                        .path(probe.path())
-                        .command(probe.command())
+                        .path(whole || probe.path().isEmpty() ? probe.path() : WITHHELD)
+                        .command(whole || probe.command().isEmpty() ? probe.command() : List.of(WITHHELD))
                         .from(Texts.code(probe.from()))
                         .timeoutMillis(probe.timeoutMillis()))
                 .needs(Texts.code(service.needs()))

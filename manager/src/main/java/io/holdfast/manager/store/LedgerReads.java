@@ -158,7 +158,13 @@ final class LedgerReads {
             puts.addAll(records(read, VMS, VMS.CONTENT, VMS.CLUSTER_ID, id, Vm.class, Change.PutVm::new));
             puts.addAll(records(read, RULES, RULES.CONTENT, RULES.CLUSTER_ID, id, Rule.class, Change.PutRule::new));
             puts.addAll(records(
-                    read, SERVICES, SERVICES.CONTENT, SERVICES.CLUSTER_ID, id, Service.class, Change.PutService::new));
+                    read,
+                    SERVICES,
+                    SERVICES.CONTENT,
+                    SERVICES.CLUSTER_ID,
+                    id,
+                    Service.class,
+                    service -> new Change.PutService(json.opened(service, box))));
             puts.addAll(records(
                     read,
                     GUEST_FENCES,
@@ -282,7 +288,8 @@ final class LedgerReads {
     Optional<OperationRecord> operation(String key) {
         return session.run(read -> read.selectFrom(OPERATIONS)
                 .where(OPERATIONS.IDEMPOTENCY_KEY.eq(key))
-                .fetchOptional(row -> new OperationRecord(key, row.getFingerprint(), row.getStatus(), row.getBody())));
+                .fetchOptional(row ->
+                        new OperationRecord(key, row.getFingerprint(), row.getStatus(), box.unmarked(row.getBody()))));
     }
 
     Optional<String> secret(String reference) {

@@ -15,6 +15,8 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.holdfast.core.Change;
+import io.holdfast.core.guests.Probe;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -109,6 +111,39 @@ public final class RecordJson {
                             + failure.getOriginalMessage() + "): start the version that wrote it, or restore a backup",
                     failure);
         }
+    }
+
+    /** A service as it is stored: path and command of its probe may hold a password, and lie sealed in the path. */
+    Service sealed(Service service, SecretBox box) {
+        Probe probe = service.probe();
+        if (SecretBox.isMarked(probe.path())
+                || (probe.path().isEmpty() && probe.command().isEmpty())) {
+            return service;
+        }
+        String whole = box.marked(write(probe));
+        return with(
+                service, new Probe(probe.kind(), probe.port(), whole, List.of(), probe.from(), probe.timeoutMillis()));
+    }
+
+    /** The reverse. Without the right key the probe stays sealed: its cluster must be loaded all the same. */
+    Service opened(Service stored, SecretBox box) {
+        String path = stored.probe().path();
+        try {
+            return SecretBox.isMarked(path) ? with(stored, read(box.unmarked(path), Probe.class)) : stored;
+        } catch (StorageException otherKey) {
+            return stored;
+        }
+    }
+
+    private static Service with(Service service, Probe probe) {
+        return new Service(
+                service.name(),
+                service.members(),
+                probe,
+                service.needs(),
+                service.recoveryMillis(),
+                service.resetAfterMillis(),
+                service.status());
     }
 
     private static <T> void id(

@@ -19,6 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class SecretBox {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
+    private static final String MARK = "sealed:";
 
     private final SecretKeySpec key;
     private final SecureRandom random = new SecureRandom();
@@ -64,6 +65,21 @@ public final class SecretBox {
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("AES-GCM is missing in this Java runtime", impossible);
         }
+    }
+
+    /** Sealed and marked so, for a place where older versions have stored plain text. */
+    String marked(String secret) {
+        return MARK + seal(secret);
+    }
+
+    /** Whether {@link #marked} has made it. */
+    public static boolean isMarked(String stored) {
+        return stored.startsWith(MARK);
+    }
+
+    /** What {@link #marked} was given, or else the text itself. */
+    String unmarked(String stored) {
+        return isMarked(stored) ? open(stored.substring(MARK.length())) : stored;
     }
 
     /**

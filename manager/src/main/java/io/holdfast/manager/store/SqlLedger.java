@@ -9,14 +9,17 @@ import static io.holdfast.manager.schema.Tables.OPERATIONS;
 import static io.holdfast.manager.schema.Tables.PROOFS;
 import static io.holdfast.manager.schema.Tables.RECEIVERS;
 import static io.holdfast.manager.schema.Tables.SECRETS;
+import static io.holdfast.manager.schema.Tables.SERVICES;
 import static io.holdfast.manager.schema.Tables.SWITCH_OVERS;
 import static io.holdfast.manager.schema.Tables.TIMELINE;
 import static org.jooq.impl.DSL.coalesce;
 import static org.jooq.impl.DSL.max;
 import static org.jooq.impl.DSL.val;
 
+import io.holdfast.core.Change;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.arbiter.ArbiterPlacement;
+import io.holdfast.core.guests.Service;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.recovery.Failover;
 import java.time.Duration;
@@ -132,6 +135,7 @@ public final class SqlLedger implements Ledger {
     private void begin(DSLContext write, String newHolder, long newEpoch) {
         holder = newHolder;
         epoch = newEpoch;
+        sealProbes(write);
         next = new Numbers(
                 nextOf(write, JOURNAL, JOURNAL.SEQUENCE),
                 nextOf(write, PROOFS, PROOFS.ID),
@@ -253,7 +257,8 @@ public final class SqlLedger implements Ledger {
         if (again && isWritten(write)) {
             writer.number(transaction.changes());
         } else {
-            writer.apply(transaction.changes());
+            List<Change> changes = sealed(transaction.changes());
+            writer.apply(changes);
             transaction.secrets().forEach((reference, secret) -> storeSecret(write, reference, secret));
             if (transaction.operation() != null) {
                 storeOperation(write, transaction.operation());
@@ -263,9 +268,31 @@ public final class SqlLedger implements Ledger {
             }
             transaction.records().forEach(record -> storeAccess(write, record));
             appendAudit(write, audit(transaction));
-            appendJournal(write, transaction);
+            appendJournal(write, transaction, changes);
         }
         return new Written(writer.lines(), new Numbers(next.journal() + 1, writer.nextProof(), writer.nextTimeline()));
+    }
+
+    private List<Change> sealed(List<Change> changes) {
+        return changes.stream()
+                .map(change -> change instanceof Change.PutService(Service service)
+                        ? new Change.PutService(json.sealed(service, box))
+                        : change)
+                .toList();
+    }
+
+    /** Seals the probes that an older version has stored. */
+    private void sealProbes(DSLContext write) {
+        for (var row : write.selectFrom(SERVICES).fetch()) {
+            Service stored = json.read(row.getContent(), Service.class);
+            Service sealed = json.sealed(stored, box);
+            if (!sealed.equals(stored)) {
+                write.update(SERVICES)
+                        .set(SERVICES.CONTENT, json.write(sealed))
+                        .where(SERVICES.CLUSTER_ID.eq(row.getClusterId()), SERVICES.ID.eq(row.getId()))
+                        .execute();
+            }
+        }
     }
 
     private boolean isWritten(DSLContext write) {
@@ -283,14 +310,14 @@ public final class SqlLedger implements Ledger {
                 == 1;
     }
 
-    private void appendJournal(DSLContext write, Transaction transaction) {
+    private void appendJournal(DSLContext write, Transaction transaction, List<Change> changes) {
         write.insertInto(JOURNAL)
                 .set(JOURNAL.SEQUENCE, next.journal())
                 .set(JOURNAL.EPOCH, epoch)
                 .set(JOURNAL.CLUSTER_ID, transaction.cluster().value())
                 .set(JOURNAL.COMMITTED_AT, wallMillis.getAsLong())
                 .set(JOURNAL.CAUSE, transaction.cause())
-                .set(JOURNAL.CHANGES, json.writeChanges(transaction.changes()))
+                .set(JOURNAL.CHANGES, json.writeChanges(changes))
                 .execute();
         if (next.journal() % 1000 == 0) {
             write.deleteFrom(JOURNAL)
@@ -332,7 +359,8 @@ public final class SqlLedger implements Ledger {
                 .set(OPERATIONS.IDEMPOTENCY_KEY, operation.key())
                 .set(OPERATIONS.FINGERPRINT, operation.fingerprint())
                 .set(OPERATIONS.STATUS, operation.status())
-                .set(OPERATIONS.BODY, operation.body())
+                // An answer may hold what only its caller may read.
+                .set(OPERATIONS.BODY, box.marked(operation.body()))
                 .set(OPERATIONS.CREATED_AT, wallMillis.getAsLong())
                 .execute();
     }
@@ -356,7 +384,9 @@ public final class SqlLedger implements Ledger {
     public void removeReceiver(String name, String secret) throws DeposedException {
         led(write -> {
             write.deleteFrom(RECEIVERS).where(RECEIVERS.NAME.eq(name)).execute();
-            write.deleteFrom(SECRETS).where(SECRETS.REFERENCE.eq(secret)).execute();
+            write.deleteFrom(SECRETS)
+                    .where(SECRETS.REFERENCE.in(secret, ReceiverRecord.addressSecret(name)))
+                    .execute();
         });
     }
 

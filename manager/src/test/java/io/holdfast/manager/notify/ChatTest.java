@@ -51,6 +51,21 @@ class ChatTest {
     }
 
     @Test
+    void teamsGetsAnAdaptiveCardBesideWhatOtherWorkflowsRead() throws Exception {
+        LETTER.json().put("standing", 1);
+        send(new Webhook(address + "/workflows/1/triggers/manual/paths/invoke?sig=s"), "", "");
+
+        assertThat(body.path("type").asText()).isEqualTo("message");
+        JsonNode card = body.at("/attachments/0");
+        assertThat(card.path("contentType").asText()).isEqualTo("application/vnd.microsoft.card.adaptive");
+        assertThat(card.at("/content/type").asText()).isEqualTo("AdaptiveCard");
+        assertThat(card.at("/content/body/0/text").asText())
+                .startsWith("Holdfast")
+                .endsWith("告警");
+        assertThat(body.path("standing").asInt()).isEqualTo(1);
+    }
+
+    @Test
     void eachChatGetsItsOwnBody() throws Exception {
         send(new Webhook(address + "/robot/send?access_token=t"), "SEC1", "{\"errcode\": 0}");
         assertThat(body.at("/text/content").asText()).startsWith("Holdfast").endsWith("告警");
