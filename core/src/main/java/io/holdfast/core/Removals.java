@@ -1,6 +1,7 @@
 package io.holdfast.core;
 
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,5 +39,13 @@ public final class Removals {
     /** The arguments that the line's sentence shows. */
     public static List<String> shown(TimelineEntry line) {
         return idOf(line) == null ? line.arguments() : line.arguments().subList(0, NAME_AT + 1);
+    }
+
+    /** Null: the line tells of no removal of a host or a VM. */
+    public static @Nullable String nameOfHostOrVm(TimelineEntry line) {
+        boolean removes = line.message() == Message.OPERATOR_DID
+                && List.of(Phrase.DID_REMOVE_HOST.asArgument(), Phrase.DID_REMOVE_VM.asArgument())
+                        .contains(line.arguments().get(1));
+        return removes ? line.arguments().get(NAME_AT) : null;
     }
 }

@@ -89,4 +89,21 @@ class ServiceRoutesTest {
         assertThat(SupportBundleTest.bundle(manager, directory).keySet())
                 .anyMatch(name -> name.endsWith(id + RecordFile.SUFFIX));
     }
+
+    @Test
+    void aFailoverStillNamesItsHostAndItsVmWhenTheyAreRemoved() {
+        String host = cluster.hostOf("vm1");
+        switchOffHostOf("vm1");
+        until("/failovers/latest", story -> story.hasNonNull("endedAt"));
+        manager.post("/vms/vm1/actions/stop", "{\"force\": true}");
+        await().atMost(LONG)
+                .until(() -> manager.send("DELETE", "/vms/vm1", null).status() == 204);
+        await().atMost(LONG)
+                .until(() -> manager.send("DELETE", "/hosts/" + host, null).status() == 204);
+
+        JsonNode story = manager.get("/failovers").items().get(0);
+
+        assertThat(story.at("/host/name").asText()).isEqualTo(host);
+        assertThat(story.path("vms").findValuesAsText("name")).contains("vm1", host);
+    }
 }

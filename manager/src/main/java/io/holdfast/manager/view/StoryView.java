@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Failovers, timeline and alarms as the interface shows them. */
@@ -33,7 +35,14 @@ public final class StoryView {
     /** Lines of one story beyond this are to be asked for as events. */
     private static final int STORY_LINES = 500;
 
+    private static final int NAMES_KEPT = 10_000;
+    /** A removal is one of the last lines about its subject. */
+    private static final int LAST_LINES = 20;
+
     private final Ledger ledger;
+
+    /** Of hosts and VMs that are gone, by their ids. */
+    private final Map<String, String> formerNames = new ConcurrentHashMap<>();
 
     public StoryView(Ledger ledger) {
         this.ledger = ledger;
@@ -47,9 +56,7 @@ public final class StoryView {
         for (VmOutcome outcome : failover.vms()) {
             HostId to = outcome.toHost();
             if (to != null) {
-                plan.add(new Api.Failover.PlanItem()
-                        .vm(References.vm(state, outcome.vm()))
-                        .host(References.host(state, to)));
+                plan.add(new Api.Failover.PlanItem().vm(vm(state, outcome.vm())).host(host(state, to)));
             }
         }
         List<TimelineRecord> lines = ledger.timeline(TimelineQuery.ofFailover(
@@ -57,10 +64,8 @@ public final class StoryView {
         return (ObjectNode) new Api.Failover()
                 .id(failover.id().value())
                 .cluster(References.cluster(state))
-                .host(References.host(state, first))
-                .hosts(failover.hosts().stream()
-                        .map(id -> References.host(state, id))
-                        .toList())
+                .host(host(state, first))
+                .hosts(failover.hosts().stream().map(id -> host(state, id)).toList())
                 .verdict(Texts.code(failover.verdict()))
                 .state(word(failover))
                 .startedAt(Texts.instant(failover.suspectedWallMillis()))
@@ -80,6 +85,34 @@ public final class StoryView {
                 .services(services(state, failover, lines))
                 .timeline(lines.reversed().stream().map(StoryView::event).toList())
                 .json();
+    }
+
+    private Api.Reference host(State state, HostId id) {
+        return state.hosts().containsKey(id)
+                ? References.host(state, id)
+                : gone(id.value(), new TimelineQuery(null, id.value(), null, null, null, null, LAST_LINES));
+    }
+
+    private Api.Reference vm(State state, VmId id) {
+        return state.vms().containsKey(id)
+                ? References.vm(state, id)
+                : gone(id.value(), new TimelineQuery(null, null, id.value(), null, null, null, LAST_LINES));
+    }
+
+    /** By the name that the line of its removal gives; without one, by its id. */
+    private Api.Reference gone(String id, TimelineQuery lastLines) {
+        String name = formerNames.get(id);
+        if (name == null) {
+            name = ledger.timeline(lastLines).stream()
+                    .flatMap(line -> Stream.ofNullable(Removals.nameOfHostOrVm(line.entry())))
+                    .findFirst()
+                    .orElse(id);
+            if (formerNames.size() >= NAMES_KEPT) {
+                formerNames.clear();
+            }
+            formerNames.put(id, name);
+        }
+        return References.of(id, name);
     }
 
     /**
@@ -115,14 +148,14 @@ public final class StoryView {
                 : "running";
     }
 
-    private static Api.Text summary(State state, Failover failover, HostId first) {
+    private Api.Text summary(State state, Failover failover, HostId first) {
         if (failover.open()) {
             return Texts.of(
                     Message.FAILOVER_OPENED,
                     List.of(
                             failover.id().value(),
                             Integer.toString(failover.vms().size()),
-                            References.host(state, first).name()));
+                            host(state, first).name()));
         }
         long running = failover.vms().stream()
                 .filter(vm -> vm.result() == VmOutcome.Result.RUNNING || vm.result() == VmOutcome.Result.KEPT)
@@ -135,13 +168,13 @@ public final class StoryView {
                         Integer.toString(failover.vms().size())));
     }
 
-    private static Api.Evidence evidence(State state, Evidence piece) {
+    private Api.Evidence evidence(State state, Evidence piece) {
         return new Api.Evidence()
                 .at(Texts.instant(piece.wallMillis()))
                 .afterMillis(piece.offsetMillis())
                 .plane(Texts.code(piece.plane()))
                 .source(source(piece))
-                .host(References.host(state, piece.host()))
+                .host(host(state, piece.host()))
                 .text(Texts.of(piece.message(), piece.arguments()));
     }
 
@@ -157,7 +190,7 @@ public final class StoryView {
         };
     }
 
-    private static Api.Proof rung(State state, Failover failover, ProofAttempt rung) {
+    private Api.Proof rung(State state, Failover failover, ProofAttempt rung) {
         String word = switch (rung.outcome()) {
             case ASKED -> "sought";
             case NOT_POSSIBLE -> "not-applicable";
@@ -170,7 +203,7 @@ public final class StoryView {
                 .state(word)
                 .at(Texts.instant(rung.wallMillis()))
                 .afterMillis(rung.wallMillis() - failover.suspectedWallMillis())
-                .host(References.host(state, rung.host()))
+                .host(host(state, rung.host()))
                 .text(Texts.of(rung.message(), rung.arguments()));
     }
 
@@ -195,7 +228,7 @@ public final class StoryView {
         };
     }
 
-    private static Api.FailoverVm outcome(State state, Failover failover, VmOutcome outcome) {
+    private Api.FailoverVm outcome(State state, Failover failover, VmOutcome outcome) {
         Steps steps = new Steps(failover.suspectedWallMillis());
         steps.add("affected", failover.openedWallMillis());
         steps.add("isolated", outcome.provenWallMillis());
@@ -205,9 +238,9 @@ public final class StoryView {
         HostId to = outcome.toHost();
         Message why = outcome.why();
         return new Api.FailoverVm()
-                .vm(References.vm(state, outcome.vm()))
-                .from(References.host(state, outcome.fromHost()))
-                .to(to == null ? null : References.host(state, to))
+                .vm(vm(state, outcome.vm()))
+                .from(host(state, outcome.fromHost()))
+                .to(to == null ? null : host(state, to))
                 .run(outcome.toRun() == 0 ? outcome.fromRun() : outcome.toRun())
                 .stage(stage(state, outcome))
                 .result(Texts.code(outcome.result()))
