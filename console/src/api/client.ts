@@ -31,7 +31,10 @@ async function fetchWithLimit(request: Request): Promise<Response> {
   if (response.status < 502) connection.contact();
   if (response.status === 401 && !request.url.endsWith("/session")) refused();
   if (isWrite && response.ok && response.headers.get("Content-Type")?.includes("json"))
-    await response.clone().json().then(tellWarnings, () => undefined);
+    await response
+      .clone()
+      .json()
+      .then(tellWarnings, () => undefined);
   return response;
 }
 

@@ -80,4 +80,22 @@ class ExportRoutesTest extends BackupRoutesRig {
                         .toString())
                 .contains("Drop what was read");
     }
+
+    @Test
+    void anOvaKeepsItsBootDiskAndNoNameSpoilsIt() throws Exception {
+        manager.post("/vms/web/disks", "{\"datastore\": \"shared\", \"sizeBytes\": 1048576}");
+        send(200, "PATCH", "/vms/web", "{'displayName': 'we\\uffffb\\ufffe 😀', 'hardware': {'bootDisks': ['disk1']}}");
+        byte[] ova = send(200, "GET", "/vms/web/ova/content", "")
+                .path("text")
+                .asText()
+                .getBytes(StandardCharsets.UTF_8);
+        String parts = "[{'file': 'web.ova', 'sizeBytes': " + ova.length + ", 'offset': 0, 'data': '"
+                + Base64.getEncoder().encodeToString(ova) + "'}]";
+
+        JsonNode read = send(200, "POST", "/imports/files/preview", "{'files': ['web.ova'], 'parts': " + parts + "}")
+                .at("/vms/0");
+
+        assertThat(read.path("name").asText()).isEqualTo("web 😀");
+        assertThat(read.at("/hardware/bootDisks/0").asText()).isEqualTo("disk1");
+    }
 }

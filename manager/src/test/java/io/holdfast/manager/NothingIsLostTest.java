@@ -106,8 +106,8 @@ class NothingIsLostTest extends BackupRoutesRig {
                 SWITCH,
                 "{'uplinks': ['eno3'], 'portGroups': [{'name': 'office', 'vlan': 20, 'antiSpoofing': true, 'firewall': ["
                         + rules + "], 'addresses': [" + addresses + "]}]}");
-        until(() -> manager.get(SWITCH).body().findValuesAsText("state").stream()
-                .allMatch("applied"::equals));
+        until(() ->
+                manager.get(SWITCH).body().findValuesAsText("state").stream().allMatch("applied"::equals));
     }
 
     /** Puts web behind a firewall, and gives the port group as it is then. */
@@ -227,15 +227,26 @@ class NothingIsLostTest extends BackupRoutesRig {
         assertThat(naming).containsExactlyInAnyOrderElementsOf(RECORDS.keySet());
 
         guard();
-        send(200, "PUT", "/clusters/default/rules/home", "{'kind': 'vm-host', 'vms': ['web'], 'hosts': [{'host': 'host1'}]}");
-        send(200, "PUT", "/clusters/default/services/books", "{'vms': [{'vm': 'web'}], 'probe': {'kind': 'tcp', 'port': 1}}");
+        send(
+                200,
+                "PUT",
+                "/clusters/default/rules/home",
+                "{'kind': 'vm-host', 'vms': ['web'], 'hosts': [{'host': 'host1'}]}");
+        send(
+                200,
+                "PUT",
+                "/clusters/default/services/books",
+                "{'vms': [{'vm': 'web'}], 'probe': {'kind': 'tcp', 'port': 1}}");
         send(200, "PUT", "/vms/web/snapshot-plan", "{'everyMinutes': 60, 'keep': 2}");
         manager.post("/vms/web/snapshots", "{\"name\": \"before\"}");
         until(() -> text("/vms/web/snapshots").contains("ready"));
-        assertThat(manager.post("/vms/web/actions/fence", "{\"hold\": true}").status()).isLessThan(300);
+        assertThat(manager.post("/vms/web/actions/fence", "{\"hold\": true}").status())
+                .isLessThan(300);
         String backup = ended(backUp(), "done");
-        List<String> all =
-                RECORDS.values().stream().filter(code -> !code.isEmpty()).distinct().toList();
+        List<String> all = RECORDS.values().stream()
+                .filter(code -> !code.isEmpty())
+                .distinct()
+                .toList();
 
         JsonNode copy = restore(backup, "{'name': 'copy'}");
         assertThat(warnings(copy)).containsExactlyInAnyOrderElementsOf(all);
@@ -322,11 +333,14 @@ class NothingIsLostTest extends BackupRoutesRig {
 
     @Test
     void settingOfANewerVersionAndAFolderThatIsGoneAreNamed() {
-        String folder = send(201, "POST", "/folders", "{'name': 'Shop'}").path("id").asText();
+        String folder =
+                send(201, "POST", "/folders", "{'name': 'Shop'}").path("id").asText();
         send(200, "PATCH", "/vms/web", "{'folder': '/Shop'}");
         String backup = ended(backUp(), "done");
-        edit(backup, text -> text.replace("\"tpm\"", "\"sealedMemory\":true,\"tpm\"")
-                .replace("\"belongings\":{", "\"belongings\":{\"alibi\":[]"));
+        edit(
+                backup,
+                text -> text.replace("\"tpm\"", "\"sealedMemory\":true,\"tpm\"")
+                        .replace("\"belongings\":{", "\"belongings\":{\"alibi\":[]"));
         send(204, "DELETE", "/vms/web", "");
         send(204, "DELETE", "/folders/" + folder, "");
 
@@ -337,8 +351,10 @@ class NothingIsLostTest extends BackupRoutesRig {
     }
 
     private void edit(String backup, UnaryOperator<String> change) {
-        agents.repository.backups.computeIfPresent(backup, (_, take) -> take.toBuilder()
-                .setDefinition(change.apply(take.getDefinition()))
-                .build());
+        agents.repository.backups.computeIfPresent(
+                backup,
+                (_, take) -> take.toBuilder()
+                        .setDefinition(change.apply(take.getDefinition()))
+                        .build());
     }
 }

@@ -97,6 +97,7 @@ class VmHardwareTest {
                         .asText())
                 .isEqualTo("reject-plug-place");
         JsonNode whole = post("/vms/old/disks", disk + ", 'replaces': 'disk0'}");
+        assertThat(whole.has("warnings")).isFalse();
         assertThat(addresses(whole)).containsExactly("scsi-0:0:0:0", "scsi-0:0:0:1", "pci-0000:06:00.0");
 
         JsonNode clone = post("/vms", "{'name': '" + "c".repeat(63) + "', 'copyOf': 'old'}");
@@ -104,6 +105,10 @@ class VmHardwareTest {
         assertThat(clone.at("/hardware/bootDisks/0").asText()).isEqualTo("disk1");
         assertThat(change("{'bootDisks': ['disk9']}").code()).isEqualTo("field-value");
         assertThat(change("{'machineVersion': '99.0'}").code()).isEqualTo("field-value");
+
+        manager.send("DELETE", "/vms/old/disks/disk0", "");
+        assertThat(post("/vms/old/disks", disk + "}").path("warnings").toString())
+                .contains("--replaces disk0");
     }
 
     @Test

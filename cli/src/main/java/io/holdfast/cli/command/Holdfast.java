@@ -97,8 +97,8 @@ public final class Holdfast implements Runnable {
         URI manager = address();
         boolean chosen = serverChosen();
         URI leader = chosen ? null : Credentials.virtualAddress();
-        ApiClient api =
-                new ApiClient(manager, words.language(), credentials().of(manager), leader).breakingGlass(emergency)
+        ApiClient api = new ApiClient(manager, words.language(), credentials().of(manager), leader)
+                .breakingGlass(emergency)
                 .warningBy(warning -> {
                     if (json) {
                         warnProgram(warning);

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The settings of a file that its reader has not taken over. Each becomes a note, unless it is known to mean nothing
- * to the guest. So a setting that nobody has heard of is named too.
+ * The settings of a file that its reader has not taken over. Each becomes a note, unless it is known to mean nothing to
+ * the guest. So a setting that nobody has heard of is named too.
  */
 final class ForeignSettings {
     private static final int MOST_NAMED = 100;

@@ -145,7 +145,10 @@ final class Machine {
             int first = madeFirst();
             order.add(first);
             if (firmware.equals(BIOS)) {
-                note(ApplianceText.BOOT_GUESSED, "disk" + first, disks.get(first).file());
+                note(
+                        ApplianceText.BOOT_GUESSED,
+                        "disk" + first,
+                        disks.get(first).file());
             }
         }
         IntStream.range(0, disks.size()).forEach(order::add);

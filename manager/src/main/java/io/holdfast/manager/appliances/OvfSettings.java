@@ -63,7 +63,10 @@ final class OvfSettings {
     /** @param items the devices that it keeps */
     static void note(Machine machine, Node envelope, Node system, List<Item> items) {
         ForeignSettings settings = new ForeignSettings(machine);
-        Stream.of(List.of(envelope, system), envelope.all("VirtualSystemCollection"), system.child("VirtualHardwareSection").stream().toList())
+        Stream.of(
+                        List.of(envelope, system),
+                        envelope.all("VirtualSystemCollection"),
+                        system.child("VirtualHardwareSection").stream().toList())
                 .flatMap(List::stream)
                 .flatMap(parent -> parent.children().stream())
                 .forEach(node -> element(node, settings));

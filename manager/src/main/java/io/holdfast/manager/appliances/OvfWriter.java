@@ -32,7 +32,7 @@ final class OvfWriter {
             %s<vmw:Config ovf:required="false" vmw:key="firmware" vmw:value="%s"/>
             <vmw:Config ovf:required="false" vmw:key="bootOptions.efiSecureBootEnabled" vmw:value="%s"/>
             </VirtualHardwareSection>
-            </VirtualSystem>
+            %s</VirtualSystem>
             </Envelope>
             """;
     private static final String STREAM_OPTIMIZED =
@@ -43,6 +43,7 @@ final class OvfWriter {
     private final StringBuilder files = new StringBuilder();
     private final StringBuilder described = new StringBuilder();
     private final StringBuilder items = new StringBuilder();
+    private final Map<String, Integer> itemOfDisk = new TreeMap<>();
     private int lastId;
 
     private OvfWriter(Vm vm) {
@@ -102,7 +103,21 @@ final class OvfWriter {
                 vm.hardware().devices().windows() ? "windows9Server64Guest" : "otherGuest64",
                 items,
                 firmware == Hardware.Firmware.BIOS ? "bios" : "efi",
-                firmware == Hardware.Firmware.SECURE_BOOT);
+                firmware == Hardware.Firmware.SECURE_BOOT,
+                bootOrder(disks));
+    }
+
+    /** Some vCenters refuse these sections, so they stand only where the first disk does not boot. */
+    private String bootOrder(List<Disk> disks) {
+        List<String> order =
+                vm.bootDisks().stream().filter(itemOfDisk::containsKey).toList();
+        if (order.isEmpty() || order.getFirst().equals(disks.getFirst().id())) {
+            return "";
+        }
+        return order.stream()
+                .map(disk -> "<vmw:BootOrderSection ovf:required=\"false\" vmw:instanceId=\"" + itemOfDisk.get(disk)
+                        + "\" vmw:type=\"disk\"><Info>Boot order</Info></vmw:BootOrderSection>\n")
+                .collect(Collectors.joining());
     }
 
     private void disk(Disk disk, int controller, int slot) {
@@ -112,6 +127,7 @@ final class OvfWriter {
                 "<Disk ovf:diskId=\"" + id + "\" ovf:fileRef=\"file-" + id + "\" ovf:capacity=\"" + disk.sizeBytes()
                         + "\" ovf:capacityAllocationUnits=\"byte\" ovf:format=\"" + STREAM_OPTIMIZED + "\"/>\n");
         item("17", disk.id(), "AddressOnParent", slot, "HostResource", "ovf:/disk/" + disk.id(), "Parent", controller);
+        itemOfDisk.put(disk.id(), lastId);
     }
 
     /** The schema wants the elements in the order of the alphabet. */
@@ -129,7 +145,9 @@ final class OvfWriter {
     }
 
     private static String escaped(String text) {
-        return text.replace("&", "&amp;")
+        // XML has no way to write these.
+        return text.replaceAll("[\\x{FFFE}\\x{FFFF}\\p{Cs}]", "")
+                .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;");

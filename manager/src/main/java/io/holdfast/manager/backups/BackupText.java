@@ -75,7 +75,9 @@ enum BackupText {
             "The backup is of an older version. It does not tell which firewall rules, rules, services, policy rows "
                     + "and plans {0} had. Check them.",
             "该备份来自旧版本，未记录 {0} 原有的防火墙规则、规则、服务、策略行和计划。请自行检查。"),
-    FOLDER("{0} lies in no folder, because its own is not here. No role or quota of a folder covers it.", "{0} 原来的文件夹不在此处，因此它不属于任何文件夹，也不受文件夹的角色和配额约束。"),
+    FOLDER(
+            "{0} lies in no folder, because its own is not here. No role or quota of a folder covers it.",
+            "{0} 原来的文件夹不在此处，因此它不属于任何文件夹，也不受文件夹的角色和配额约束。"),
     NEW_MAC("{0} has a new MAC address, because its own is in use.", "{0} 原来的 MAC 地址已被占用，因此使用了新地址。"),
     LIKEWISE("{0} The like holds for: {1}.", "{0}以下虚拟机也有类似情况：{1}。"),
 

@@ -104,7 +104,8 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecov
         RecoveryPlan before = records().all(BackupRecords.PLAN).get(asked.name());
         RecoveryPlan plan =
                 asked.knowing(before == null ? Map.of() : before.lineages()).naming(watch.nameable(asked.repository()));
-        List<Api.Text> warnings = watch.unknownVms(plan).stream().map(Words::text).toList();
+        List<Api.Text> warnings =
+                watch.unknownVms(plan).stream().map(Words::text).toList();
         records().put(BackupRecords.PLAN, plan.name(), plan);
         Answers.json(context, view(context, plan).warnings(warnings.isEmpty() ? null : warnings));
     }

@@ -24,9 +24,7 @@ public enum Belonging {
     ADDRESSES(
             "{0} is not bound to the original's IP addresses ({1}), and may send from any. Use port-group bind.",
             "{0} 未绑定原虚拟机的 IP 地址（{1}），可以使用任意地址发送。请使用 port-group bind。"),
-    RULES(
-            "{0} is not in the original's rules of placement and start order ({1}).",
-            "{0} 不在原虚拟机的放置规则和启动顺序规则中（{1}）。"),
+    RULES("{0} is not in the original's rules of placement and start order ({1}).", "{0} 不在原虚拟机的放置规则和启动顺序规则中（{1}）。"),
     SERVICES("{0} is not in the original's services ({1}), so no probe watches it.", "{0} 不属于原虚拟机的服务（{1}），因此没有探测监视它。"),
     HOLD("{0} is not held down, as the original was.", "原虚拟机被保持关机，但 {0} 没有。"),
     POLICY_ROWS("{0} lacks the original's own rows of the policy table.", "{0} 没有原虚拟机在策略表中的专属行。"),

@@ -15,6 +15,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Directory;
@@ -25,6 +26,7 @@ import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.volumes.RunChanges;
@@ -184,7 +186,27 @@ public final class DeviceRoutes {
             }
             throw refused;
         }
-        answer(context, loop, "PlugDisk", vm.id(), 201);
+        writes.submit(context, loop, WriteRequest.of("PlugDisk", _ -> List.of(), after -> {
+            List<String> vacated = replaces ? List.of() : Slots.of(vm).vacated();
+            return new Answer(
+                    201,
+                    new Api.Vm(view.vm(after, VmRoutes.present(after, vm.id())))
+                            .warnings(vacated.isEmpty() ? null : List.of(beside(disk, vacated)))
+                            .toString());
+        }));
+    }
+
+    /** A BIOS boots only its first disk, and nothing would tell why the guest stays dark. */
+    private static Api.Text beside(Disk disk, List<String> vacated) {
+        return Words.fill(
+                        "plug-beside-free-place",
+                        "{0} has a new place, not that of the former {1}. To stand in for that disk, a disk must be plugged "
+                                + "with --replaces {2}. To boot from this one, use vm set --boot-disk {0}.",
+                        "{0} 位于新位置，而不是原 {1} 的位置。要替代原磁盘，插入时须加上 --replaces {2}。要从这块磁盘启动，请使用 vm set --boot-disk {0}。",
+                        disk.id(),
+                        String.join(", ", vacated),
+                        vacated.getFirst())
+                .text();
     }
 
     /** The lowest number that neither a disk of the VM, nor its boot order, nor a volume named after it has. */

@@ -123,7 +123,8 @@ public final class NewVm {
 
     /** What a clone lacks of its original, and what was asked for but is unwise. */
     List<Words> warnings() {
-        List<Words> lacking = Belonging.lacking(ofOriginal, state, vm, Rights.present().sees(state));
+        List<Words> lacking =
+                Belonging.lacking(ofOriginal, state, vm, Rights.present().sees(state));
         return Stream.concat(lacking.stream(), doubts.stream()).toList();
     }
 

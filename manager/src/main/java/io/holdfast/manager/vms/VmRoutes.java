@@ -185,8 +185,7 @@ public final class VmRoutes {
             writes.submit(
                     context,
                     loop,
-                    WriteRequest.of("AddVm", state -> requests, render)
-                            .begins(_ -> copying(vm, asked)));
+                    WriteRequest.of("AddVm", state -> requests, render).begins(_ -> copying(vm, asked)));
         } catch (ProblemException refused) {
             asked.made().keySet().stream()
                     .filter(volume -> loop.state().volumes().containsKey(volume.id()))
@@ -411,7 +410,7 @@ public final class VmRoutes {
         return new Answer(status, view.vm(state, present(state, id)).toString());
     }
 
-    private static Vm present(State state, VmId id) {
+    static Vm present(State state, VmId id) {
         Vm vm = state.vms().get(id);
         if (vm == null) {
             throw ProblemException.of(ProblemText.NOT_FOUND, "virtual machine", id.value());

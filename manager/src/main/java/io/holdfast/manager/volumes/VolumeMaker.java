@@ -280,7 +280,9 @@ public final class VolumeMaker {
     /** Takes uploads and fetched files in. */
     Reception reception() {
         return new Reception(sessions, (volume, warning) -> {
-            warnings.keySet().removeIf(id -> clusters.states().stream().noneMatch(state -> state.volumes().containsKey(id)));
+            warnings.keySet()
+                    .removeIf(id -> clusters.states().stream()
+                            .noneMatch(state -> state.volumes().containsKey(id)));
             warnings.put(volume, warning);
         });
     }

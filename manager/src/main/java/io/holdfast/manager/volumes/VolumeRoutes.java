@@ -324,7 +324,7 @@ public final class VolumeRoutes {
     private Api.Volume view(State state, Volume volume) {
         if (volume.source() == null) {
             return VolumeView.volume(state, volume, null)
-.warnings(maker.warning(volume) instanceof Words warning ? List.of(warning.text()) : null);
+                    .warnings(maker.warning(volume) instanceof Words warning ? List.of(warning.text()) : null);
         }
         VolumeMaker.Progress made = maker.progress(state, volume);
         Api.Volume.Progress progress = new Api.Volume.Progress()
