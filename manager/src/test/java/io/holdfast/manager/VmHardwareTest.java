@@ -159,4 +159,20 @@ class VmHardwareTest {
         assertThat(running.at("/hardware/diskBus").asText()).startsWith("virtio");
         assertThat(running.at("/next/hardware/diskBus").asText()).isEqualTo("sata");
     }
+
+    @Test
+    void bootRecordIsSoughtOnTheBootDisksAndABiosGetsTheOneThatHasIt() {
+        String vm = """
+                {'name': '%s', 'cpuCores': 1, 'memoryBytes': 67108864, 'hardware': {'bootDisks': [%s]}, 'disks': [
+                 {'datastore': 'shared', 'volume': 'blank', 'sizeBytes': 1048576},
+                 {'datastore': 'shared', 'volume': '%1$s.img', 'sizeBytes': 1048576}]}""";
+
+        assertThat(post("/vms", vm.formatted("first", "'disk0'")).path("code").asText())
+                .isEqualTo("disk-not-bootable");
+        assertThat(post("/vms", vm.formatted("second", "'disk1'")).at("/hardware/bootDisks"))
+                .hasToString("[\"disk1\"]");
+        manager.send("DELETE", "/vms/second", "");
+        assertThat(post("/vms", vm.formatted("either", "'disk0', 'disk1'")).at("/hardware/bootDisks"))
+                .hasToString("[\"disk1\",\"disk0\"]");
+    }
 }

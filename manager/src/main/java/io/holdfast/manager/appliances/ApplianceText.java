@@ -72,8 +72,8 @@ enum ApplianceText {
             "The card ({0}) was disconnected, and stays behind. Plug a card in if the guest may be on that network.",
             "网卡（{0}）原本处于断开状态，不会导入。如果客户机可以接入该网络，请另行添加网卡。"),
     BOOT_GUESSED(
-            "The file does not say which disk boots. A BIOS tries only {0} ({1}). If that is wrong, use vm set --boot-disk.",
-            "文件未指明启动磁盘。BIOS 只会尝试 {0}（{1}）。如不正确，请使用 vm set --boot-disk。"),
+            "The file does not say which disk boots. It is {0} ({1}), unless that has no boot record. If that is wrong, use vm set --boot-disk.",
+            "文件未指明启动磁盘。将从 {0}（{1}）启动，除非它没有引导记录。如不正确，请使用 vm set --boot-disk。"),
     NONPERSISTENT(
             "The disk {0} forgot its changes at each power-off. Here it keeps its changes. Revert to a snapshot instead.",
             "磁盘 {0} 原本在每次关机时丢弃更改，导入后会保留更改。请改用快照还原。"),

@@ -14,6 +14,7 @@ import io.holdfast.protocol.agent.DiskContent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Has a host look at the disks of a new VM: finds out their format, this once, and refuses what isn't there or can't be
@@ -33,11 +34,46 @@ public final class DiskLook {
      * @throws ProblemException a disk can't be used
      */
     public Vm at(State state, Vm vm, Collection<String> fresh) {
+        if (!vm.boot().kernel().isEmpty() || vm.hardware().disc() != null) {
+            return at(state, vm, fresh, "");
+        }
+        // One disk with a boot record will do: one of its boot disks, or its first.
+        List<String> candidates = Stream.concat(
+                        vm.bootDisks().stream(), vm.disks().stream().limit(1).map(Disk::id))
+                .distinct()
+                .toList();
+        ProblemException first = null;
+        for (String candidate : candidates) {
+            try {
+                return bootingFrom(at(state, vm, fresh, candidate), candidate);
+            } catch (ProblemException refused) {
+                if (!refused.code().equals(ProblemText.DISK_NOT_BOOTABLE.code())) {
+                    throw refused;
+                }
+                first = first == null ? refused : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+        return vm;
+    }
+
+    /** A BIOS tries only the first of its boot disks. */
+    private static Vm bootingFrom(Vm vm, String disk) {
+        List<String> order = new ArrayList<>(vm.hardware().bootDisks());
+        if (vm.hardware().firmware().uefi() || !order.remove(disk)) {
+            return vm;
+        }
+        order.addFirst(disk);
+        return vm.withHardware(vm.hardware().withBootDisks(order));
+    }
+
+    /** @param bootDisk id of the disk that must have a boot record; empty: none */
+    private Vm at(State state, Vm vm, Collection<String> fresh, String bootDisk) {
         List<Disk> disks = new ArrayList<>();
         for (Disk disk : vm.disks()) {
-            boolean boots = disks.isEmpty()
-                    && vm.boot().kernel().isEmpty()
-                    && vm.hardware().disc() == null;
+            boolean boots = disk.id().equals(bootDisk);
             disks.add(
                     fresh.contains(disk.volume())
                             ? disk
