@@ -1,7 +1,5 @@
 package io.holdfast.manager.backups;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
@@ -47,16 +45,6 @@ final class Inheritance {
         if (stored != null) {
             stored.names().forEach(name -> remember(name, stored.texts(name)));
         }
-    }
-
-    /** Adds to the description in a backup what lies outside the VM's own record. */
-    static void put(ObjectNode into, State state, Vm vm) {
-        ObjectNode belongings = into.putObject(BELONGINGS);
-        Belonging.of(state, vm).forEach((kind, things) -> {
-            ArrayNode names = belongings.putArray(Texts.code(kind));
-            things.forEach(names::add);
-        });
-        VmFilters.put(into.putArray(FILTERS), state, vm);
     }
 
     /** What the cluster still knows of the original is newer than its backup. */

@@ -25,6 +25,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
+import io.holdfast.manager.network.VmFilters;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
@@ -34,6 +35,7 @@ import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.GuestDeviceFields;
 import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
+import io.holdfast.manager.vms.Belonging;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
@@ -87,7 +89,17 @@ public final class VmDefinition {
 
     static String of(State state, Vm present) {
         ObjectNode json = described(state, present.atNextStart());
-        Inheritance.put(json, state, present);
+        ObjectNode belongings = json.putObject(Inheritance.BELONGINGS);
+        Belonging.of(state, present).forEach((kind, all) -> all.forEach(belongings.putArray(Texts.code(kind))::add));
+        ArrayNode filters = json.putArray(Inheritance.FILTERS);
+        for (VmFilters.Filter filter : VmFilters.of(state, present)) {
+            ObjectNode group = filters.addObject().put("network", filter.network());
+            filter.addresses().forEach(group.putArray("addresses")::add);
+            ArrayNode rules = group.putArray("firewall");
+            for (VmFilters.Rule each : filter.firewall()) {
+                rules.addObject().put("own", each.own()).set("rule", each.rule().json());
+            }
+        }
         return json.toString();
     }
 

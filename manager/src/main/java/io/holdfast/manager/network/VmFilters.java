@@ -1,7 +1,6 @@
 package io.holdfast.manager.network;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.api.Api;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
@@ -30,7 +29,7 @@ public final class VmFilters {
     private final List<String> fromBackup = new ArrayList<>();
     private final List<String> changedSince = new ArrayList<>();
 
-    /** @param backedUp what {@link #put} has written */
+    /** @param backedUp each {@link Filter} of the backup */
     public VmFilters(State state, Vm heir, List<Fields> backedUp) {
         this.state = state;
         this.heir = heir;
@@ -43,26 +42,31 @@ public final class VmFilters {
         }
     }
 
-    /** Writes a VM's filters for its backup. The rules for all VMs stand between them, because their order decides. */
-    public static void put(ArrayNode into, State state, Vm vm) {
-        for (DistributedSwitch one : state.cluster().switches()) {
-            for (PortGroup group : one.portGroups()) {
-                if (named(group).noneMatch(vm.id()::equals)) {
-                    continue;
-                }
-                ObjectNode json = into.addObject().put("network", group.name());
-                ArrayNode addresses = json.putArray("addresses");
-                group.addresses().stream()
-                        .filter(address -> address.vm().equals(vm.id()))
-                        .forEach(address -> addresses.add(address.cidr()));
-                ArrayNode rules = json.putArray("firewall");
-                group.firewall().stream()
-                        .filter(rule -> rule.vm() == null || vm.id().equals(rule.vm()))
-                        .forEach(rule -> rules.addObject()
-                                .put("own", rule.vm() != null)
-                                .set("rule", SwitchView.rule(rule, "").json()));
-            }
-        }
+    /** A rule as a backup keeps it: the VM's own, or one for all VMs. */
+    public record Rule(boolean own, Api.FirewallRule rule) {}
+
+    /** What a VM has in one port group. The rules for all VMs stand between its own, because their order decides. */
+    public record Filter(String network, List<String> addresses, List<Rule> firewall) {}
+
+    /** For the VM's backup. */
+    public static List<Filter> of(State state, Vm vm) {
+        return state.cluster().switches().stream()
+                .flatMap(one -> one.portGroups().stream())
+                .filter(group -> named(group).anyMatch(vm.id()::equals))
+                .map(group -> filter(group, vm.id()))
+                .toList();
+    }
+
+    private static Filter filter(PortGroup group, VmId vm) {
+        List<String> addresses = group.addresses().stream()
+                .filter(address -> address.vm().equals(vm))
+                .map(PortGroup.Address::cidr)
+                .toList();
+        List<Rule> rules = group.firewall().stream()
+                .filter(rule -> rule.vm() == null || vm.equals(rule.vm()))
+                .map(rule -> new Rule(rule.vm() != null, SwitchView.rule(rule, "")))
+                .toList();
+        return new Filter(group.name(), addresses, rules);
     }
 
     /** The changes of switches. The core takes each of them. */

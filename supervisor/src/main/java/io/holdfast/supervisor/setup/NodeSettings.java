@@ -156,7 +156,7 @@ record NodeSettings(
                         .filter(SupervisorSettings.KEYS::contains)
                         .filter(key -> !DECIDED.contains(key))
                         .sorted()
-                        .map(key -> key + "=" + SavedText.escaped(entries.getProperty(key)) + "\n")
+                        .map(key -> key + "=" + SavedText.escaped(entries.getProperty(key, "")) + "\n")
                         .collect(Collectors.joining()));
     }
 
