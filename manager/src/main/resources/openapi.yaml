@@ -1574,7 +1574,7 @@ paths:
                 datastore: {type: string}
                 virtioWin: {$ref: '#/components/schemas/VirtioWin'}
       responses:
-        '200': {description: Found, content: {application/json: {schema: {type: object, required: [host], properties: {host: {type: string}}}}}}
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [host], properties: {host: {type: string}, warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: It lacks what Windows needs}}}}}}
         default: {$ref: '#/components/responses/Problem'}
   /imports/{import}:
     parameters: [{name: import, in: path, required: true, schema: {type: string}, description: Name of the new VM}]

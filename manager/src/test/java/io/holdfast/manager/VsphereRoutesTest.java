@@ -253,10 +253,10 @@ class VsphereRoutesTest {
         manager.send("PUT", "/volumes/debian.iso/content", "abc", "Content-Type", "application/octet-stream");
         agents.transfers.unattended = false;
 
-        var refused = manager.post("/imports/drivers/preview", """
+        var warned = manager.post("/imports/drivers/preview", """
                 {"datastore": "shared", "virtioWin": "debian.iso"}""");
 
-        assertThat(refused.body().path("detail").asText()).endsWith("libnbd-bin rhsrvany");
+        assertThat(warned.body().at("/warnings/0/text/en").asText()).endsWith("libnbd-bin rhsrvany");
         manager.send("DELETE", "/volumes/debian.iso", null);
         nothingIsLeft();
     }

@@ -40,7 +40,8 @@ final class GuestConversion extends FollowedWork {
 
     @Override
     CommandResult work(String id) throws IOException, InterruptedException {
-        tool.check(asked.hasVirtioWin());
+        // A conversion is tried all the same: its guest may be no Windows.
+        tool.check(asked.hasVirtioWin() && asked.getDisksCount() == 0);
         if (asked.getDisksCount() == 0) {
             return Results.done(id);
         }

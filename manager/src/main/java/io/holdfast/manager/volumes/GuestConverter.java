@@ -11,6 +11,7 @@ import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.ConvertGuest;
 import io.holdfast.protocol.agent.ConvertedGuest;
@@ -18,6 +19,7 @@ import io.holdfast.protocol.agent.CopyVolume;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +48,32 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
     /**
      * A host that has these datastores and can convert.
      *
-     * @param windows a disc with drivers for Windows is named
+     * @param windows a disc with drivers for Windows is named. Scripts name it for every guest, so any host may do
      * @throws ProblemException there is none
      */
     public Host host(State state, boolean windows, Datastore... datastores) {
+        return host(state, windows, _ -> {}, datastores);
+    }
+
+    /** @param warn is told if the host can convert all but Windows */
+    public Host host(State state, boolean windows, Consumer<Words> warn, Datastore... datastores) {
+        try {
+            return able(state, windows, datastores);
+        } catch (ProblemException none) {
+            if (!windows) {
+                throw none;
+            }
+            Host host = able(state, false, datastores);
+            warn.accept(Words.fill(
+                    "import-no-windows",
+                    "A Windows guest would get no drivers. {0}",
+                    "Windows 客户机将无法安装驱动。{0}",
+                    Words.of(none)));
+            return host;
+        }
+    }
+
+    private Host able(State state, boolean windows, Datastore... datastores) {
         ConvertGuest.Builder asked = ConvertGuest.newBuilder();
         if (windows) {
             asked.setVirtioWin(CopyVolume.getDefaultInstance());

@@ -230,8 +230,10 @@ final class ImportRoutes {
         Datastore datastore = Directory.datastoreIn(state, "datastore", fields.text("datastore"));
         boolean windows = virtioWin(fields, state) != null;
         fields.end();
-        String host = plans.parts().converter().host(state, windows, datastore).name();
-        Answers.json(context, new Api.PreviewDriversAnswer().host(host));
+        var answer = new Api.PreviewDriversAnswer();
+        var host =
+                plans.parts().converter().host(state, windows, why -> answer.warnings(List.of(why.text())), datastore);
+        Answers.json(context, answer.host(host.name()));
     }
 
     private synchronized void begin(Context context, ClusterLoop loop, ImportOrder order, List<Words> notes) {
