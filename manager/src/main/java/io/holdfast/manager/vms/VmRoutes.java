@@ -25,7 +25,6 @@ import io.holdfast.manager.moves.MoveTask;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.NewTask;

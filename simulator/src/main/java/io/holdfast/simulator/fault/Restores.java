@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Message;
 import io.holdfast.simulator.world.DiskFindings;
 import io.holdfast.simulator.world.World;
 import java.util.ArrayList;
@@ -92,7 +93,8 @@ final class Restores {
     }
 
     private static List<Change> notMade(Vm vm) {
-        return Stream.concat(neverRan(vm.id()).stream(), Stream.of(new Change.RemoveVm(vm.id())))
+        Change alarm = new Change.ClearAlarm(Message.ALARM_VM_DOWN + "/" + vm.id().value());
+        return Stream.concat(neverRan(vm.id()).stream(), Stream.of(alarm, new Change.RemoveVm(vm.id())))
                 .toList();
     }
 
