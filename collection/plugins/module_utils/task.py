@@ -45,9 +45,9 @@ class Task:
         """Waits for the work that it begins. The answer is empty in check mode."""
         answer = {} if self.check_mode else self.manager.send(method, where, body)
         self.changed = True
-        for warning in ("reserveWarning", "tuningWarning"):
-            if answer.get(warning):
-                self.warn(english(answer[warning]))
+        for warning in (answer.get("reserveWarning"), answer.get("tuningWarning"), *answer.get("warnings", ())):
+            if warning:
+                self.warn(english(warning))
         if wait:
             self.manager.finish(answer)
         return answer

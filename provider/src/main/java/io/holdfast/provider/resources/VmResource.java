@@ -173,7 +173,7 @@ record VmResource(Connection manager) implements Resource {
     }
 
     private static void warn(Change change, Api.Vm answer) {
-        Stream.of(answer.reserveWarning(), answer.tuningWarning())
+        Stream.concat(Stream.of(answer.reserveWarning(), answer.tuningWarning()), answer.warnings().stream())
                 .filter(Api.Text::exists)
                 .forEach(warning ->
                         change.warn("The manager warns", warning.text().en()));
