@@ -291,8 +291,9 @@ class NothingIsLostTest extends BackupRoutesRig {
         assertThat(portGroup()).isEqualTo(before);
         String id = vm("web").id().value();
         until(() -> {
-            PortGroupConfig onHost =
-                    cluster.host("host1").switches.confirmed.get("vms").getPortGroups(0);
+            PortGroupConfig onHost = Objects.requireNonNull(
+                            cluster.host("host1").switches.confirmed.get("vms"))
+                    .getPortGroups(0);
             return onHost.getRules(1).getVmId().equals(id)
                     && onHost.getAddresses(0).getVmId().equals(id);
         });

@@ -93,7 +93,8 @@ final class Restores {
     }
 
     private static List<Change> notMade(Vm vm) {
-        Change alarm = new Change.ClearAlarm(Message.ALARM_VM_DOWN + "/" + vm.id().value());
+        Change alarm =
+                new Change.ClearAlarm(Message.ALARM_VM_DOWN + "/" + vm.id().value());
         return Stream.concat(neverRan(vm.id()).stream(), Stream.of(alarm, new Change.RemoveVm(vm.id())))
                 .toList();
     }
