@@ -335,6 +335,16 @@ class SparedGuestsTest {
                         + "manager-killed@284841+10737:1.1");
     }
 
+    @Test
+    void guestThatHasArrivedWaitsUntilItsStorageIsSeenToWork() {
+        harmlessInAPair(
+                9720009930L,
+                "742465/operator-freezes-ha@142667+34520:0.0," + "operator-reboots@143840+27546:0.1,"
+                        + "both-networks-blink@144500+3968:1.0," + "operator-maintenance@297111+9593:1.1,"
+                        + "storage-stalled@297407+11363:0.1," + "manager-stops-before-sending@297678+11353:1.0,"
+                        + "host-cloned@303728+11552:0.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

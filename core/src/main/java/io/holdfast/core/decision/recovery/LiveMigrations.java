@@ -251,8 +251,10 @@ public final class LiveMigrations {
                         completed(turn, placement);
                     }
                 } else if (fromTarget
-                        && (event.nothingRunning() || !StorageLoss.holdsUp(turn, move.vm(), placement.host()))) {
-                    // While the target's storage is silent the guest waits there, and the command is repeated.
+                        && (event.nothingRunning()
+                                || (placement.leasesStillHeld(turn.health(placement.host()))
+                                        && !StorageLoss.holdsUp(turn, move.vm(), placement.host())))) {
+                    // Until the target's storage is seen to work, the guest waits there, and the command is repeated.
                     turn.put(move.failed(event.message()));
                     giveUpMemory(turn, placement);
                 }
