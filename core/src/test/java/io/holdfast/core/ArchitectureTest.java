@@ -198,6 +198,7 @@ class ArchitectureTest {
                 "REJECT_SWITCH_FORM",
                 "ALARM_CERTIFICATE",
                 "ALARM_CERTIFICATE_EARLY",
+                "PROBE_SEALED",
                 "ALARM_AUTHORITY_CHANGE",
                 "ALARM_REPLICATION_PLAIN",
                 "ALARM_GLASS_BROKEN",

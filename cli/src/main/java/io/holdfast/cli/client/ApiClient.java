@@ -108,7 +108,8 @@ public final class ApiClient implements AutoCloseable {
     /** Passes the warnings of an answer on, and gives that answer. */
     public String warned(String answer) {
         if (answer.contains("\"warnings\"")) {
-            Json.parseOrMissing(answer).path("warnings").forEach(each -> warnings.accept(new Api.Text(each)));
+            // Every answer with warnings has them where a VM has.
+            new Api.Vm(Json.parseOrMissing(answer)).warnings().forEach(warnings);
         }
         return answer;
     }
