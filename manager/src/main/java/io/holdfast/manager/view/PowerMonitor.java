@@ -70,6 +70,8 @@ public final class PowerMonitor {
 
     private final Map<HostId, Identified> identified = new ConcurrentHashMap<>();
     private final Map<HostId, Sought> sought = new ConcurrentHashMap<>();
+    /** When a host had last reported, as of the latest reading that said "off". */
+    private final Map<HostId, Long> heardAtOff = new ConcurrentHashMap<>();
     /** Instants before which a host is not asked again. */
     private final Map<HostId, Long> readAgain = new ConcurrentHashMap<>();
 
@@ -129,7 +131,14 @@ public final class PowerMonitor {
                 }
             }
         }
-        Stream.of(alarms.keySet(), identified.keySet(), readAgain.keySet(), healthAgain.keySet(), sought.keySet(), lame)
+        Stream.of(
+                        alarms.keySet(),
+                        identified.keySet(),
+                        readAgain.keySet(),
+                        healthAgain.keySet(),
+                        sought.keySet(),
+                        heardAtOff.keySet(),
+                        lame)
                 .forEach(hosts -> hosts.removeIf(host -> clusters.of(host).isEmpty()));
         signs.forget(host -> clusters.of(host).isEmpty());
     }
@@ -196,10 +205,9 @@ public final class PowerMonitor {
                 if (bmc == null || clusters.busy()) {
                     return;
                 }
-                PowerReading before = sightings.power(host);
                 PowerReading reading = power.survey(access.apply(bmc));
                 if (bmc.equals(bmcOf(host))) {
-                    surveyed(host, bmc, before, reading);
+                    surveyed(host, bmc, reading);
                 }
             } finally {
                 places.release();
@@ -211,13 +219,13 @@ public final class PowerMonitor {
         }
     }
 
-    private void surveyed(HostId host, Bmc bmc, @Nullable PowerReading before, PowerReading reading) {
+    private void surveyed(HostId host, Bmc bmc, PowerReading reading) {
         boolean whole = reading.known() && reading.detail().isEmpty();
         if (whole) {
             lame.remove(host);
         }
         seen(host, reading);
-        tellCore(host, before, reading);
+        tellCore(host, reading);
         if (reading.state() == PowerState.WRONG_PASSWORD) {
             readAgain.put(host, workers.nanos() + REFUSED_NANOS);
         } else if (!bmc.outlets().isEmpty()) {
@@ -254,12 +262,17 @@ public final class PowerMonitor {
     }
 
     /**
-     * A BMC that says "off" of a host that reports belongs to another machine, or errs; a single such reading may be of
-     * the instant at which the host went off.
+     * A BMC that says "off" of a host that reports belongs to another machine, or errs. But a host that has just gone
+     * off still counts as reporting. So the host must have reported between two such readings.
      */
-    private void tellCore(HostId id, @Nullable PowerReading before, PowerReading reading) {
-        boolean again = before != null && before.state() == reading.state();
-        if (reading.state() != PowerState.OFF || again) {
+    private void tellCore(HostId id, PowerReading reading) {
+        long heard = clusters.of(id)
+                .map(loop -> loop.state().health().get(id))
+                .map(HostHealth::heardNanos)
+                .orElse(0L);
+        boolean off = reading.state() == PowerState.OFF;
+        Long heardBefore = off ? heardAtOff.put(id, heard) : heardAtOff.remove(id);
+        if (!off || (heardBefore != null && heardBefore != heard)) {
             clusters.of(id).ifPresent(loop -> {
                 int sign = signs.of(loop.state(), id, reading);
                 loop.learn(now ->
