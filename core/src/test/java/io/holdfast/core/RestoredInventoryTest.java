@@ -290,6 +290,18 @@ class RestoredInventoryTest {
     }
 
     @Test
+    void moveTowardsAStrangerIsCancelledAfterTheAdoption() {
+        StoredState backup = hostJoinsAndTakesAVm();
+        world.at(4).managementCut = false;
+        world.copyMillis = 8000;
+        HostId source = world.runningOn(vm(2));
+        done(new Request.MoveVm(vm(2), host(4), true));
+        world.run(200);
+        adopt(restore(backup), "host4");
+        assertThat(world.hosts.get(source).running).containsEntry(vm(2), 1L);
+    }
+
+    @Test
     void guestThatWasHandedOverAtASecondAttemptGoesOn() {
         StoredState backup = world.database.stored;
         world.lastPhaseLost = true;

@@ -1,7 +1,6 @@
 package io.holdfast.simulator;
 
 import io.holdfast.core.Change;
-import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.Now;
 import io.holdfast.core.Request;
@@ -168,19 +167,6 @@ final class IdentitySabotages {
                                     ? Copies.with(known, "report", empty)
                                     : known),
                     event);
-        }
-    }
-
-    /** A live move that the database does not know is not given up. */
-    static final class LetUnknownMovesRun extends ProductRules {
-        @Override
-        public Step step(State state, Event event) {
-            Step step = super.step(state, event);
-            List<Command> kept = step.commands().stream()
-                    .filter(command -> !(command instanceof Command.CancelMigration cancel
-                            && !step.state().moves().containsKey(cancel.vm())))
-                    .toList();
-            return new Step(step.state(), step.changes(), kept, step.rejected());
         }
     }
 }

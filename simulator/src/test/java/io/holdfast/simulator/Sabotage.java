@@ -100,7 +100,6 @@ enum Sabotage {
     HOST_THAT_JOINED_AFTER_THE_BACKUP_IS_OVERLOOKED(
             IdentitySabotages.OverlookStrangers::new, DATABASE_RESTORED, OPERATOR_MOVES),
     WOKEN_GUEST_IS_TAKEN_FOR_PARKED_AFTER_A_RESTORE(IdentitySabotages.BelieveSlotAlone::new),
-    MOVE_THAT_AN_ADOPTION_DOES_NOT_KNOW_RUNS_ON(IdentitySabotages.LetUnknownMovesRun::new),
     // The second leg.
     GRANT_COUNTS_FROM_ITS_ARRIVAL(GrantSabotages.CountFromArrival::new),
     PROOF_IGNORES_GRANTS(GrantSabotages.IgnoreGrants::new),

@@ -184,7 +184,7 @@ class ScriptedSabotageTest {
                 broken(
                         "it is woken during a lock-out",
                         "ParkingTest.aParkedGuestIsNotWokenWhileItsHostIsBeingLockedOut",
-                        cut("ParkedRuns.obstacle", "lockOut", null)),
+                        cut("ParkedRuns", "lockOut", null)),
                 broken(
                         "it is woken though it is to leave",
                         "ParkingTest.aParkedGuestThatIsToLeaveItsHostIsNotWoken",
@@ -197,6 +197,10 @@ class ScriptedSabotageTest {
                         "a parked run that was given up blocks an adoption",
                         "ParkingTest.anAdoptionPassesOverAParkedRunThatWasStartedElsewhere",
                         cut("Adoption.collect", "givenUp", false)),
+                broken(
+                        "a move towards a host that an adoption does not know runs on",
+                        "RestoredInventoryTest.moveTowardsAStrangerIsCancelledAfterTheAdoption",
+                        cut("Core.lead", "cancelUnknown", null)),
                 // The platform's own work.
                 broken(
                         "a live move is given up in spite of progress",

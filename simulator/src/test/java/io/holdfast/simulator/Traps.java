@@ -105,14 +105,6 @@ final class Traps {
     private record Rare(long seed, String schedule) {
         static @Nullable Rare of(Sabotage sabotage) {
             return switch (sabotage) {
-                case MOVE_THAT_AN_ADOPTION_DOES_NOT_KNOW_RUNS_ON ->
-                    new Rare(
-                            218591,
-                            "943158/host-enrolled@59750+30747:2.1,both-networks-cut@87354+33315:0.1,"
-                                    + "management-cut@92173+55995:2.0,management-switch-down@241894+32856:0.0,"
-                                    + "managers-apart@243228+36887:0.1,operator-changes-lease@253013+17422:0.1,"
-                                    + "keeper-killed@494043+0:1.1,operator-maintenance@494723+24591:1.0,"
-                                    + "database-restored@494889+0:0.0");
                 case GUEST_THAT_IS_PARKED_ON_ITS_NEXT_HOST_IS_NOT_WOKEN ->
                     new Rare(142398, "686838/storage-unplugged@111178+22059:0.0,both-switches-down@126212+78076:0.1");
                 case OLDER_OBSERVER_PROVES_THE_EXPIRY_OF_A_GRANTED_LEASE ->
