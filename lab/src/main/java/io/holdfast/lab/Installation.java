@@ -282,6 +282,9 @@ final class Installation {
             step(progress, "no upgrade while a server is off", this::upgradeRefused);
             step(progress, "an upgrade that is killed in the middle", this::upgradeKilled);
         } else if (further.equals(END_PAGE)) {
+            if (then.contains(PAIR_PAGE)) {
+                step(progress, "the first node leads", this::firstLeads);
+            }
             step(progress, "the packages of its host can't be taken away", this::packagesStay);
         } else if (further.equals(InstalledSan.PAGE)) {
             step(progress, "two servers boot their own kernels", san::bootOwnKernels);
@@ -505,14 +508,20 @@ final class Installation {
         String took = String.format(Locale.ROOT, "%.1f s", (Clock.bootNanos() - cut) / 1e9);
         first.powerOn();
         first.awaitBoot();
+        firstLeads();
+        return took;
+    }
+
+    /** The pages are typed on the first node, and either one may lead after a start. */
+    private String firstLeads() {
+        DebianServer first = servers.getFirst();
         Waiting.until(
                 () -> first.answer("holdfast ha status --json").matches("(?s).*\"alarms\":\\[\\].*"),
                 1000,
                 LIMIT_MILLIS,
                 () -> "the pair is not well again:\n" + first.answer("holdfast ha status"));
-        // The next page is typed on the first one.
         first.type("holdfast ha status | grep -q 'LEADER *server1' || holdfast ha switch-over");
-        return took;
+        return "yes";
     }
 
     private String packagesStay() {
