@@ -333,8 +333,10 @@ final class Adoption {
         } else {
             GuestFences.forget(turn, vm.id());
             // A live move goes on, for its hand-over may be quicker than a cancel.
-            boolean moves =
-                    found.state() == VmState.MIGRATING && target != null && generations(turn, vm, target) != null;
+            boolean moves = found.state() == VmState.MIGRATING
+                    && target != null
+                    && target.run() > found.run()
+                    && generations(turn, vm, target) != null;
             Placement source = placed(turn, vm, found, next);
             Placement run = moves
                     ? placed(turn, vm, Objects.requireNonNull(target), next).from(source)
