@@ -79,12 +79,21 @@ final class ProcessTable {
 
     /** Whether the cgroup freezer holds it, in a group directly below its host's own. */
     static boolean frozen(long pid) {
-        Path process = Path.of("/proc/" + pid);
+        // A killed process loses its root folder before it is a zombie. Its parent sees the same groups.
+        return frozen(pid, pid)
+                || ProcessHandle.of(pid)
+                        .flatMap(ProcessHandle::parent)
+                        .filter(parent -> frozen(pid, parent.pid()))
+                        .isPresent();
+    }
+
+    private static boolean frozen(long pid, long asSeenBy) {
         try {
-            for (String line : Files.readAllLines(process.resolve("cgroup"))) {
+            for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/cgroup"))) {
                 if (line.startsWith("0::")) {
                     String group = line.substring(line.lastIndexOf('/') + 1);
-                    return Files.readString(process.resolve("root/sys/fs/cgroup/" + group + "/cgroup.freeze"))
+                    return Files.readString(
+                                    Path.of("/proc/" + asSeenBy + "/root/sys/fs/cgroup", group, "cgroup.freeze"))
                             .startsWith("1");
                 }
             }
