@@ -6,6 +6,8 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Definitions;
 import io.holdfast.simulator.world.World;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A person leaves a forgotten VM out of an adoption, and then keeps trying to import it from its datastore. */
@@ -14,6 +16,8 @@ final class Imports {
 
     private final World world;
     private @Nullable Vm leftOut;
+    /** A later backup may still hold the alarm of an earlier adoption. */
+    private final Set<VmId> everLeftOut = new TreeSet<>();
 
     Imports(World world) {
         this.world = world;
@@ -23,6 +27,7 @@ final class Imports {
     void leaveOut(@Nullable Vm vm) {
         leftOut = vm;
         if (vm != null) {
+            everLeftOut.add(vm.id());
             world.at(world.now() + AGAIN, () -> keepTrying(vm));
         }
     }
@@ -40,10 +45,10 @@ final class Imports {
 
     /** In the end the person does what the refusal says, and ends the guest on its host. */
     void endGuest() {
-        if (leftOut instanceof Vm vm
-                && !world.database.isOld()
-                && !world.database.stored().vms().containsKey(vm.id())) {
-            world.hosts().forEach(host -> host.vmDies(vm.id(), false));
+        for (VmId vm : everLeftOut) {
+            if (!world.database.isOld() && !world.database.stored().vms().containsKey(vm)) {
+                world.hosts().forEach(host -> host.vmDies(vm, false));
+            }
         }
     }
 }
