@@ -56,6 +56,7 @@ public final class NoHarm implements Invariant {
     private final Set<SimProcess> judged = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private long requestedAt = Long.MIN_VALUE;
+    private final Map<HostId, Long> lostGuestAt = new TreeMap<>();
 
     @Override
     public void accepted(World world, Request request) {
@@ -195,7 +196,7 @@ public final class NoHarm implements Invariant {
         }
         String guest = process.vm.id() + " run " + process.run + " on " + host.id;
         switch (how) {
-            case FAULT -> {}
+            case FAULT -> lostGuestAt.put(host.id, world.now());
             case DECISION -> {
                 if (process.incoming() && !choices.containsKey(process.vm.id())) {
                     throw violated(guest + " has arrived whole by a live move, and is ended");
@@ -276,7 +277,8 @@ public final class NoHarm implements Invariant {
 
     /** No leader can know that its choice is about to fail, or that others will need the room. */
     private void unpaid(World world, Debt debt, String what) {
-        boolean overtaken = requestedAt >= debt.decided();
+        boolean overtaken =
+                Math.max(requestedAt, lostGuestAt.getOrDefault(debt.host().id, Long.MIN_VALUE)) >= debt.decided();
         for (SimHost other : world.hosts()) {
             overtaken |= other != debt.host()
                     && (debt.chosen().contains(other.id) ? world.troubles.until(other) : world.troubles.since(other))
