@@ -112,6 +112,12 @@ public abstract sealed class StepView permits StepDraft {
         return found == null ? datastore.value() : found.name();
     }
 
+    /** The VM's placement, while a process of its run may be alive. */
+    public @Nullable Placement live(VmId vm) {
+        Placement placement = placements().get(vm);
+        return placement != null && placement.live() ? placement : null;
+    }
+
     public @Nullable Placement live(VmId vm, HostId host, long run) {
         Placement placement = placements().get(vm);
         Placement here = placement == null ? null : placement.on(host);

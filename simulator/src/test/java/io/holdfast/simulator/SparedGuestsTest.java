@@ -345,6 +345,24 @@ class SparedGuestsTest {
                         + "host-cloned@303728+11552:0.0");
     }
 
+    @Test
+    void guestIsNotEndedForAPlaceThatAWaitingVmTakes() {
+        harmlessInAPair(9730003053L, "804081/storage-unplugged@43678+38165:1.1");
+    }
+
+    @Test
+    void parkedRunOfAVmThatIsLeftOutIsLeftOutToo() {
+        harmlessInAPair(
+                9710012935L,
+                "911047/storage-switch-down@383038+73997:0.1," + "operator-moves@618799+0:3.1,"
+                        + "both-networks-cut@624114+50507:0.0," + "database-restored@636256+0:0.1");
+    }
+
+    @Test
+    void endOfAnAdoptedRunSaysNothingOfAStrangersRun() {
+        harmlessInAPair(9740027344L, "652889/rack-switch-down@373210+78748:1.1," + "database-restored@407444+0:0.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

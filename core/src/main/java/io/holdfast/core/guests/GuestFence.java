@@ -50,13 +50,13 @@ public record GuestFence(
      */
     public static GuestFence of(VmId vm, @Nullable GuestFence stored, @Nullable Placement placement) {
         GuestFence known = stored != null ? stored : new GuestFence(vm, 0, 0, null, List.of(), null);
-        if (placement == null || placement.live() || placement.highestRun() <= known.lastRun) {
+        if (placement == null || placement.live() || placement.lastKnownRun() <= known.lastRun) {
             return known;
         }
         // Without a lease it was never placed: a person has said that every host that could have it is off.
         boolean placed = !placement.generations().isEmpty();
         return (placed ? known.after(placement, placement.ended()) : known)
-                .over(placement.highestRun(), placement.ended());
+                .over(placement.lastKnownRun(), placement.ended());
     }
 
     /** Whether the guest can't answer after this proof. A person may only have cut the host from its storage. */
@@ -82,14 +82,15 @@ public record GuestFence(
      * The guest has no process left that could write or take it over. A start that was refused, and a hand-over, end no
      * guest: it may live where an old database does not know it. Only an order needs their number.
      */
-    public GuestFence over(long highestRun, List<Proof> proofs) {
+    public GuestFence over(long run, List<Proof> proofs) {
         if (order == null
                 && proofs.getFirst() instanceof Proof.ProcessEnded ended
                 && (ended.how() == Proof.ProcessEnded.How.START_REFUSED || ended.cause() == EndCause.MIGRATED)) {
             return this;
         }
         Proof best = proofs.stream().filter(GuestFence::silences).findFirst().orElse(proofs.getFirst());
-        return new GuestFence(vm, highestRun, endedRun, proof, strays, order).settled(best);
+        long last = strays.stream().mapToLong(Placement::run).reduce(Math.max(run, lastRun), Math::max);
+        return new GuestFence(vm, last, endedRun, proof, strays, order).settled(best);
     }
 
     /** A stray is silent for good. */

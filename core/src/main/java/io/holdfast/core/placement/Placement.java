@@ -38,6 +38,9 @@ public record Placement(
         List<Proof> ended,
         long highestRun,
         @Nullable Source source) {
+    /** An adoption skips this many runs. Fewer were given out since the database was written. */
+    public static final long RUNS_FORGOTTEN = 1_000_000;
+
     public Placement {
         generations = List.copyOf(generations);
         ended = List.copyOf(ended);
@@ -54,6 +57,11 @@ public record Placement(
     public static Placement of(
             VmId vm, long run, HostId host, String hostBootId, List<LeaseGeneration> generations, List<Proof> ended) {
         return new Placement(vm, run, host, hostBootId, generations, ended, run, null);
+    }
+
+    /** The highest run that this database has given out. One that an adoption has skipped may be a stranger's. */
+    public long lastKnownRun() {
+        return highestRun - run < RUNS_FORGOTTEN ? highestRun : run;
     }
 
     /** A process of this run may be alive. */

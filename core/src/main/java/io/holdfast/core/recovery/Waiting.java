@@ -38,6 +38,8 @@ public record Waiting(Reason reason, List<String> arguments) {
         FROZEN(Message.WAIT_FROZEN),
         /** Another VM has a disk in common with it, and runs. */
         VOLUME_IN_USE(Message.WAIT_VOLUME_IN_USE),
+        /** The lease slot of a host that is not in the inventory lists it. */
+        ON_STRANGER(Message.WAIT_ON_STRANGER),
         /** One of its disks is still being made. */
         DISK_UNFINISHED(Message.WAIT_DISK_UNFINISHED),
         /** The disks hold neither what they did nor what a snapshot did. */

@@ -279,6 +279,9 @@ public enum Message implements Wording {
     WAIT_FROZEN(
             "it is frozen with host {0} and starts when that is back; enable the host to start it elsewhere",
             "随主机 {0} 一起冻结，待主机恢复后启动；如需在其他主机上启动，请启用该主机"),
+    WAIT_ON_STRANGER(
+            "it runs on host {0}, which is not in the inventory; shut its guest down there",
+            "它运行在不在清单中的主机 {0} 上；请在那里关闭其客户机"),
     WAIT_VOLUME_IN_USE(
             "one of its volumes belongs to {0} as well, which may run; remove one of the two",
             "其中一个卷同时属于可能正在运行的 {0}；请移除其中一台虚拟机"),

@@ -5,13 +5,16 @@ import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import io.holdfast.simulator.world.Invariant;
 import io.holdfast.simulator.world.World;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +22,15 @@ import org.jspecify.annotations.Nullable;
  * at the commit nobody can write any more. The proof rules of section 3 are written here a second time, on purpose.
  */
 public final class NoPlacementWithoutProof implements Invariant {
+    /** Up to these numbers an adoption has skipped runs. They were never this database's to prove ended. */
+    private final Map<VmId, Long> skipped = new HashMap<>();
+
     @Override
     public void beforeChange(World world, StoredState stored, long epoch, Change change, List<Change> transaction) {
         if (adopts(transaction)) {
+            if (change instanceof Change.PutPlacement put) {
+                skipped.put(put.placement().vm(), put.placement().highestRun());
+            }
             return; // A person has an old database brought up to date with what runs.
         }
         if (change instanceof Change.PutPlacement put) {
@@ -121,8 +130,8 @@ public final class NoPlacementWithoutProof implements Invariant {
         }
         // An old database may truly learn that a run has ended while a later, forgotten one lives. It must not place
         // the VM anew then.
-        List<String> writers =
-                replaced ? world.truth.writersOf(next.vm()) : world.truth.writersUpTo(next.vm(), former.highestRun());
+        long known = former.highestRun() == skipped.getOrDefault(next.vm(), 0L) ? former.run() : former.highestRun();
+        List<String> writers = replaced ? world.truth.writersOf(next.vm()) : world.truth.writersUpTo(next.vm(), known);
         if (!writers.isEmpty()) {
             throw violated(next.vm() + " run " + former.run() + " counts as ended by " + proofs + ", but " + writers
                     + " can still write");

@@ -134,8 +134,7 @@ public final class HostMaintenance {
     }
 
     private static void halt(StepDraft turn, VmId id) {
-        Placement placement = turn.placements().get(id);
-        if (placement != null && placement.live()) {
+        if (turn.live(id) instanceof Placement placement) {
             Shutdowns.needed(turn, placement);
         }
     }

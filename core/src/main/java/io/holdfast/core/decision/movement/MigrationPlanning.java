@@ -124,17 +124,12 @@ public final class MigrationPlanning {
 
     private static void dropUnwanted(StepDraft turn, TreeMap<VmId, Move> wanted) {
         for (Move move : turn.moves().values()) {
-            boolean gone = move.why() == Move.Why.OPERATOR && !alive(turn, move.vm());
+            boolean gone = move.why() == Move.Why.OPERATOR && turn.live(move.vm()) == null;
             if (!move.underWay() && (gone || !wanted.containsKey(move.vm()))) {
                 turn.removeMove(move.vm());
                 wanted.remove(move.vm());
             }
         }
-    }
-
-    private static boolean alive(StepDraft turn, VmId vm) {
-        Placement placement = turn.placements().get(vm);
-        return placement != null && placement.live();
     }
 
     private static void begin(StepDraft turn, TreeMap<VmId, Move> wanted) {
@@ -482,7 +477,7 @@ public final class MigrationPlanning {
         TreeSet<VmId> ids = VmGroups.boundTogether(turn, vm);
         for (VmId id : ids) {
             Vm each = turn.vms().get(id);
-            if (each != null && (id.equals(vm) || alive(turn, id))) {
+            if (each != null && (id.equals(vm) || turn.live(id) != null)) {
                 result.add(each);
             }
         }

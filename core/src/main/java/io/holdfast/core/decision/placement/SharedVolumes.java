@@ -6,7 +6,6 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.HashMap;
@@ -68,8 +67,7 @@ public final class SharedVolumes {
             return null;
         }
         for (Vm other : turn.vms().values()) {
-            Placement placement = turn.placements().get(other.id());
-            boolean runs = !other.id().equals(vm.id()) && placement != null && placement.live();
+            boolean runs = !other.id().equals(vm.id()) && turn.live(other.id()) != null;
             if (runs && vm.disks().stream().anyMatch(disk -> has(turn, other, disk))) {
                 return other;
             }

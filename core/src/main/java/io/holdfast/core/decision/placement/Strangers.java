@@ -1,4 +1,4 @@
-package io.holdfast.core.decision.report;
+package io.holdfast.core.decision.placement;
 
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
@@ -58,7 +58,7 @@ public final class Strangers {
                 && !turn.hosts().containsKey(slot.host());
     }
 
-    static void reported(StepDraft turn, Report report) {
+    public static void reported(StepDraft turn, Report report) {
         if (!turn.leads || report.sequence() % TURN != 0) {
             return;
         }
@@ -73,7 +73,7 @@ public final class Strangers {
     }
 
     /** An agent with a certificate of this installation was refused, because no cluster has its host. */
-    static void refused(StepDraft turn, HostId host) {
+    public static void refused(StepDraft turn, HostId host) {
         if (turn.leads && noticed(turn, host) && !turn.alarmed(Message.ALARM_STRANGER, host.value())) {
             raise(turn, host, Phrase.STRANGER_DIALS);
         }
@@ -93,7 +93,7 @@ public final class Strangers {
     }
 
     /** It has given no sign for a while, or it is in the inventory now. */
-    static boolean gone(StepDraft turn, HostId host) {
+    public static boolean gone(StepDraft turn, HostId host) {
         LeaderMemory.Claim seen = turn.claims.get(host);
         long last = Math.max(turn.leases.ledSinceNanos(), seen == null ? 0 : seen.lastNanos());
         return turn.hosts().containsKey(host) || turn.nanos() - last > GONE_NANOS;

@@ -49,8 +49,7 @@ public record Occupancy(
         Map<VmId, HostId> homes = new HashMap<>();
         List<PlanVm> starting = new ArrayList<>();
         for (Vm vm : turn.vms().values()) {
-            Placement placement = turn.placements().get(vm.id());
-            if (placement != null && placement.live()) {
+            if (turn.live(vm.id()) instanceof Placement placement) {
                 homes.put(vm.id(), placement.servingHost());
             } else if (vm.requested() == RequestedState.STARTED) {
                 starting.add(RestartPlanning.startDemand(turn, vm, turn.recoveries.get(vm.id())));

@@ -7,7 +7,6 @@ import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.volumes.Snapshot;
@@ -119,8 +118,7 @@ public final class DiskWork {
      * stays so, for a person to repeat or delete.
      */
     static void dropped(StepDraft turn, VmId vm) {
-        Placement placement = turn.placements().get(vm);
-        if (placement != null && placement.live()) {
+        if (turn.live(vm) != null) {
             return;
         }
         unfinished(turn, vm).forEach(snapshot -> breakOff(turn, snapshot, Message.WHY_DISKS_STOPPED));

@@ -7,6 +7,7 @@ import io.holdfast.core.Now;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.inventory.HostId;
@@ -51,11 +52,13 @@ public final class GuestFences {
      * only the hosts can show that it was.
      */
     public static boolean mayTell(State state, VmId vm) {
+        StepDraft turn = new StepDraft(state, new Now(1, 1));
         return state.leading()
                 && !state.stored().old()
                 && Unverified.mark(state.stored(), vm) == null
                 && state.vms().get(vm) instanceof Vm known
-                && ForgottenRuns.wouldShow(new StepDraft(state, new Now(1, 1)), known);
+                && ForgottenRuns.wouldShow(turn, known)
+                && !Strangers.runs(turn).containsKey(vm);
     }
 
     /** Somebody has asked for the end of this VM's present guest. */
@@ -75,7 +78,7 @@ public final class GuestFences {
     /** One process has no writer any more. Called by {@link RunEnds#end} only, before the placement changes. */
     static void ended(StepDraft turn, Placement run, List<Proof> proofs, boolean wholeGuest) {
         GuestFence fence = of(turn, run.vm()).after(run, proofs);
-        put(turn, wholeGuest ? fence.over(run.highestRun(), proofs) : fence);
+        put(turn, wholeGuest ? fence.over(run.lastKnownRun(), proofs) : fence);
     }
 
     /** Before the next run takes the place of an ended one, from which the record may only be derived. */

@@ -269,8 +269,7 @@ public final class Recoveries {
             }
         }
         for (Vm vm : turn.vms().values()) {
-            Placement placement = turn.placements().get(vm.id());
-            boolean down = placement == null || !placement.live();
+            boolean down = turn.live(vm.id()) == null;
             if (vm.requested() == RequestedState.STARTED && down && !turn.recoveries.containsKey(vm.id())) {
                 begin(turn, Recovery.begin(vm.id(), null, Stage.ISOLATED, null, turn.wall()), turn.haPaused());
             }

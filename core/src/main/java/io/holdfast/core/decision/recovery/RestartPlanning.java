@@ -5,6 +5,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
+import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.decision.placement.VmGroups;
 import io.holdfast.core.health.HostHealth;
@@ -34,9 +35,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +97,7 @@ public final class RestartPlanning {
 
     private static void plan(StepDraft turn) {
         boolean longAgo = turn.nanos() - turn.plannedNanos >= AGAIN_AFTER_FAILURES_NANOS;
-        List<Volume> unfinished = UnfinishedDisks.volumes(turn);
+        Obstacles obstacles = new Obstacles(UnfinishedDisks.volumes(turn), Strangers.runs(turn));
         boolean coldStart = ColdStart.underWay(turn);
         List<PlanVm> vms = new ArrayList<>();
         for (Recovery recovery : turn.recoveries.values()) {
@@ -109,7 +110,7 @@ public final class RestartPlanning {
             }
             Waiting held = Recoveries.holds(turn, recovery)
                     ? StepDraft.HA_PAUSED
-                    : whyNotNow(turn, vm, coldStart && recovery.failover() != null, unfinished);
+                    : whyNotNow(turn, vm, coldStart && recovery.failover() != null, obstacles);
             if (held != null) {
                 Recoveries.wait(turn, recovery, held);
                 continue;
@@ -134,15 +135,21 @@ public final class RestartPlanning {
         }
     }
 
+    /** Found once for all VMs of a plan. */
+    private record Obstacles(List<Volume> unfinished, Map<VmId, HostId> onStrangers) {}
+
     /** What holds a VM back whatever room there is; null: nothing. */
-    private static @Nullable Waiting whyNotNow(StepDraft turn, Vm vm, boolean coldStart, List<Volume> unfinished) {
+    private static @Nullable Waiting whyNotNow(StepDraft turn, Vm vm, boolean coldStart, Obstacles obstacles) {
+        if (obstacles.onStrangers().get(vm.id()) instanceof HostId stranger) {
+            return new Waiting(Waiting.Reason.ON_STRANGER, List.of(stranger.value()));
+        }
         if (coldStart && ColdStart.holds(turn, vm)) {
             return new Waiting(Waiting.Reason.HOSTS_BOOT, List.of());
         }
         if (SharedVolumes.running(turn, vm) instanceof Vm owner) {
             return new Waiting(Waiting.Reason.VOLUME_IN_USE, List.of(owner.name()));
         }
-        if (UnfinishedDisks.why(turn, unfinished, vm) instanceof Waiting disks) {
+        if (UnfinishedDisks.why(turn, obstacles.unfinished(), vm) instanceof Waiting disks) {
             return disks;
         }
         return turn.frozenWith(vm.id()) instanceof HostWork work
@@ -330,8 +337,7 @@ public final class RestartPlanning {
         Map<VmId, HostId> running = new HashMap<>();
         for (Rule rule : turn.rules().values()) {
             for (VmId vm : rule.vms()) {
-                Placement placement = turn.placements().get(vm);
-                if (placement != null && placement.live()) {
+                if (turn.live(vm) instanceof Placement placement) {
                     running.put(vm, placement.host());
                 }
             }
@@ -417,7 +423,7 @@ public final class RestartPlanning {
 
     /**
      * Where these VMs of one host could start now, if their runs were ended. Two guests shall not be ended for one
-     * place. So VMs that were promised room or are about to start keep theirs, and those of a higher priority on other
+     * place. So VMs that were promised room or wait to start keep theirs, and those of a higher priority on other
      * failed hosts go first.
      */
     static Plan elsewhere(StepDraft turn, List<Vm> vms, HostId except) {
@@ -425,6 +431,8 @@ public final class RestartPlanning {
         TreeMap<VmId, Waiting> refused = new TreeMap<>();
         Map<VmId, PlanVm> demands = new LinkedHashMap<>();
         List<PlanVm> rivals = new ArrayList<>();
+        boolean coldStart = ColdStart.underWay(turn);
+        Obstacles obstacles = new Obstacles(UnfinishedDisks.volumes(turn), Strangers.runs(turn));
         RestartPriority lowest =
                 vms.stream().map(Vm::priority).max(Comparator.naturalOrder()).orElseThrow();
         for (Recovery recovery : turn.recoveries.values()) {
@@ -434,7 +442,8 @@ public final class RestartPlanning {
             boolean provable = recovery.leaving()
                     || recovery.waiting() == null
                     || recovery.waiting().reason() != Waiting.Reason.NO_PROOF;
-            if (recovery.stage() == Stage.ISOLATED || recovery.stage() == Stage.PLACED) {
+            boolean waitsForRoom = recovery.stage() == Stage.WAITING && whyNotNow(turn, vm, false, obstacles) == null;
+            if (recovery.stage() == Stage.ISOLATED || recovery.stage() == Stage.PLACED || waitsForRoom) {
                 demands.put(vm.id(), startDemand(turn, vm, recovery));
             } else if (recovery.stage() == Stage.ISOLATING && provable) {
                 PlanVm away = leaving(turn, vm, turn.placement(vm.id()).servingHost());
@@ -445,13 +454,16 @@ public final class RestartPlanning {
                 }
             }
         }
-        Set<VmId> promised = demands.isEmpty()
-                ? Set.of()
-                : planOnSoundHosts(turn, List.copyOf(demands.values())).placed().keySet();
-        boolean coldStart = ColdStart.underWay(turn);
-        List<Volume> unfinished = UnfinishedDisks.volumes(turn);
+        Map<VmId, HostId> promised = demands.isEmpty()
+                ? Map.of()
+                : planOnSoundHosts(turn, List.copyOf(demands.values())).placed();
+        // What has no run starts before these runs have ended, so it can't make way for them.
+        Predicate<VmId> runs =
+                vm -> Objects.requireNonNull(turn.recoveries.get(vm)).stage() == Stage.ISOLATING;
+        promised.forEach(
+                (vm, to) -> demands.computeIfPresent(vm, (id, its) -> runs.test(id) ? its : onlyOn(turn, its, to)));
         for (Vm vm : vms) {
-            if (whyNotNow(turn, vm, coldStart, unfinished) instanceof Waiting held) {
+            if (whyNotNow(turn, vm, coldStart, obstacles) instanceof Waiting held) {
                 refused.put(vm.id(), held);
             } else if (roomAtTarget(turn, vm, except) instanceof HostId target) {
                 placed.put(vm.id(), target);
@@ -461,7 +473,7 @@ public final class RestartPlanning {
         }
         Plan plan = planOnSoundHosts(
                 turn, Stream.concat(demands.values().stream(), rivals.stream()).toList());
-        boolean keepsPromises = plan.placed().keySet().containsAll(promised);
+        boolean keepsPromises = plan.placed().keySet().containsAll(promised.keySet());
         for (Vm vm : vms) {
             if (plan.refused().get(vm.id()) instanceof Waiting why) {
                 refused.put(vm.id(), why);

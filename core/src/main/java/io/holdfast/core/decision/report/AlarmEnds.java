@@ -2,6 +2,7 @@ package io.holdfast.core.decision.report;
 
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;

@@ -7,6 +7,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;

@@ -14,6 +14,7 @@ import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.LiveMigrations;

@@ -10,13 +10,13 @@ import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.report.HostIdentity;
 import io.holdfast.core.decision.report.OldDatabase;
-import io.holdfast.core.decision.report.Strangers;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
@@ -53,9 +53,6 @@ import org.jspecify.annotations.Nullable;
  * cannot be adopted is named, and a person ends it or leaves it out.
  */
 final class Adoption {
-    /** Runs that were given out since the database was written are fewer than this: none of them is given out again. */
-    private static final long RUNS_FORGOTTEN = 1_000_000;
-
     private static final Set<Message> LASTING =
             Set.of(Message.ALARM_HA_FREEZE, Message.ALARM_VM_HELD, Message.ALARM_STRANGER, Message.ALARM_VM_OUTDATED);
 
@@ -102,13 +99,9 @@ final class Adoption {
         // Before forgotten datastores come back: a host has dropped those, and was not locked out of them.
         turn.hosts().values().forEach(host -> letIn(turn, host));
         ForgottenVms forgotten = new ForgottenVms(turn, found.keySet());
-        TreeMap<VmId, Found> targets = new TreeMap<>(incoming);
-        // The mere half of a move, of a VM that stays unknown, would make the database old again.
-        incoming.keySet().removeIf(vm -> found.containsKey(vm) || turn.vms().containsKey(vm));
         for (Request.AdoptRuns.Forgotten copy : request.forgotten()) {
-            Found process = found.containsKey(copy.vm().id())
-                    ? found.get(copy.vm().id())
-                    : incoming.get(copy.vm().id());
+            VmId id = copy.vm().id();
+            Found process = found.getOrDefault(id, turn.vms().containsKey(id) ? null : incoming.get(id));
             if (process != null) {
                 forgotten.putBack(copy, process.host());
             }
@@ -117,8 +110,6 @@ final class Adoption {
         if (rejected != null) {
             return rejected;
         }
-        incoming.keySet().removeIf(turn.vms()::containsKey);
-        incoming.forEach((vm, half) -> leaveOut(turn, half.host(), vm));
         long epoch = turn.epoch();
         long commit = turn.stored().commit();
         for (HostHealth health : turn.health.values()) {
@@ -126,12 +117,13 @@ final class Adoption {
             if (report != null) {
                 epoch = Math.max(epoch, report.highestEpoch());
                 commit = Math.max(commit, report.highestCommit());
+                leaveOutUnknown(turn, health.host(), health.reporting() ? report.vms() : List.of());
             }
         }
         for (Vm vm : turn.vms().values()) {
             // By the epoch too: the same backup may be put back twice, and a VM that is off tells no run.
             long floor = Math.max(highest.getOrDefault(vm.id(), 0L), runsBefore(epoch));
-            take(turn, actor, vm, found.get(vm.id()), targets.get(vm.id()), floor);
+            take(turn, actor, vm, found.get(vm.id()), incoming.get(vm.id()), floor);
         }
         forgotten.outdated().forEach((vm, why) -> markOutdated(turn, vm, why, found.containsKey(vm)));
         turn.tell(Message.DATABASE_ADOPTED, About.CLUSTER, actor);
@@ -145,7 +137,7 @@ final class Adoption {
 
     /** The next runs begin above this, when no host tells the highest one of the epochs before. */
     static long runsBefore(long epoch) {
-        return (epoch - 1) * RUNS_FORGOTTEN;
+        return (epoch - 1) * Placement.RUNS_FORGOTTEN;
     }
 
     private static @Nullable Rejected everyHostIsKnown(StepDraft turn, List<HostId> poweredOff) {
@@ -250,9 +242,7 @@ final class Adoption {
             if (vm == null && !without.contains(id)) {
                 return reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_ADOPT_UNKNOWN, turn.name(host), id);
             }
-            if (vm == null) {
-                leaveOut(turn, host, run.getKey());
-            } else if (generations(turn, vm, run.getValue()) == null) {
+            if (vm != null && generations(turn, vm, run.getValue()) == null) {
                 return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_ADOPT_NO_LEASE, vm.name(), turn.name(host));
             }
         }
@@ -281,8 +271,14 @@ final class Adoption {
                         .toList();
     }
 
-    private static void leaveOut(StepDraft turn, HostId host, VmId vm) {
-        turn.raise(Message.ALARM_VM_LEFT_OUT, host.value() + "/" + vm.value(), List.of(turn.name(host), vm.value()));
+    /** Every process counts, also a parked one or the half of a move: each would make the database old again. */
+    private static void leaveOutUnknown(StepDraft turn, HostId host, List<VmStatus> runs) {
+        for (VmStatus run : runs) {
+            String id = run.vm().value();
+            if (run.state() != VmState.ENDED && !turn.vms().containsKey(run.vm())) {
+                turn.raise(Message.ALARM_VM_LEFT_OUT, host.value() + "/" + id, List.of(turn.name(host), id));
+            }
+        }
     }
 
     private static void markOutdated(StepDraft turn, VmId id, String why, boolean runs) {
@@ -318,7 +314,7 @@ final class Adoption {
     private static void take(
             StepDraft turn, String actor, Vm vm, @Nullable Found found, @Nullable Found target, long highest) {
         Placement before = turn.placements().get(vm.id());
-        long next = Math.max(highest, before == null ? 0 : before.highestRun()) + RUNS_FORGOTTEN;
+        long next = Math.max(highest, before == null ? 0 : before.highestRun()) + Placement.RUNS_FORGOTTEN;
         HostId host = found != null
                 ? found.host()
                 : before != null

@@ -53,7 +53,7 @@ final class CpuRequests {
         Vm later = vm.atNextStart();
         if (!later.hardware().cpuModel().equals(CpuBaseline.AUTO)) {
             Vm following = later.withHardware(later.hardware().withCpuModel(CpuBaseline.AUTO));
-            turn.put(VmRequests.live(turn, vm.id()) == null ? following : following.waitingFor(vm));
+            turn.put(turn.live(vm.id()) == null ? following : following.waitingFor(vm));
         }
     }
 

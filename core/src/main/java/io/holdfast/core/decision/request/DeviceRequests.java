@@ -38,7 +38,7 @@ final class DeviceRequests {
         if (present.disks().stream().anyMatch(other -> other.id().equals(disk.id()))) {
             return reject(Rejected.Code.CONFLICT, "disks", Refusal.REJECT_ID_TAKEN, disk.id());
         }
-        Placement live = VmRequests.live(turn, plug.vm());
+        Placement live = turn.live(plug.vm());
         Rejected busy = busy(turn, present, live);
         if (busy != null) {
             return busy;
@@ -112,7 +112,7 @@ final class DeviceRequests {
                 && FirmwareRules.liesBeside(present, present.disks().getFirst())) {
             return reject(Rejected.Code.CONFLICT, "disks", Refusal.REJECT_UNPLUG_UEFI, unplug.disk(), present.name());
         }
-        Placement live = VmRequests.live(turn, unplug.vm());
+        Placement live = turn.live(unplug.vm());
         // A stopped VM may be without a disk for a while: that is how its only one is replaced.
         if ((live != null || present.requested() == RequestedState.STARTED) && !boots(present.withDisks(left))) {
             return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_UNPLUG_LAST, unplug.disk(), present.name());
@@ -138,7 +138,7 @@ final class DeviceRequests {
         if (present == null) {
             return Rejected.unknown(plug.vm());
         }
-        Placement live = VmRequests.live(turn, plug.vm());
+        Placement live = turn.live(plug.vm());
         Rejected busy = busy(turn, present, live);
         if (busy != null) {
             return busy;
@@ -173,7 +173,7 @@ final class DeviceRequests {
         if (left.size() == present.nics().size()) {
             return missing(present, unplug.mac());
         }
-        if (VmRequests.live(turn, unplug.vm()) instanceof Placement live && live.servingRun() != unplug.run()) {
+        if (turn.live(unplug.vm()) instanceof Placement live && live.servingRun() != unplug.run()) {
             return busy(present);
         }
         turn.put(Slots.fixed(present).withNics(left));

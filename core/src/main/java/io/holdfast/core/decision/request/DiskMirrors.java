@@ -36,7 +36,7 @@ final class DiskMirrors {
         if (!(volume.source() instanceof Mirror mirror)) {
             return null;
         }
-        Placement live = VmRequests.live(turn, mirror.vm());
+        Placement live = turn.live(mirror.vm());
         if (live == null
                 || !live.only(mirror.run())
                 || turn.recoveries.containsKey(mirror.vm())

@@ -29,7 +29,7 @@ final class DiskMoves {
         if (!(volume.source() instanceof Volume.Source.Replacement move)) {
             return null;
         }
-        if (VmRequests.live(turn, move.vm()) != null || WritesInFlight.possible(turn, move.vm())) {
+        if (turn.live(move.vm()) != null || WritesInFlight.possible(turn, move.vm())) {
             return reject(Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_DISK_MOVE_RUNS, turn.name(move.vm()));
         }
         return unfit(turn, volume, move);

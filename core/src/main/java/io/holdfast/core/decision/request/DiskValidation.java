@@ -125,8 +125,7 @@ final class DiskValidation {
     }
 
     static @Nullable Rejected disks(StepDraft turn, Vm vm) {
-        var placement = turn.placements().get(vm.id());
-        boolean runs = placement != null && placement.live();
+        boolean runs = turn.live(vm.id()) != null;
         List<VolumeIdentity> own = new ArrayList<>();
         for (Disk disk : vm.disks()) {
             Datastore datastore = turn.datastores().get(disk.datastore());

@@ -55,7 +55,7 @@ final class FenceRequests {
     }
 
     private static void carryOut(StepDraft turn, VmId vm) {
-        Placement live = VmRequests.live(turn, vm);
+        Placement live = turn.live(vm);
         if (live == null) {
             GuestFences.holdDown(turn, vm);
         } else if (live.migrating()) {

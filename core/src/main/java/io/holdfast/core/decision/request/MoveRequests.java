@@ -34,8 +34,8 @@ final class MoveRequests {
         if (host == null) {
             return Rejected.unknown(request.host());
         }
-        Placement placement = turn.placements().get(vm.id());
-        if (placement != null && placement.live() && placement.host().equals(host.id())) {
+        if (turn.live(vm.id()) instanceof Placement placement
+                && placement.host().equals(host.id())) {
             return reject(Rejected.Code.CONFLICT, "host", Refusal.REJECT_MOVE_THERE, vm.name(), host.name());
         }
         if (!request.live() && turn.haFrozen()) {
@@ -76,8 +76,8 @@ final class MoveRequests {
     }
 
     private static boolean isThere(StepDraft turn, Vm vm, Host host) {
-        Placement placement = turn.placements().get(vm.id());
-        return placement != null && placement.live() && placement.host().equals(host.id());
+        return turn.live(vm.id()) instanceof Placement placement
+                && placement.host().equals(host.id());
     }
 
     private static Rejected refused(Vm vm, Host host, String why) {

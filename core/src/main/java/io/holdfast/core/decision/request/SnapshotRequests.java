@@ -181,7 +181,7 @@ final class SnapshotRequests {
         if (snapshot == null || vm == null) {
             return unknown(id);
         }
-        Placement live = live(turn, vm.id());
+        Placement live = turn.live(vm.id());
         Rejected wrong = Rejected.first(Unverified.refusal(turn.stored(), vm.id()), busy(turn, vm));
         if (wrong != null) {
             return wrong;
@@ -226,7 +226,7 @@ final class SnapshotRequests {
     }
 
     private static void begin(StepDraft turn, Vm vm, Snapshot snapshot, Snapshot.Stage stage) {
-        boolean off = live(turn, vm.id()) == null;
+        boolean off = turn.live(vm.id()) == null;
         turn.change(new Change.PutSnapshot(snapshot.to(stage, off)));
         if (off) {
             VmRequests.workOnDisks(turn, vm);
@@ -236,7 +236,7 @@ final class SnapshotRequests {
     /** It is being started, moved or recovered, or its disks are worked on. */
     private static @Nullable Rejected busy(StepDraft turn, Vm vm) {
         Rejected working = working(turn, vm);
-        Placement live = live(turn, vm.id());
+        Placement live = turn.live(vm.id());
         boolean between = turn.recoveries.containsKey(vm.id())
                 || turn.moves().containsKey(vm.id())
                 || (live != null && live.migrating())
@@ -379,11 +379,6 @@ final class SnapshotRequests {
     static void removed(StepDraft turn, VmId vm) {
         Rejected never = removePlan(turn, vm);
         LeftoverSnapshots.leave(turn, vm);
-    }
-
-    private static @Nullable Placement live(StepDraft turn, VmId id) {
-        Placement placement = turn.placements().get(id);
-        return placement != null && placement.live() ? placement : null;
     }
 
     static String name(StepDraft turn, SnapshotId id) {

@@ -82,7 +82,7 @@ final class TuningRequests {
                     String.valueOf(Math.max(vm.memoryBytes(), tuning.maxMemoryBytes()) >> 20));
         }
         Message obstacle = LiveMigrations.busy(turn, vm.id());
-        Placement live = VmRequests.live(turn, vm.id());
+        Placement live = turn.live(vm.id());
         if (obstacle != null || live == null) {
             Message why = obstacle == null ? Message.MOVE_NOT_RUNNING : obstacle;
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_GROW_NOT_NOW, vm.name(), why.asArgument());
@@ -101,7 +101,7 @@ final class TuningRequests {
         if (vm == null) {
             return Rejected.unknown(refused.vm());
         }
-        Placement live = VmRequests.live(turn, vm.id());
+        Placement live = turn.live(vm.id());
         if (live != null && live.servingRun() == refused.run()) {
             Vm running = vm.but()
                     .cpuCores(refused.cpuCores())

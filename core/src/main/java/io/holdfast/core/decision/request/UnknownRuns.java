@@ -5,9 +5,9 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.ForgottenRuns;
-import io.holdfast.core.decision.report.Strangers;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
@@ -110,7 +110,7 @@ final class UnknownRuns {
             if (disk.readOnly() || had || turn.volumes().values().stream().anyMatch(volume -> volume.is(disk))) {
                 continue;
             }
-            if (vm.requested() == RequestedState.STARTED || VmRequests.live(turn, vm.id()) != null) {
+            if (vm.requested() == RequestedState.STARTED || turn.live(vm.id()) != null) {
                 return reject(
                         Rejected.Code.NOT_NOW,
                         "disks",

@@ -90,7 +90,7 @@ final class VmRequests {
         boolean sameDevices = before.disks().equals(vm.disks())
                 && before.nics().equals(vm.nics())
                 && before.boot().equals(vm.boot());
-        Placement live = live(turn, vm.id());
+        Placement live = turn.live(vm.id());
         if (!sameDevices && live != null) {
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, before.name(), turn.name(live.host()));
         }
@@ -138,7 +138,7 @@ final class VmRequests {
                         rule.id().value());
             }
         }
-        if (live(turn, id) instanceof Placement live) {
+        if (turn.live(id) instanceof Placement live) {
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, vm.name(), turn.name(live.host()));
         }
         FirmwareRules.removed(turn, vm, keepsFirmware);
@@ -152,11 +152,6 @@ final class VmRequests {
         turn.clear(Message.ALARM_SCHEDULE, id.value());
         SharedVolumes.changed(turn);
         return null;
-    }
-
-    static @Nullable Placement live(StepDraft turn, VmId id) {
-        Placement placement = turn.placements().get(id);
-        return placement != null && placement.live() ? placement : null;
     }
 
     static @Nullable Rejected start(StepDraft turn, VmId id) {
@@ -205,7 +200,7 @@ final class VmRequests {
      */
     private static void halt(StepDraft turn, Vm vm, int graceMillis, boolean kills) {
         RunEnds.drop(turn, vm.id(), Message.WHY_STOPPED_BY_OPERATOR);
-        Placement live = live(turn, vm.id());
+        Placement live = turn.live(vm.id());
         if (live != null && turn.haFrozen()) {
             turn.tell(Message.VM_STOP_WAITS, About.of(live.host(), vm.id()), vm.name());
         } else if (live != null) {
@@ -240,7 +235,7 @@ final class VmRequests {
      */
     private static @Nullable Rejected unproven(StepDraft turn, Vm vm) {
         Recovery recovery = turn.recoveries.get(vm.id());
-        Placement live = live(turn, vm.id());
+        Placement live = turn.live(vm.id());
         boolean byHand = turn.haPaused() && !turn.haFrozen();
         return byHand && live != null && recovery != null && recovery.failover() != null
                 ? reject(
@@ -284,14 +279,14 @@ final class VmRequests {
                 && asked
                 && !turn.haFrozen()
                 && Recoveries.holds(turn, recovery)
-                && live(turn, vm.id()) == null;
+                && turn.live(vm.id()) == null;
         if (takenOver) {
             RunEnds.drop(turn, vm.id(), Message.WHY_STARTED_BY_OPERATOR);
         }
         if (recovery != null && !takenOver) {
             turn.put(recovery.forgetFailures());
             turn.notBefore = turn.notBefore.minus(vm.id());
-        } else if (live(turn, vm.id()) == null) {
+        } else if (turn.live(vm.id()) == null) {
             Vm starting = turn.vms().get(vm.id());
             if (starting != null && starting.next() != null) {
                 turn.put(starting.atNextStart());

@@ -124,8 +124,7 @@ final class VolumeRequests {
                     Unverified.refusal(turn, copy.datastore(), copy.volume()));
         }
         for (Vm vm : turn.vms().values()) {
-            var placement = turn.placements().get(vm.id());
-            boolean writes = (placement != null && placement.live()) || turn.recoveries.containsKey(vm.id());
+            boolean writes = turn.live(vm.id()) != null || turn.recoveries.containsKey(vm.id());
             if (writes && SharedVolumes.has(turn, vm, read)) {
                 // To stop a run that works on snapshots would leave its work half done.
                 return Rejected.first(
