@@ -247,15 +247,21 @@ public final class Main {
         }
         CommandSpec group = CommandSpec.wrapWithoutInspection(command);
         describe(group, command.getClass());
-        boolean any = arguments.stream().anyMatch(members::containsKey);
+        boolean any = members.values().stream().anyMatch(member -> isNamed(member, arguments));
         members.forEach((name, member) -> {
-            if (arguments.contains(name)) {
+            if (isNamed(member, arguments)) {
                 group.addSubcommand(name, new CommandLine(member));
             } else if (!any) {
                 group.addSubcommand(name, inBrief(member));
             }
         });
         return group;
+    }
+
+    private static boolean isNamed(AnnotatedElement command, List<String> arguments) {
+        Command described = described(command);
+        return arguments.contains(described.name())
+                || Stream.of(described.aliases()).anyMatch(arguments::contains);
     }
 
     private static CommandSpec inBrief(AnnotatedElement command) {
@@ -271,6 +277,7 @@ public final class Main {
     private static void describe(CommandSpec spec, AnnotatedElement command) {
         Command described = described(command);
         spec.name(described.name())
+                .aliases(described.aliases())
                 .usageMessage()
                 .description(described.description())
                 .footer(described.footer());

@@ -7,6 +7,7 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.output.Terminal;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,51 @@ class HelpTest {
 
     private static Run help(String... words) {
         return Run.with(ENVIRONMENT, words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vMotion, At most two live moves",
+        "迁移, At most two live moves",
+        "affinity, Rules are strict",
+        "亲和, Rules are strict",
+        "快照, holdfast snapshot create",
+        "容灾, holdfast recovery-plan recover",
+        "maintenance mode, holdfast host maintenance host2 on",
+        "quorum, garbd",
+        "split brain, No proof"
+    })
+    void termOfTheTradeFindsItsSection(String term, String said) {
+        assertThat(help("help", term).out().replaceAll("\\s+", " ")).contains(said);
+    }
+
+    @Test
+    void everyRowOfTermsLeadsToASection() {
+        List<String> terms = Pattern.compile("(?m)^\\| \\*\\*(.+?)\\*\\*")
+                .matcher(Sources.documents().get("docs/guides/terms.md"))
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+
+        assertThat(terms)
+                .hasSizeGreaterThan(20)
+                .allSatisfy(term -> assertThat(help("help", term).out())
+                        .as(term)
+                        .containsPattern("\\(help [a-z-]+\\)\\n\\n+(?!More: )\\S"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vm, migrate, move",
+        "vm, iso, disc",
+        "volume, migrate, move",
+        "rule, affinity, together",
+        "rule, anti-affinity, apart"
+    })
+    void usualNameIsTheSameCommand(String group, String usual, String former) {
+        assertThat(help(group, usual, "--help").out())
+                .isEqualTo(help(group, former, "--help").out());
+        assertThat(help(group, "--help").out()).contains(former + ", " + usual);
     }
 
     @Test

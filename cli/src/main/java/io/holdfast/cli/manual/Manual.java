@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -17,11 +18,13 @@ import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
 import org.commonmark.node.CustomNode;
 import org.commonmark.node.Heading;
+import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.StrongEmphasis;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
+import org.commonmark.renderer.text.TextContentRenderer;
 
 /** The documents that come with the program, by the names of their files: {@code installing}, {@code alarms}, … */
 public final class Manual {
@@ -30,6 +33,8 @@ public final class Manual {
     /** A row of the index: the page's file, its name, and what it is for. */
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| \\[[^\\]]+\\]\\(((?:[a-z]+/)?([a-z-]+)\\.md)\\) \\| (.+) \\|$");
+
+    private static final String TERMS = "guides/terms.md";
 
     private final Path docs;
 
@@ -73,11 +78,49 @@ public final class Manual {
             if (!found.isEmpty()) {
                 lines.addAll(PageText.of(found, terminal));
                 lines.add("");
-                lines.add("More: holdfast help " + page.name());
-                lines.add("");
+                lines.addAll(page.file().equals(TERMS) ? sectionOf(found.getFirst(), terminal) : more(page.name()));
             }
         }
         return lines;
+    }
+
+    /** The section to which the last cell of a row of terms links. */
+    private List<String> sectionOf(Node row, Terminal terminal) {
+        if (!(row.getLastChild().getFirstChild() instanceof Link link)) {
+            return more("terms");
+        }
+        String[] target = link.getDestination().split("#", 2);
+        String file = Path.of(TERMS).resolveSibling(target[0]).normalize().toString();
+        List<Node> section = new ArrayList<>();
+        for (Node node = PARSER.parse(text(file)).getFirstChild(); node != null; node = node.getNext()) {
+            if (node instanceof Heading heading && anchor(heading).equals(target[1])) {
+                follow(heading, endOf(heading), section);
+            }
+        }
+        List<String> lines = new ArrayList<>(PageText.of(section, terminal));
+        lines.add("");
+        lines.addAll(more(file.replaceAll(".*/|\\.md$", "")));
+        return lines;
+    }
+
+    private static String anchor(Heading heading) {
+        String words = TextContentRenderer.builder().build().render(heading).strip();
+        return words.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").replace(' ', '-');
+    }
+
+    private static List<String> more(String page) {
+        return List.of("More: holdfast help " + page, "");
+    }
+
+    private static Predicate<Node> endOf(Heading heading) {
+        return next -> next instanceof Heading other && other.getLevel() <= heading.getLevel();
+    }
+
+    private static void follow(Node first, Predicate<Node> end, List<Node> found) {
+        found.add(first);
+        for (Node next = first.getNext(); next != null && !end.test(next); next = next.getNext()) {
+            found.add(next);
+        }
     }
 
     private String text(String file) {
@@ -101,7 +144,7 @@ public final class Manual {
         @Override
         public void visit(Heading heading) {
             if (names(heading)) {
-                follow(heading, next -> next instanceof Heading other && other.getLevel() <= heading.getLevel());
+                follow(heading, endOf(heading), found);
             }
         }
 
@@ -111,7 +154,8 @@ public final class Manual {
                 follow(
                         paragraph,
                         next -> next instanceof Heading
-                                || (next instanceof Paragraph && next.getFirstChild() instanceof StrongEmphasis));
+                                || (next instanceof Paragraph && next.getFirstChild() instanceof StrongEmphasis),
+                        found);
             }
         }
 
@@ -123,13 +167,6 @@ public final class Manual {
                 }
             } else {
                 visitChildren(node);
-            }
-        }
-
-        private void follow(Node first, Predicate<Node> end) {
-            found.add(first);
-            for (Node next = first.getNext(); next != null && !end.test(next); next = next.getNext()) {
-                found.add(next);
             }
         }
 

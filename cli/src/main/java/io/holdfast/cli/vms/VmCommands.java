@@ -486,7 +486,7 @@ public final class VmCommands implements Runnable {
                 });
     }
 
-    @Command(name = "disc", description = "Changes the disc in the VM's drive, also while the VM runs")
+    @Command(name = "disc", aliases = "iso", description = "Changes the disc in the VM's drive, also while the VM runs")
     int disc(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Parameters(paramLabel = "IMAGE", arity = "0..1", description = "Without one the disc is taken out")
@@ -512,7 +512,10 @@ public final class VmCommands implements Runnable {
         return new Api.NewDisc().datastore(found.datastore().id()).volume(found.file());
     }
 
-    @Command(name = "move", description = "Moves a running VM to another host, without stopping it")
+    @Command(
+            name = "move",
+            aliases = "migrate",
+            description = "Moves a running VM to another host, without stopping it")
     int move(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Parameters(paramLabel = "HOST", description = "Name or id") String host,

@@ -87,6 +87,7 @@ public final class VolumeCommands implements Runnable {
 
     @Command(
             name = "move",
+            aliases = "migrate",
             description = "Moves a disk to another datastore, also while its VM runs; the old copy stays as NAME-old",
             footer = {
                 "",
