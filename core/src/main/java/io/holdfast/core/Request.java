@@ -69,7 +69,7 @@ public sealed interface Request {
     /** A host has confirmed this revision: VMs may use its port groups there. */
     record SwitchApplied(String name, long revision, HostId host) implements Request {}
 
-    /** A host has not taken this revision. No further host gets it. */
+    /** A host has not taken this revision, or with 0 the present one. No further host gets it. */
     record SwitchFailed(String name, long revision, HostId host, String why) implements Request {}
 
     /** With lease slot -1: it is assigned. */

@@ -101,7 +101,7 @@ final class SwitchRequests {
 
     /** The alarm is the durable mark that stops the rollout, also for the next leader. */
     static @Nullable Rejected failed(StepDraft turn, Request.SwitchFailed failed) {
-        if (current(turn, failed.name(), failed.revision()) == null) {
+        if (failed.revision() != 0 && current(turn, failed.name(), failed.revision()) == null) {
             return changed(failed.name());
         }
         turn.raise(
