@@ -321,7 +321,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 LibC::bootNanos,
                 this::changed);
         leaderWord = new LeaderWord(welcomes, arbiter, leases, this::tellKeeper);
-        desk = new CommandDesk(epochs, this::work);
+        desk = new CommandDesk(epochs, command -> switches.behindFilters(work(command)));
     }
 
     private LeaseMemory memory(String datastoreId) {

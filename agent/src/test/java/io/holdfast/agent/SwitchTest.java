@@ -13,10 +13,12 @@ import io.holdfast.protocol.agent.ChangeSwitch.Step;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.FilterRule;
 import io.holdfast.protocol.agent.GuestAddress;
+import io.holdfast.protocol.agent.GuestFilter;
 import io.holdfast.protocol.agent.LinkTrouble;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.PortGroupConfig;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.SwitchConfig;
 import io.holdfast.protocol.agent.UplinkStatus;
 import io.holdfast.protocol.agent.Welcome;
@@ -176,8 +178,39 @@ class SwitchTest {
                 .endsWith("drop");
     }
 
+    /** The start itself fails, for this host has no hypervisor. A namespace plays the guest. */
     @Test
     @Order(5)
+    void aGuestIsBehindTheFilterThatCameWithItUntilTheSwitchHasCaughtUp() throws Exception {
+        PortGroupConfig.Builder own = office().setAntiSpoofing(true)
+                .addAddresses(GuestAddress.newBuilder().setVmId("late").setCidr("10.98.0.5"))
+                .addRules(FilterRule.newBuilder()
+                        .setVmId("late")
+                        .setInbound(true)
+                        .setProtocol("tcp")
+                        .setFirstPort(87)
+                        .setLastPort(87));
+        StartVm.Builder start = StartVm.newBuilder()
+                .setVmId("late")
+                .addFilters(GuestFilter.newBuilder().setRevision(revision + 2).setPortGroup(own));
+        manager.ask(Command.newBuilder().setStartVm(start), SOON);
+        agent.kill();
+        startAgent();
+        run(SCRIPT + "guest late 5 hfp-office " + DomainXml.uuid("late"));
+        awaitReach("far", "5:81");
+        assertThat(reaches("far", "5:87")).isFalse();
+        assertThat(reaches("far", "4:87")).as("its neighbour").isTrue();
+
+        commit(config(guarded()));
+        assertThat(reaches("far", "5:87")).as("an older change").isFalse();
+
+        commit(config(guarded()));
+        awaitReach("far", "5:87");
+        run("ip link delete late");
+    }
+
+    @Test
+    @Order(6)
     void theTimerRollsBackWithoutTheAgentAndTheAgentAfterAReboot() throws Exception {
         String before = settings();
         begin(config(office().setVlan(30)), SHORT_SECONDS);
@@ -202,7 +235,7 @@ class SwitchTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void lacpIsTakenOnceThePhysicalSwitchSpeaksIt() throws Exception {
         String before = settings();
         assertThat(ask(Step.APPLY, config(office()).setLacp(true), AMPLE_SECONDS))
@@ -216,7 +249,7 @@ class SwitchTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aChangeThatCutsTheManagementNetworkIsRolledBack() throws Exception {
         manageThrough(SCRIPT + "manage " + directory.resolve("host/manager.sock"));
         String before = settings();

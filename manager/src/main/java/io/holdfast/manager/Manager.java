@@ -35,6 +35,7 @@ import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.link.LateLink;
 import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.link.VmCopies;
+import io.holdfast.manager.network.GuestFilters;
 import io.holdfast.manager.pair.SetupProgram;
 import io.holdfast.manager.performance.PerformanceHistory;
 import io.holdfast.manager.pki.HostCertificates;
@@ -257,7 +258,9 @@ public final class Manager implements AutoCloseable {
         leadership = leading.view();
         BackupRecords backups = new BackupRecords(ledger, leadership);
         ImportRecords imports = new ImportRecords(ledger, leadership, box);
-        runner.completeStartsBy(new OverlayRuns(backups, box, imports::remote)::complete);
+        runner.completeStartsBy(
+                new OverlayRuns(backups, box, imports::remote)::complete,
+                new GuestFilters(hostSights.switches())::addTo);
         arbiter = new ArbiterPlacer(new ArbiterPlacer.Parts(
                 leadership,
                 ledger,

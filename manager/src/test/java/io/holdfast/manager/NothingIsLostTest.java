@@ -9,7 +9,10 @@ import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.commit.Commits;
+import io.holdfast.protocol.agent.ChangeSwitch;
+import io.holdfast.protocol.agent.FilterRule;
 import io.holdfast.protocol.agent.PortGroupConfig;
+import io.holdfast.protocol.agent.StartVm;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -23,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,13 +103,13 @@ class NothingIsLostTest extends BackupRoutesRig {
                 .orElseThrow();
     }
 
+    private static String definition(String rules, String addresses) {
+        return "{'uplinks': ['eno3'], 'portGroups': [{'name': 'office', 'vlan': 20, 'antiSpoofing': true, 'firewall': ["
+                + rules + "], 'addresses': [" + addresses + "]}]}";
+    }
+
     private void putSwitch(String rules, String addresses) {
-        send(
-                202,
-                "PUT",
-                SWITCH,
-                "{'uplinks': ['eno3'], 'portGroups': [{'name': 'office', 'vlan': 20, 'antiSpoofing': true, 'firewall': ["
-                        + rules + "], 'addresses': [" + addresses + "]}]}");
+        send(202, "PUT", SWITCH, definition(rules, addresses));
         until(() ->
                 manager.get(SWITCH).body().findValuesAsText("state").stream().allMatch("applied"::equals));
     }
@@ -317,6 +321,77 @@ class NothingIsLostTest extends BackupRoutesRig {
         assertThat(portGroup()).isEqualTo(before);
     }
 
+    /** What hosts are told with each start and each live migration, from now on. */
+    private List<StartVm> arrivals() {
+        List<StartVm> all = new CopyOnWriteArrayList<>();
+        agents.refuses = command -> {
+            if (command.hasStartVm() || command.hasPrepareIncoming()) {
+                all.add(
+                        command.hasStartVm()
+                                ? command.getStartVm()
+                                : command.getPrepareIncoming().getVm());
+            }
+            return false;
+        };
+        return all;
+    }
+
+    private static void assertFiltered(StartVm start) {
+        assertThat(start.getFiltersList()).singleElement().satisfies(filter -> {
+            assertThat(filter.getPortGroup().getRulesList())
+                    .extracting(FilterRule::getVmId)
+                    .containsExactly("", start.getVmId(), "");
+            assertThat(filter.getPortGroup().getAddresses(0).getCidr()).isEqualTo("192.0.2.7");
+        });
+    }
+
+    private void refuseSwitchChanges() {
+        Stream.of("host1", "host2").forEach(host -> cluster.host(host).switches.failsAt = ChangeSwitch.Step.APPLY);
+    }
+
+    @Test
+    void vmThatStartsAtOnceBringsItsFilterToAHostThatLacksTheChange() {
+        guard();
+        String backup = ended(backUp(), "done");
+        send(204, "DELETE", "/vms/web", "");
+        putSwitch(GENERAL.formatted(""), "");
+        refuseSwitchChanges();
+        List<StartVm> arrivals = arrivals();
+
+        restore(backup, "{'startAtOnce': true}");
+        until(() -> cluster.vm("web").path("state").asText().equals("running")
+                && !text("/volumes").contains("creating"));
+        String other = cluster.vm("web").at("/host/name").asText().equals("host1") ? "host2" : "host1";
+        send(202, "POST", "/vms/web/actions/move", "{'host': '" + other + "'}");
+
+        until(() -> arrivals.size() == 2);
+        arrivals.forEach(NothingIsLostTest::assertFiltered);
+    }
+
+    @Test
+    void stoppedRolloutKeepsNoRuleFromARestoredVmAndStaysStopped() {
+        guard();
+        String backup = ended(backUp(), "done");
+        send(204, "DELETE", "/vms/web", "");
+        refuseSwitchChanges();
+        send(202, "PUT", SWITCH, definition(GENERAL.formatted(""), ""));
+        until(() -> text("/alarms").contains("alarm-switch-rollout"));
+        Stream.of("host1", "host2").forEach(host -> cluster.host(host).switches.failsAt = null);
+        List<String> why = rolloutAlarm();
+        List<StartVm> arrivals = arrivals();
+
+        assertThat(warnings(restore(backup, "{'startAtOnce': true}"))).containsExactly("filters-back");
+
+        until(() -> !arrivals.isEmpty());
+        assertFiltered(arrivals.getFirst());
+        assertThat(rolloutAlarm()).isEqualTo(why);
+    }
+
+    private List<String> rolloutAlarm() {
+        return Objects.requireNonNull(state().alarms().get("ALARM_SWITCH_ROLLOUT/vms"))
+                .arguments();
+    }
+
     @Test
     void secondSiteGetsTheRulesAndHearsWhatItLacks(@TempDir Path secondSite) {
         guard();
@@ -325,11 +400,14 @@ class NothingIsLostTest extends BackupRoutesRig {
         moveTo(secondSite);
         putSwitch("", "");
         send(200, "PUT", "/recovery-plans/shop", "{'repository': 'nas', 'groups': [{'vms': ['web']}]}");
+        refuseSwitchChanges();
+        List<StartVm> arrivals = arrivals();
 
         assertThat(job("/recovery-plans/shop/actions/recover", "{'confirm': 'shop'}", "done"))
                 .contains("power schedule", "rules for all VMs of office differ");
 
         assertThat(portGroup().toString()).contains("443", "192.0.2.7");
+        assertThat(arrivals.getFirst().getFiltersList().toString()).contains("443", "192.0.2.7");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.holdfast.protocol.agent.PortGroupConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Anti-spoofing and firewall of a port group, as flows of its bridge (see ovs-fields(7) and ovs-actions(7)).
@@ -25,8 +26,20 @@ final class PortFilter {
     private final StringBuilder flows = new StringBuilder();
     private final PortGroupConfig group;
 
-    /** @param zone of connection tracking, 1..65535: two VMs may have the same IP address */
-    record Guest(String port, String mac, String uuid, int zone) {
+    /**
+     * @param zone of connection tracking, 1..65535: two VMs may have the same IP address
+     * @param newer the filter that has come with it; null: that of the port group holds
+     */
+    record Guest(
+            String port,
+            String mac,
+            String uuid,
+            int zone,
+            @Nullable PortGroupConfig newer) {
+        PortGroupConfig filter(PortGroupConfig group) {
+            return newer == null ? group : newer;
+        }
+
         /**
          * Also a VM in whose place it was restored: their ids end alike. So it is behind its firewall from its first
          * packet on, and not only when the changed switch has reached this host.
@@ -42,7 +55,9 @@ final class PortFilter {
 
     static String flows(PortGroupConfig group, String uplink, List<Guest> guests) {
         PortFilter filter = new PortFilter(group);
-        if (!group.getAntiSpoofing()) {
+        // A guest's own filter may come before the change that turns filtering on.
+        if (!group.getAntiSpoofing()
+                && (group.getTrunkCount() > 0 || guests.stream().allMatch(guest -> guest.newer() == null))) {
             if (group.getTrunkCount() == 0) {
                 // An access port strips a tag of VLAN 0. A second tag behind it would take the frame into any VLAN.
                 filter.add(0, 1, "vlan_tci=0x1000/0x1000", "drop");
@@ -81,7 +96,7 @@ final class PortFilter {
         String own = "reg0=" + guest.port() + ",";
         String pass = "resubmit(,2)";
         add(1, 0, own, pass);
-        List<String> allowed = new ArrayList<>(group.getAddressesList().stream()
+        List<String> allowed = new ArrayList<>(guest.filter(group).getAddressesList().stream()
                 .filter(address -> guest.is(address.getVmId()))
                 .map(GuestAddress::getCidr)
                 .toList());
@@ -116,7 +131,7 @@ final class PortFilter {
     private void firewall(Guest guest, int table, Predicate<FilterRule> direction, String pass) {
         String own = "reg0=" + guest.port() + ",";
         add(table, 0, own, pass);
-        List<FilterRule> rules = group.getRulesList().stream()
+        List<FilterRule> rules = guest.filter(group).getRulesList().stream()
                 .filter(rule -> rule.getVmId().isEmpty() || guest.is(rule.getVmId()))
                 .toList();
         if (rules.isEmpty()) {

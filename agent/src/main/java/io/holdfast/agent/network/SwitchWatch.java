@@ -47,6 +47,7 @@ final class SwitchWatch {
     record Sight(HostSwitches switches, Map<String, UplinkStatus> uplinks) {}
 
     private final DeadManTimer timer;
+    private final GuestFilters filters;
     private final SwitchPorts ports = new SwitchPorts();
     private final Map<String, BondWatch> bonds = new HashMap<>();
     private final Map<String, String> installed = new HashMap<>();
@@ -62,8 +63,9 @@ final class SwitchWatch {
     private volatile long seenNanos = System.nanoTime();
     private volatile @Nullable Sight sight;
 
-    SwitchWatch(DeadManTimer timer) {
+    SwitchWatch(DeadManTimer timer, GuestFilters filters) {
         this.timer = timer;
+        this.filters = filters;
     }
 
     /** Null: not known yet. */
@@ -180,13 +182,14 @@ final class SwitchWatch {
                         guest.text("ofport"),
                         guest.externalId("attached-mac"),
                         guest.externalId("vm-id"),
-                        1 + Cards.number(tap, "ifindex") % 0xffff));
+                        1 + Cards.number(tap, "ifindex") % 0xffff,
+                        filters.newer(config, group, guest.externalId("vm-id"))));
             }
         }
         String uplink = database.interfaceNamed(SwitchScript.patchPort(group)).text("ofport");
         String inputs = config.getRevision() + " " + uplink + " " + guests;
         if (!inputs.equals(installed.get(group.getBridge()))) {
-            if (group.getRulesCount() > 0 && !guests.isEmpty()) {
+            if (guests.stream().anyMatch(guest -> guest.filter(group).getRulesCount() > 0)) {
                 limitConnections(guests);
             }
             install(group, PortFilter.flows(group, uplink, guests));

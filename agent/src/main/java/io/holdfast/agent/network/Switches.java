@@ -1,5 +1,6 @@
 package io.holdfast.agent.network;
 
+import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.system.Uplinks;
 import io.holdfast.agent.vm.DomainXml;
@@ -38,6 +39,7 @@ public final class Switches implements Runnable {
     private static final long LINK_NANOS = 10_000_000_000L;
 
     private final DeadManTimer timer;
+    private final GuestFilters filters;
     private final SwitchWatch watch;
     private final Supplier<List<String>> managers;
     private final Predicate<String> reachable;
@@ -67,7 +69,8 @@ public final class Switches implements Runnable {
             Path stateDirectory, Supplier<List<String>> managers, Predicate<String> reachable, Runnable changed) {
         this.changed = changed;
         timer = new DeadManTimer(stateDirectory.resolve("switches"));
-        watch = new SwitchWatch(timer);
+        filters = new GuestFilters(stateDirectory.resolve("guest-filters"));
+        watch = new SwitchWatch(timer, filters);
         this.managers = managers;
         this.reachable = reachable;
     }
@@ -145,6 +148,15 @@ public final class Switches implements Runnable {
                         .setNetwork(network.getName()));
             }
         }
+    }
+
+    /** The same work, but the filter that comes with a VM is taken first. */
+    public CommandDesk.Work behindFilters(CommandDesk.Work work) {
+        return new CommandDesk.Work(work.executor(), command -> {
+            filters.take(
+                    command.hasPrepareIncoming() ? command.getPrepareIncoming().getVm() : command.getStartVm());
+            return work.action().apply(command);
+        });
     }
 
     /** Takes one step. Applying waits for links and managers, for half of the timer's time at most. */
@@ -381,6 +393,7 @@ public final class Switches implements Runnable {
         timer.confirm(change.rollback());
         pending = null;
         watch.look();
+        filters.dropOvertaken(config);
         LOG.info("switch {} revision {} is confirmed", config.getName(), config.getRevision());
     }
 

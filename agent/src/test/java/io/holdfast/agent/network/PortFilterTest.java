@@ -20,7 +20,7 @@ class PortFilterTest {
                         .setInbound(true)
                         .setProtocol("any"))
                 .build();
-        return PortFilter.flows(group, "1", List.of(new PortFilter.Guest("2", "52:54:00:00:00:01", uuid, 1)));
+        return PortFilter.flows(group, "1", List.of(new PortFilter.Guest("2", "52:54:00:00:00:01", uuid, 1, null)));
     }
 
     @Test
@@ -29,5 +29,17 @@ class PortFilterTest {
                 .isEqualTo(flows(ORIGINAL))
                 .contains("192.0.2.7", "ct_state");
         assertThat(flows("11111111-1111-4111-8abc-0123456789ac")).doesNotContain("192.0.2.7", "ct_state");
+    }
+
+    @Test
+    void filterThatCameWithAGuestHoldsInAPortGroupThatDoesNotFilterYet() {
+        PortGroupConfig newer = PortGroupConfig.newBuilder()
+                .addAddresses(GuestAddress.newBuilder().setVmId(ORIGINAL).setCidr("192.0.2.7"))
+                .build();
+        PortFilter.Guest guest = new PortFilter.Guest("2", "52:54:00:00:00:01", ORIGINAL, 1, newer);
+
+        assertThat(PortFilter.flows(PortGroupConfig.getDefaultInstance(), "1", List.of(guest)))
+                .contains("192.0.2.7")
+                .doesNotContain("NORMAL");
     }
 }

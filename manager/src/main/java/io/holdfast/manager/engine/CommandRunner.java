@@ -57,6 +57,12 @@ public final class CommandRunner {
     private final Map<String, String> passwords = new ConcurrentHashMap<>();
 
     private volatile BiConsumer<State, StartVm.Builder> starts = (state, start) -> {};
+    private volatile Arrivals arrivals = (state, host, start) -> {};
+
+    /** Completes what a host is told of a VM that comes to it, by a start or by a live migration. */
+    public interface Arrivals {
+        void complete(State state, HostId host, StartVm.Builder vm);
+    }
 
     /** @param readings is told every power reading, for people to see */
     public CommandRunner(
@@ -77,8 +83,9 @@ public final class CommandRunner {
     }
 
     /** Has each start completed with what the core does not know. Set once, before this manager can lead. */
-    public void completeStartsBy(BiConsumer<State, StartVm.Builder> how) {
+    public void completeStartsBy(BiConsumer<State, StartVm.Builder> how, Arrivals alsoMigrations) {
         starts = how;
+        arrivals = alsoMigrations;
     }
 
     /** The core compares signs of life, so all reads must count them alike. */
@@ -168,7 +175,15 @@ public final class CommandRunner {
                 AgentCommands.message(command, commit), report == null ? List.of() : report.leases());
         if (message.getCommand().hasStartVm()) {
             ManagerMessage.Builder whole = message.toBuilder();
-            starts.accept(loop.state(), whole.getCommandBuilder().getStartVmBuilder());
+            StartVm.Builder vm = whole.getCommandBuilder().getStartVmBuilder();
+            starts.accept(loop.state(), vm);
+            arrivals.complete(loop.state(), command.host(), vm);
+            message = whole.build();
+        } else if (message.getCommand().hasPrepareIncoming()) {
+            ManagerMessage.Builder whole = message.toBuilder();
+            StartVm.Builder vm =
+                    whole.getCommandBuilder().getPrepareIncomingBuilder().getVmBuilder();
+            arrivals.complete(loop.state(), command.host(), vm);
             message = whole.build();
         }
         if (!link.send(command.host().value(), signer.sign(message))) {

@@ -161,7 +161,7 @@ public final class SwitchRollout {
                         .setRollbackSeconds(ROLLBACK_SECONDS));
     }
 
-    private static PortGroupConfig.Builder portGroup(PortGroup group) {
+    static PortGroupConfig.Builder portGroup(PortGroup group) {
         PortGroupConfig.Builder config = PortGroupConfig.newBuilder()
                 .setName(group.name())
                 .setVlan(group.vlan())

@@ -1,11 +1,14 @@
 package io.holdfast.manager.network;
 
 import io.holdfast.api.Api;
+import io.holdfast.core.Alarm;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.DistributedSwitch;
+import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.PortGroup;
 import io.holdfast.core.inventory.PortGroup.FirewallRule;
 import io.holdfast.core.inventory.Vm;
@@ -34,12 +37,7 @@ public final class VmFilters {
         this.state = state;
         this.heir = heir;
         this.backedUp = backedUp;
-        for (DistributedSwitch one : state.cluster().switches()) {
-            // A change would go on with a rollout that a failure has stopped.
-            if (SwitchSights.failure(state, one) == null) {
-                carry(one);
-            }
-        }
+        state.cluster().switches().forEach(this::carry);
     }
 
     /** A rule as a backup keeps it: the VM's own, or one for all VMs. */
@@ -53,20 +51,30 @@ public final class VmFilters {
         return state.cluster().switches().stream()
                 .flatMap(one -> one.portGroups().stream())
                 .filter(group -> named(group).anyMatch(vm.id()::equals))
-                .map(group -> filter(group, vm.id()))
+                .map(group -> filter(only(vm.id(), group)))
                 .toList();
     }
 
-    private static Filter filter(PortGroup group, VmId vm) {
-        List<String> addresses = group.addresses().stream()
-                .filter(address -> address.vm().equals(vm))
-                .map(PortGroup.Address::cidr)
-                .toList();
+    /** A port group without what it has for other VMs. */
+    static PortGroup only(VmId vm, PortGroup group) {
+        return with(
+                group,
+                group.addresses().stream()
+                        .filter(address -> address.vm().equals(vm))
+                        .toList(),
+                group.firewall().stream()
+                        .filter(rule -> rule.vm() == null || vm.equals(rule.vm()))
+                        .toList());
+    }
+
+    private static Filter filter(PortGroup group) {
         List<Rule> rules = group.firewall().stream()
-                .filter(rule -> rule.vm() == null || vm.equals(rule.vm()))
                 .map(rule -> new Rule(rule.vm() != null, SwitchView.rule(rule, "")))
                 .toList();
-        return new Filter(group.name(), addresses, rules);
+        return new Filter(
+                group.name(),
+                group.addresses().stream().map(PortGroup.Address::cidr).toList(),
+                rules);
     }
 
     /** The changes of switches. The core takes each of them. */
@@ -98,10 +106,24 @@ public final class VmFilters {
                 one.name(), one.uplinks(), one.hostUplinks(), one.bond(), one.mtu(), groups, one.revision(), false));
         if (!groups.equals(one.portGroups()) && RequestPreview.refusal(state, change) == null) {
             requests.add(change);
+            if (SwitchSights.failure(state, one) instanceof Alarm stop) {
+                requests.add(stoppedAgain(one, stop));
+            }
         } else {
             fromBackup.removeIf(one::carries);
             changedSince.removeIf(one::carries);
         }
+    }
+
+    /** A change would go on with a rollout that a failure has stopped. Only a person may do that. */
+    private Request stoppedAgain(DistributedSwitch one, Alarm stop) {
+        String name = stop.arguments().get(1);
+        HostId host = state.hosts().values().stream()
+                .filter(each -> each.name().equals(name))
+                .map(Host::id)
+                .findFirst()
+                .orElse(new HostId(name));
+        return new Request.SwitchFailed(one.name(), 0, host, stop.arguments().get(2));
     }
 
     private boolean precedes(@Nullable VmId other) {
