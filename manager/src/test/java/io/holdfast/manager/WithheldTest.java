@@ -92,6 +92,26 @@ class WithheldTest extends InventoryRig {
     }
 
     @Test
+    void probesInTheAuditOfAnOlderVersionAreNotServed() throws Exception {
+        putSecrets();
+        done(root, "PUT", SERVICES + "/long", "{'vms': [{'vm': 'vm1'}], 'probe': {'kind': 'tcp', 'port': 1}}");
+        root.close();
+        String older =
+                "update audit_entries set content = json_set(content, '$.request%s', %s) where content like '%%/%s\"%%'";
+        ReleasedStateTest.execute(
+                database(), older.formatted(".probe.command", "json('[\"ping\", \"-pOLD1\"]')", "db"));
+        ReleasedStateTest.execute(database(), older.formatted(".probe.path", "'/?key=OLD2'", "web"));
+        // A long request is kept as the beginning of its text.
+        ReleasedStateTest.execute(database(), older.formatted("", "'{\"probe\":{\"command\":[\"-pOLD3…'", "long"));
+        restart();
+
+        assertThat(stored("audit_entries")).contains("OLD1", "OLD2", "OLD3");
+        assertThat(root.get("/audit").body().toString())
+                .contains("\"kind\":\"command\"", "services/long")
+                .doesNotContain("OLD");
+    }
+
+    @Test
     void probeThatCannotBeOpenedKeepsNoClusterDown() throws Exception {
         putSecrets();
         root.close();

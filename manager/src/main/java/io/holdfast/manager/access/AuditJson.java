@@ -1,6 +1,7 @@
 package io.holdfast.manager.access;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.holdfast.api.Api;
 import io.holdfast.manager.problem.Texts;
@@ -26,7 +27,9 @@ public final class AuditJson {
     /** One that was changed by hand is shown as it is. */
     private static Api.AuditEntry.Details details(AuditEntry entry) {
         try {
-            var details = new Api.AuditEntry.Details(MAPPER.readTree(entry.content()));
+            JsonNode content = MAPPER.readTree(entry.content());
+            AuditTrail.hideOlderSecrets(content);
+            var details = new Api.AuditEntry.Details(content);
             return details.exists() ? details : unreadable(entry);
         } catch (JsonProcessingException changed) {
             return unreadable(entry);

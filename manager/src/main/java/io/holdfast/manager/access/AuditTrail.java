@@ -251,6 +251,20 @@ public final class AuditTrail {
         }
     }
 
+    /**
+     * Older versions have kept the commands and paths of probes. The chain of hashes lets no entry change, so they are
+     * hidden whenever one is shown. Of a long request only the beginning was kept, as a text.
+     */
+    static void hideOlderSecrets(JsonNode content) {
+        if (content instanceof ObjectNode entry
+                && entry.path("operation").asText().endsWith("/services/{service}")) {
+            if (entry.path("request").isTextual()) {
+                entry.put("request", "…");
+            }
+            hide(entry.path("request"));
+        }
+    }
+
     private static void hide(JsonNode node) {
         if (node instanceof ObjectNode object) {
             for (Iterator<Map.Entry<String, JsonNode>> fields = object.fields(); fields.hasNext(); ) {
