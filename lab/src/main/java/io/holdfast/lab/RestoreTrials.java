@@ -19,6 +19,22 @@ final class RestoreTrials {
     /** The journal of a trial ends before this. */
     private static final long DATA_AT = 16 << 20;
 
+    /**
+     * Makes the agent begin each copy slowly, so that every fault meets one that is under way. To slow it down
+     * afterwards is a race: the whole copy takes seconds.
+     */
+    private static final String SLOW_COPIES = """
+            mkdir /run/slow-copy && cd /run/slow-copy
+            cp /usr/bin/virsh virsh
+            cat >wrapper <<'END'
+            #!/bin/sh
+            [ "$3" = blockpull ] && set -- "$@" --bandwidth 65536 --bytes
+            exec /run/slow-copy/virsh "$@"
+            END
+            chmod 755 wrapper
+            mount --bind wrapper /usr/bin/virsh
+            """;
+
     private final Session session;
     private final BackupTrials backups;
     private final Lab lab;
@@ -88,6 +104,7 @@ final class RestoreTrials {
             Files.delete(log);
         }
 
+        lab.hosts().forEach(each -> each.run("sh", "-ec", SLOW_COPIES));
         long begun = System.nanoTime();
         String volume = "/volumes/"
                 + api.post(
@@ -97,7 +114,7 @@ final class RestoreTrials {
                         .asText();
         writesOn();
         long firstWrite = System.nanoTime() - begun;
-        slowCopy();
+        BackupTrials.until(() -> copiedBytes() >= 0, "the copy does not begin");
         BackupTrials.until(() -> api.vm(URGENT).toString().contains("reads-backup"), "it does not say what it needs");
         String host = backups.host(URGENT).name();
         lab.apply(new Fault.Call(Fault.AGENT_KILL, Optional.of(host), Optional.empty()));
@@ -108,13 +125,16 @@ final class RestoreTrials {
         lab.apply(new Fault.Call(Fault.POWER_CUT, Optional.of(host), Optional.empty()));
         BackupTrials.until(
                 () -> backups.runs(URGENT) && !backups.host(URGENT).name().equals(host), "no failover");
-        long failedOver = System.nanoTime();
         writesOn();
         if (whole(volume)) {
             throw new LabException("the copy was over before the power cut");
         }
+        BackupTrials.until(() -> copiedBytes() >= 0, "the next host does not go on with the copy");
+        long released = System.nanoTime();
+        backups.host(URGENT).run("umount", "--lazy", "/usr/bin/virsh");
+        virsh("blockjob $domain vda --bandwidth 0");
         BackupTrials.until(() -> whole(volume), "the disk is not copied back");
-        long copy = System.nanoTime() - failedOver;
+        long copy = System.nanoTime() - released;
         String left = backups.host(URGENT).run("sh", "-c", "ls /run/holdfast/served; grep restic /proc/mounts; true");
         if (!left.isBlank()) {
             throw new LabException("left behind: " + left);
@@ -135,9 +155,13 @@ final class RestoreTrials {
         virsh("blockjob $domain vda --bandwidth 0 || true");
         BackupTrials.until(() -> copiedBytes() < 0, "the copy goes on without its repository");
         Files.move(away, repository);
-        // Only a QEMU that has connected again gets past the data at 1 GiB.
-        BackupTrials.until(() -> copiedBytes() > 1100L << 20, "the copy does not go on");
-        slowCopy();
+        // Only a QEMU that has connected again gets past the first data. A job that fails before is begun slowly again.
+        BackupTrials.until(
+                () -> {
+                    virsh("blockjob $domain vda --bandwidth 8 || true");
+                    return copiedBytes() > DATA_AT + (8 << 20);
+                },
+                "the copy does not go on");
     }
 
     private JournalCheck compare(Path original, long saved) {
@@ -160,12 +184,6 @@ final class RestoreTrials {
     private long copiedBytes() {
         Matcher copied = Pattern.compile("cur=(\\d+)").matcher(virsh("blockjob $domain vda --raw"));
         return copied.find() ? Long.parseLong(copied.group(1)) : -1;
-    }
-
-    /** So that the next faults meet a copy that is under way. */
-    private void slowCopy() {
-        BackupTrials.until(() -> copiedBytes() >= 0, "the copy does not begin");
-        virsh("blockjob $domain vda --bandwidth 1");
     }
 
     private String virsh(String line) {
