@@ -33,6 +33,18 @@ export function useImages() {
   });
 }
 
+/** Whole volumes that no VM has. Old copies of moved ones are among them. */
+export function useUnusedVolumes(enabled: boolean) {
+  return useQuery({
+    queryKey: ["volumes", "unused"],
+    enabled,
+    queryFn: async () =>
+      unwrap("volumes", await client.GET("/volumes")).items.filter(
+        ({ image, stage, vms }) => !image && stage === "ready" && vms.length === 0,
+      ),
+  });
+}
+
 export function useVolumesChanged(): () => void {
   const queries = useQueryClient();
   return () => void queries.invalidateQueries({ queryKey: ["volumes"] });

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { Alert, Checkbox, Table } from "antd";
 import { useState } from "react";
-import { client, succeed } from "../api/client";
+import { client, type Schemas, succeed } from "../api/client";
 import { vmInAddress } from "../common/addresses";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -11,18 +11,20 @@ import { ownVolumes } from "./ownVolumes";
 import { loadVm, loadVolumes } from "./useVmDetail";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
-/** Each disk of these VMs, with its volume if that may go with the VM. */
+/** Each disk of these VMs, with its volume if that may go with the VM; and the hardware of those with UEFI. */
 async function loadDisks(vms: readonly Vm[]) {
   const rows = [];
+  const uefi = new Map<string, Schemas["Hardware"]>();
   for (const vm of vms) {
     const [detail, volumes] = await Promise.all([loadVm(vm.id), loadVolumes(vm.id)]);
     const own = ownVolumes(detail, volumes);
+    if (detail.hardware && detail.hardware.firmware !== "bios") uefi.set(vm.id, detail.hardware);
     for (const disk of detail.disks) {
       const volume = own.find(({ file, datastore }) => file === disk.volume && datastore.id === disk.datastore.id);
       rows.push({ vm, disk, volume });
     }
   }
-  return rows;
+  return { rows, uefi };
 }
 
 export function DeleteDialog(props: DialogProps<Vm>) {
@@ -30,6 +32,7 @@ export function DeleteDialog(props: DialogProps<Vm>) {
   const formats = useFormats();
   const router = useRouter();
   const [isTicked, setTicked] = useState(true);
+  const [firmwareChoice, setFirmwareChoice] = useState<boolean>();
   const disks = useQuery({
     queryKey: ["disks-to-delete", props.things.map((vm) => vm.id)],
     queryFn: () => loadDisks(props.things),
@@ -37,9 +40,12 @@ export function DeleteDialog(props: DialogProps<Vm>) {
     gcTime: 0,
     retry: false,
   });
-  const rows = disks.data ?? [];
+  const rows = disks.data?.rows ?? [];
   const hasOwn = rows.some((row) => row.volume);
   const withDisks = isTicked && disks.isSuccess;
+  const uefi = disks.data?.uefi;
+  // Disks that stay may open only with the keys in their TPM.
+  const keepsFirmware = firmwareChoice ?? (!withDisks && [...(uefi?.values() ?? [])].some(({ tpm }) => tpm));
   return (
     <VmDialog
       {...props}
@@ -49,13 +55,14 @@ export function DeleteDialog(props: DialogProps<Vm>) {
       isDanger
       isReady={!disks.isPending}
       send={async (vm) => {
-        const params = { path: { vm: vm.id }, query: { disks: withDisks } };
+        const firmware = keepsFirmware && uefi?.has(vm.id) ? { keepFirmware: true } : {};
+        const params = { path: { vm: vm.id }, query: { disks: withDisks, ...firmware } };
         succeed("vm", await client.DELETE("/vms/{vm}", { params }));
         if (router.state.location.pathname === `/vms/${vmInAddress(vm)}`)
           await router.navigate({ to: "/vms", replace: true });
       }}
     >
-      <p>{words.t("vmDelete.means")}</p>
+      <p>{words.t(keepsFirmware ? "vmDelete.meansKept" : "vmDelete.means")}</p>
       {props.things.length > 1 ? <p className="muted">{props.things.map((vm) => vm.displayName).join(", ")}</p> : null}
       {disks.error ? (
         <Alert type="warning" showIcon title={words.t("vmDelete.unknown", { why: disks.error.message })} />
@@ -64,6 +71,13 @@ export function DeleteDialog(props: DialogProps<Vm>) {
         <Checkbox style={{ marginBottom: 12 }} checked={isTicked} onChange={(event) => setTicked(event.target.checked)}>
           {words.t("vmDelete.disks")}
         </Checkbox>
+      ) : null}
+      {uefi?.size ? (
+        <div style={{ marginBottom: 12 }}>
+          <Checkbox checked={keepsFirmware} onChange={(event) => setFirmwareChoice(event.target.checked)}>
+            {words.t("vmDelete.keepFirmware")}
+          </Checkbox>
+        </div>
       ) : null}
       {disks.isPending || rows.length ? (
         <Table

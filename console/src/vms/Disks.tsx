@@ -1,5 +1,4 @@
-import { useQuery } from "@tanstack/react-query";
-import { Button, Form, InputNumber, Popconfirm, Radio, Select, Space, Table } from "antd";
+import { Button, Checkbox, Form, InputNumber, Popconfirm, Radio, Select, Space, Table } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { DatastoreLink } from "../common/links";
@@ -7,6 +6,7 @@ import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { MoveDisk } from "../storage/MoveDisk";
+import { useUnusedVolumes } from "../storage/volumes";
 import { IfSeen } from "./IfSeen";
 import { bytesOf, gib, sizeRules } from "./sizes";
 import { useSupplies } from "./useSupplies";
@@ -113,6 +113,7 @@ interface NewDisk {
   diskGib: number;
   volume?: string;
   replaces?: string;
+  allowReplaced?: boolean;
 }
 
 function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
@@ -120,19 +121,21 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
   const formats = useFormats();
   const [isNew, setNew] = useState(true);
   const { stores } = useSupplies(vm.folder?.id, vm.cluster.id);
-  const volumes = useQuery({
-    queryKey: ["volumes", "unused"],
-    enabled: !isNew,
-    queryFn: async () =>
-      unwrap("volumes", await client.GET("/volumes")).items.filter(
-        ({ image, replaced, stage, vms }) => !image && !replaced && stage === "ready" && vms.length === 0,
-      ),
-  });
+  const [chosenId, setChosenId] = useState<string>();
+  const volumes = useUnusedVolumes(!isNew);
   const unused = (volumes.data ?? []).filter((volume) => stores?.some(({ id }) => id === volume.datastore.id));
-  const send = async (_: VmDetail, { datastore, diskGib, volume, replaces }: NewDisk) => {
+  const oldCopy = isNew ? undefined : unused.find(({ id, replaced }) => id === chosenId && replaced);
+  const age = ({ replaced, replacedBy }: Schemas["Volume"]) => {
+    if (!replaced) return [];
+    return [replacedBy ? words.t("volume.oldCopy", { name: replacedBy.name }) : words.t("volume.outdated")];
+  };
+  const isAgreed = async (_: unknown, isTicked?: boolean) => {
+    if (!isTicked) throw new Error(words.t("vmHardware.oldDataNeeded"));
+  };
+  const send = async (_: VmDetail, { datastore, diskGib, volume, replaces, allowReplaced }: NewDisk) => {
     const chosen = unused.find(({ id }) => id === volume);
     const disk = chosen
-      ? { datastore: chosen.datastore.id, volume: chosen.id }
+      ? { datastore: chosen.datastore.id, volume: chosen.id, ...(allowReplaced ? { allowReplaced } : {}) }
       : { datastore, sizeBytes: bytesOf(diskGib) };
     const body = { ...disk, ...(replaces ? { replaces } : {}) };
     return unwrap("disk", await client.POST("/vms/{vm}/disks", { params: { path: { vm: vm.id } }, body }));
@@ -180,13 +183,27 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
           <Select
             showSearch={{ optionFilterProp: "label" }}
             loading={volumes.isPending}
-            options={unused.map(({ id, name, datastore, sizeBytes }) => ({
-              value: id,
-              label: `${name} · ${datastore.name} · ${formats.bytes(sizeBytes)}`,
+            options={unused.map((volume) => ({
+              value: volume.id,
+              label: [volume.name, volume.datastore.name, formats.bytes(volume.sizeBytes), ...age(volume)].join(" · "),
             }))}
+            onChange={setChosenId}
           />
         </Form.Item>
       )}
+      {oldCopy ? (
+        // The key takes the consent back when another copy is chosen.
+        <Form.Item
+          key={oldCopy.id}
+          name="allowReplaced"
+          valuePropName="checked"
+          preserve={false}
+          extra={words.t("vmHardware.oldDataMeans")}
+          rules={[{ validator: isAgreed }]}
+        >
+          <Checkbox>{words.t("vmHardware.oldData")}</Checkbox>
+        </Form.Item>
+      ) : null}
       {vm.vacatedDisks?.length ? (
         <Form.Item name="replaces" label={words.t("hardware.replaces")}>
           <Select

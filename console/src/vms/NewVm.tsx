@@ -9,7 +9,7 @@ import { client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { FolderSelect } from "../folders/FolderSelect";
 import { placeOfFolder, useFolders } from "../folders/folders";
-import { useImages, type Volume, volumeKind } from "../storage/volumes";
+import { useImages, useUnusedVolumes, type Volume, volumeKind } from "../storage/volumes";
 import { DisplayNameField } from "./DisplayNameField";
 import { firmwares } from "./firmwares";
 import { cloudInit, type Guest, GuestFields } from "./GuestFields";
@@ -31,6 +31,7 @@ interface Wanted extends Guest {
   network?: string;
   tpm?: boolean;
   keepTpm?: boolean;
+  firmwareVolume?: string;
   firmware: "bios" | "uefi" | "secure-boot";
 }
 
@@ -71,6 +72,32 @@ function choices(images: Volume[], kind: "disc" | "diskImage") {
     .map((image) => ({ value: image.id, label: image.displayName || image.name }));
 }
 
+const firmwareBytes = 8 << 20;
+
+/** Offers what deleted VMs have left of their firmware, if there is any. */
+function KeptFirmware({ stores, onChoose }: { stores: readonly string[]; onChoose: () => void }) {
+  const words = useWords();
+  const kept = (useUnusedVolumes(true).data ?? []).filter(
+    ({ name, sizeBytes, replaced, datastore }) =>
+      name.includes("firmware") && sizeBytes === firmwareBytes && !replaced && stores.includes(datastore.id),
+  );
+  if (kept.length === 0) return null;
+  return (
+    <Form.Item
+      name="firmwareVolume"
+      label={words.t("hardware.keptFirmware")}
+      extra={words.t("hardware.keptFirmwareHint")}
+      preserve={false}
+    >
+      <Select
+        allowClear
+        options={kept.map(({ id, name, datastore }) => ({ value: id, label: `${name} · ${datastore.name}` }))}
+        onSelect={onChoose}
+      />
+    </Form.Item>
+  );
+}
+
 function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }) {
   const words = useWords();
   const [form] = Form.useForm<Wanted>();
@@ -102,6 +129,8 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
   };
   const chosenId = Form.useWatch("image", form);
   const chosen = images.find((volume) => volume.id === chosenId);
+  const firmware = Form.useWatch("firmware", form) ?? "bios";
+  const firmwareVolume = Form.useWatch("firmwareVolume", form);
   const system = Form.useWatch("system", form);
   const windows = (systems.data?.find((one) => one.id === system) ?? chosen?.template?.hardware)?.windows === true;
   const create = useMutation({
@@ -127,6 +156,7 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
             ],
             ...(image && !isDisc && !windows ? { cloudInit: cloudInit(wanted) } : {}),
             ...(wanted.keepTpm ? { tpmState: "copy" as const } : {}),
+            ...(wanted.firmwareVolume ? { firmwareVolume: wanted.firmwareVolume } : {}),
             nics: wanted.network ? [{ network: wanted.network }] : [],
             hardware: {
               firmware: wanted.firmware,
@@ -250,7 +280,14 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
               {words.t("hardware.tpm")}
             </Checkbox>
           </Form.Item>
-          {chosen?.template?.hardware.tpm ? (
+          {firmware === "bios" ? null : (
+            <KeptFirmware
+              key={clusterId}
+              stores={stores.filter((store) => store.cluster.id === clusterId).map(({ id }) => id)}
+              onChoose={() => form.setFieldValue("tpm", true)}
+            />
+          )}
+          {chosen?.template?.hardware.tpm && !firmwareVolume ? (
             <Form.Item name="keepTpm" valuePropName="checked" preserve={false} extra={words.t("hardware.keepTpmHint")}>
               <Checkbox>{words.t("hardware.keepTpm")}</Checkbox>
             </Form.Item>

@@ -188,6 +188,48 @@ export async function settingsAndDevices({ person, manager }) {
   await person.choose(person.field("volume.datastore"), "other");
   await person.submit("MoveDisk POST /volumes");
   await manager.until("/vms/box", (vm) => vm.disks[0].datastore.name === "other");
+  await oldCopy(person, manager);
+}
+
+/** The copy that the move has left is plugged only with consent. */
+async function oldCopy(person, manager) {
+  const { file } = await manager.volumeIsReady("box-disk0-old");
+  await person.button("vmHardware.addDisk").click();
+  await person.tick("vmHardware.oldDisk", person.dialog());
+  await person.field("hardware.disk").fill("box-disk0-old");
+  const age = person.text("volume.oldCopy", { name: "box-disk0" });
+  await person.choose(person.field("hardware.disk"), `box-disk0-old · files · 16 MiB · ${age}`);
+  await person.ok();
+  await person.sees(person.text("vmHardware.oldDataNeeded"), person.dialog());
+  await person.picture("vm-old-copy");
+  await person.tick("vmHardware.oldData", person.dialog());
+  await person.submit("Disks POST /vms/{vm}/disks");
+  await manager.until("/vms/box", (vm) => vm.disks[2]?.volume === file);
+}
+
+/** A TPM stays with the disks that it opens, and a new VM begins with it. */
+export async function keptFirmware({ person, manager }) {
+  await manager.addVm("vault", { hardware: { firmware: "uefi", tpm: true } });
+  await person.open("/vms/vault");
+  await person.action("delete");
+  await person.tick("vmDelete.disks", person.dialog());
+  await person.sees(person.text("vmDelete.meansKept"), person.dialog());
+  await person.picture("vm-keep-firmware");
+  await person.submit("DeleteDialog DELETE /vms/{vm}");
+  await person.page.waitForURL(/\/vms(\?|$)/);
+  const kept = await manager.volumeIsReady("vault-firmware");
+
+  await person.button("newVm.button").click();
+  await person.fill({ "table.name": "heir", "table.cpu": 1, "newVm.memory": 0.25, "newVm.disk": 0.5 });
+  await person.choose(person.field("volume.datastore"), "files");
+  await person.choose(person.field("newVm.firmware"), "UEFI");
+  await person.choose(person.field("hardware.keptFirmware"), "vault-firmware · files");
+  await person.tick("vmPage.startNow", person.dialog());
+  await person.picture("new-vm-firmware");
+  const { firmwareVolume, hardware } = (await person.submit("NewVm POST /vms")).request().postDataJSON();
+  assert.deepEqual([firmwareVolume, hardware.tpm], [kept.id, true]);
+  await manager.volumeIsReady("heir-firmware");
+  for (const volume of ["vault-firmware", "vault-disk0"]) await manager.delete(`/volumes/${volume}`);
 }
 
 export async function tuning({ person, manager }) {
