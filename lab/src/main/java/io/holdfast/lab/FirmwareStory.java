@@ -75,6 +75,7 @@ final class FirmwareStory {
         Cluster.step(progress, "revert and clone", _ -> revertAndClone());
         Cluster.step(progress, "template", _ -> template());
         Cluster.step(progress, "restore", _ -> restore());
+        Cluster.step(progress, "kept for a later VM", _ -> kept());
     }
 
     private String windows() {
@@ -161,8 +162,24 @@ final class FirmwareStory {
     private String restore() {
         site.type("vm-backup restore a");
         start("a");
-        String seen = sees("a", 4, 4);
-        remove("a");
+        return sees("a", 4, 4);
+    }
+
+    private String kept() {
+        stop("a");
+        Api.Disk disk = site.client().vm("a").disks().getFirst();
+        String file = site.client().vm("a").firmwareVolume().volume();
+        String firmware = site.client().items("/volumes").stream()
+                .filter(volume -> volume.path("file").asText().equals(file))
+                .map(volume -> volume.path("name").asText())
+                .findFirst()
+                .orElseThrow();
+        site.type("vm delete a --keep-firmware");
+        site.type("vm create d --firmware uefi --tpm --firmware-volume " + firmware + " --disk-bus virtio-blk --disk "
+                + disk.datastore().name() + ":" + disk.volume() + SMALL);
+        start("d");
+        String seen = sees("d", 4, 4);
+        remove("d");
         return seen;
     }
 

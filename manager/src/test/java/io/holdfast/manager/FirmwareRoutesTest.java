@@ -119,6 +119,28 @@ class FirmwareRoutesTest {
     }
 
     @Test
+    void newVmBeginsWithTheFirmwareThatADeletedOneHasLeftAndWithNoOther() {
+        String uefi = "'cpuCores': 1, 'memoryBytes': 67108864, 'hardware': {'firmware': 'uefi', 'tpm': true}, " + DISK;
+        create(201, "a", uefi);
+        awaitVolumes();
+        assertThat(create(422, "b", uefi + ", 'firmwareVolume': 'a-firmware'").toString())
+                .as("of a VM that exists")
+                .contains("a deleted VM has left");
+        post(201, "/volumes", "{'datastore': 'fast', 'replaces': {'vm': 'a', 'disk': 'firmware'}}");
+        until(() -> vm("a").at("/firmwareVolume/datastore/name").asText().equals("fast"));
+        String file = vm("a").at("/firmwareVolume/volume").asText();
+        assertThat(manager.send("DELETE", "/vms/a?keepFirmware=true", null).status())
+                .isEqualTo(204);
+
+        create(201, "b", uefi + ", 'firmwareVolume': 'a-firmware'");
+
+        assertThat(sourceOf("b").getVolume()).isEqualTo(file);
+        assertThat(sourceOf("b").getNewTpm()).isFalse();
+        create(201, "c", uefi + ", 'firmwareVolume': 'a-firmware', 'tpmState': 'new'");
+        assertThat(sourceOf("c").getNewTpm()).isTrue();
+    }
+
+    @Test
     void vmOfAnOlderVersionGetsAVolumeThatFollowsItsFirstDisk() throws SQLException {
         String id = create(201, "old", "'cpuCores': 1, 'memoryBytes': 67108864, " + DISK)
                 .path("id")

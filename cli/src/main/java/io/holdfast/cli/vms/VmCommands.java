@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast vm …}. */
 @Command(name = "vm", description = "Virtual machines: where they run, and their recovery")
 public final class VmCommands implements Runnable {
+    private static final String ALLOW_REPLACED = "A volume may be the old copy that a move has left";
 
     private final Holdfast root;
 
@@ -123,6 +124,7 @@ public final class VmCommands implements Runnable {
                                     "Without a volume a new one is made. Volume: name, file, or LUN number; a name or file needs no size. May be repeated, first boots")
                     @Nullable
                     List<String> disks,
+            @Option(names = "--allow-replaced", description = ALLOW_REPLACED) boolean allowReplaced,
             @Option(names = "--cdrom", paramLabel = "IMAGE", description = "Disc in its drive: see image upload")
                     @Nullable
                     String cdrom,
@@ -154,7 +156,7 @@ public final class VmCommands implements Runnable {
                 .memoryBytes(memory == null ? os.memoryBytes() : root.size("--memory", memory, Bytes::ofDevice))
                 .cluster(cluster.isEmpty() ? null : cluster)
                 .disks(all(disks).stream()
-                        .map(disk -> disk(OperatingSystems.sized(disk, os)))
+                        .map(disk -> disk(OperatingSystems.sized(disk, os), allowReplaced))
                         .toList())
                 .nics(nics == null ? null : nics.stream().map(VmCommands::nic).toList());
         if (kernel != null) {
@@ -348,12 +350,9 @@ public final class VmCommands implements Runnable {
                             description = "An unplugged disk, whose id, address and boot position the new one gets")
                     @Nullable
                     String replaces,
-            @Option(names = "--allow-replaced", description = "The volume may be the old copy that a move has left")
-                    boolean allowReplaced) {
-        List<Api.NewDisk> newDisks = all(disks).stream().map(this::disk).toList();
-        if (allowReplaced) {
-            newDisks.forEach(disk -> disk.allowReplaced(true));
-        }
+            @Option(names = "--allow-replaced", description = ALLOW_REPLACED) boolean allowReplaced) {
+        List<Api.NewDisk> newDisks =
+                all(disks).stream().map(disk -> disk(disk, allowReplaced)).toList();
         List<Api.Nic> newNics = all(nics).stream().map(VmCommands::nic).toList();
         if (newDisks.isEmpty() && newNics.isEmpty()) {
             throw root.wrong("say what to plug in: --disk or --nic");
@@ -548,6 +547,11 @@ public final class VmCommands implements Runnable {
 
     private static List<String> all(@Nullable List<String> repeated) {
         return repeated == null ? List.of() : repeated;
+    }
+
+    private Api.NewDisk disk(String text, boolean allowReplaced) {
+        Api.NewDisk disk = disk(text);
+        return allowReplaced && disk.hasVolume() ? disk.allowReplaced(true) : disk;
     }
 
     private Api.NewDisk disk(String text) {

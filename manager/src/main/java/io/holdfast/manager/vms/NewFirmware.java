@@ -82,10 +82,13 @@ record NewFirmware(
     }
 
     /** A copy of the firmware volume that a deleted VM has left. */
-    private Volume.Source kept(Hardware hardware) {
+    private Volume.Source kept(Hardware hardware, boolean newTpm) {
         Volume volume = Directory.volumeIn(state, VOLUME, fields.text(VOLUME));
         Rights.present().requireImage(state, VOLUME, volume.datastore(), volume.file());
-        if (!hardware.firmware().uefi() || volume.image() || volume.sizeBytes() != Disk.FIRMWARE_BYTES) {
+        if (!hardware.firmware().uefi()
+                || volume.image()
+                || volume.sizeBytes() != Disk.FIRMWARE_BYTES
+                || state.vms().values().stream().anyMatch(volume::usedBy)) {
             throw ProblemException.said(
                     422,
                     "firmware-volume",
@@ -94,7 +97,7 @@ record NewFirmware(
                     "只有使用 UEFI 的虚拟机才能接收固件卷，且该卷须为已删除虚拟机留下的固件卷。请检查这两项。");
         }
         return new Volume.Source.Firmware(
-                new Volume.Source.Copy(volume.datastore(), volume.file(), volume.format()), null, false);
+                new Volume.Source.Copy(volume.datastore(), volume.file(), volume.format()), null, newTpm);
     }
 
     /**
@@ -102,12 +105,12 @@ record NewFirmware(
      * Variables of another kind of UEFI stay behind: they decide whether Secure Boot is on.
      */
     private Volume.@Nullable Source source(Hardware hardware) {
-        if (fields.has(VOLUME)) {
-            return kept(hardware);
-        }
-        TpmState usual = model == null ? TpmState.NEW : TpmState.COPY;
+        TpmState usual = model == null && !fields.has(VOLUME) ? TpmState.NEW : TpmState.COPY;
         boolean newTpm =
                 (fields.has(TPM_STATE) ? fields.constant(TPM_STATE, TpmState.values()) : usual) == TpmState.NEW;
+        if (fields.has(VOLUME)) {
+            return kept(hardware, newTpm);
+        }
         if (model != null && hardware.firmware().uefi()) {
             return FirmwareVolumes.of(model, newTpm);
         }
