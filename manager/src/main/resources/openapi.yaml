@@ -1451,6 +1451,16 @@ paths:
                 startAtOnce: {type: boolean, description: That one may run}
                 estimate: {type: boolean, description: 'Time the link for some seconds, and tell how long the copy of that one takes'}
                 vm: {type: string, description: 'Only this one, with its networks. Refused if it cannot be imported'}
+                mayRun: {type: boolean, description: 'That one may still run without `startAtOnce`. A note then says so'}
+                datastore: {type: string, description: 'Also check that one as `importVm` would, with this field and the following'}
+                cluster: {type: string}
+                name: {type: string}
+                folder: {type: string}
+                networks: {type: array, items: {type: string}}
+                diskBus: {$ref: '#/components/schemas/DiskBus'}
+                nicModel: {$ref: '#/components/schemas/NicModel'}
+                installDrivers: {type: boolean}
+                virtioWin: {$ref: '#/components/schemas/VirtioWin'}
       responses:
         '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/VsphereVm'}}}}}}}
         default: {$ref: '#/components/responses/Problem'}

@@ -226,7 +226,14 @@ final class VmTrials {
         trials.type("vm template safe sealed", "sealed");
         trials.type("vm create heir --image sealed --tpm-state copy", "heir");
         trials.type("vm show heir", "uefi, TPM 2.0", "64");
-        trials.type("vm delete safe --disks", "safe-disk0");
+        trials.type("volume move safe disk0 --datastore second").untilTaken();
+        trials.type("vm delete safe --disks --keep-firmware", "safe-disk0");
+        String later = "vm create later --memory 64MiB --disk shared:safe-disk0-old --firmware uefi --tpm"
+                + " --firmware-volume safe-firmware";
+        trials.type(later, "--allow-replaced").exits(4);
+        trials.type(later + " --allow-replaced", "later");
+        trials.await("/volumes/later-firmware", "/stage", "ready");
+        trials.type("vm delete later --disks", "safe-disk0-old");
         trials.type("image delete debian.iso", "debian.iso");
         trials.type("datastore add nas --nfs nas1:/vms --nfs-version 4.2", "nas");
         trials.await("/datastores/nas", "/hosts/0/mount/version", "4.2");
@@ -284,6 +291,11 @@ final class VmTrials {
         trials.type("import vsphere --map DC0_C0_RP0_VM0=vm1" + LOGIN, "priority=highest")
                 .untranslated();
         trials.type("import vm" + LOGIN, "old shop");
+        trials.type("import vm 'old shop' --preview --nic nowhere" + LOGIN, "nowhere")
+                .exits(3);
+        trials.type("import vm web --preview --nic business" + LOGIN, "DC0_DVPG0", "BIOS UUID", "B/s");
+        trials.then(
+                typist -> assertThat(typist.manager().get("/imports").items()).isEmpty());
         trials.type("import vm 'old shop' --name shop --nic business" + LOGIN, "shop");
         trials.await("/vms/shop", "/displayName", "old shop");
         trials.then(typist -> {

@@ -91,6 +91,13 @@ class VsphereHabitsTest extends VsphereRig {
     }
 
     @Test
+    void aDiskOnASharedBusIsRefused() {
+        vsphere.ask("equip", "web", "sharedBus");
+
+        assertThat(begin(", 'startAtOnce': true").code()).isEqualTo("vsphere-disk-kind");
+    }
+
+    @Test
     void aTestThatALockWouldSpoilTakesNoSnapshot() {
         plan("");
         vsphere.ask("move", "web", "VMFS6");
@@ -99,7 +106,7 @@ class VsphereHabitsTest extends VsphereRig {
 
         assertThat(check.path("ready").asBoolean()).isTrue();
         assertThat(check.at("/vms/0/notes").toString()).contains("vsphere-test-locked");
-        assertThat(check.at("/vms/1/notes")).isEmpty();
+        assertThat(check.at("/vms/1/notes").findValuesAsText("code")).containsExactly("vsphere-bios-uuid");
         assertThat(act("test").code()).isEqualTo("vsphere-test-locked");
         vsphere.ask("move", "web", "LocalDS_0");
         vsphere.ask("equip", "web", "mode", "independent_persistent");
@@ -125,7 +132,9 @@ class VsphereHabitsTest extends VsphereRig {
     void theBootOrderComesAlongAndWhatStaysBehindIsNamed() throws IOException {
         addDisk(3000, true);
         vsphere.ask("equip", "web", "boot", 3000);
-        for (String more : new String[] {"unplugged", "tpm", "serial", "nested", "option,future.switch,secret"}) {
+        for (String more : new String[] {
+            "unplugged", "tpm", "serial", "nested", "bootDelay,5000", "smc", "option,future.switch,secret"
+        }) {
             vsphere.ask("equip", "web", more);
         }
         vsphere.ask("move", "web", "pooled");
@@ -135,6 +144,8 @@ class VsphereHabitsTest extends VsphereRig {
             "vsphere-new-tpm",
             "Serial port 1",
             "nestedHVEnabled",
+            "bootDelay",
+            "virtualSMCPresent",
             "future.switch",
             "vsphere-storage-drs"
         };

@@ -65,7 +65,7 @@ final class VsphereVmImport implements Callable<Integer> {
 
     @Option(
             names = "--preview",
-            description = "Check it in vSphere, show what stays behind and how long the copy takes, and change nothing")
+            description = "Check it, show what stays behind and how long the copy takes, and change nothing")
     boolean preview;
 
     @Mixin
@@ -84,12 +84,18 @@ final class VsphereVmImport implements Callable<Integer> {
         if (vm.isEmpty()) {
             return list(root, session);
         }
-        if (preview) {
-            return preview(root, session);
-        }
         if (atOnce && then.prefersHosts()) {
             throw root.wrong("--on comes too late for a VM that starts at once; make a rule afterwards: rule hosts");
         }
+        if (preview) {
+            return preview(root, session);
+        }
+        String begun = login.post(root, session, "/imports", request(root, session));
+        new Forecast(session).notes(vm, Json.parse(begun, Api.Import::new).notes());
+        return atOnce ? ImportJob.followToStart(session, begun) : ImportJob.follow(session, begun, then);
+    }
+
+    private Api.ImportVmRequest request(Holdfast root, Session session) {
         Api.Datastore store = new VolumeWork(root).datastore(session, datastore);
         Api.ImportVmRequest body = new Api.ImportVmRequest()
                 .vm(vm)
@@ -104,17 +110,19 @@ final class VsphereVmImport implements Callable<Integer> {
         if (drivers.wanted()) {
             body.virtioWin(drivers.disc()).installDrivers(true);
         }
-
-        String begun = login.post(root, session, "/imports", body);
-        new Forecast(session).notes(vm, Json.parse(begun, Api.Import::new).notes());
-        return atOnce ? ImportJob.followToStart(session, begun) : ImportJob.follow(session, begun, then);
+        return body;
     }
 
     private int preview(Holdfast root, Session session) throws IOException {
         Api.ListVsphereVmsRequest body = new Api.ListVsphereVmsRequest()
                 .vm(vm)
                 .startAtOnce(Given.flag(atOnce))
+                .mayRun(true)
                 .estimate(true);
+        // Without a place here, it tells which networks the VM needs.
+        if (!nics.isEmpty() || !datastore.isEmpty() || !name.isEmpty() || folder != null || drivers.wanted()) {
+            body.setAll(request(root, session));
+        }
         return session.show(
                 login.post(root, session, "/vsphere/vms/preview", body), Api.ListVsphereVmsAnswer::new, answer -> {
                     Api.VsphereVm source = answer.items().getFirst();

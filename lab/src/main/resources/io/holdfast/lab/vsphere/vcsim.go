@@ -264,6 +264,15 @@ func equip(vm *simulator.VirtualMachine, what string, more []string) {
 		vm.Config.NestedHVEnabled = yes
 	case "option": // key, value
 		vm.Config.ExtraConfig = append(vm.Config.ExtraConfig, &types.OptionValue{Key: more[0], Value: more[1]})
+	case "bootDelay": // milliseconds
+		vm.Config.BootOptions.BootDelay = number(more[0])
+	case "smc":
+		vm.Config.Hardware.VirtualSMCPresent = yes
+	case "sharedBus": // for its first disk
+		controller := new(types.ParaVirtualSCSIController)
+		controller.BusNumber, controller.SharedBus = 1, types.VirtualSCSISharingPhysicalSharing
+		add(controller, 1001, "SCSI controller 1")
+		disks(vm)[0].ControllerKey = 1001
 	case "mode": // of its first disk
 		backing(disks(vm)[0]).DiskMode = more[0]
 	default:

@@ -78,29 +78,37 @@ final class ImportRoutes {
                 Route.post("/imports/{import}/actions/resume", this::resume));
     }
 
-    private void vms(Context context) {
+    private void vms(Context context) throws InterruptedException {
         Fields fields = Fields.of(context.body());
         VsphereLogin login = VsphereLogin.of(fields);
         String vm = fields.text("vm", "");
         ImportOrder.Release release = release(fields);
         boolean estimates = fields.flag("estimate", false);
+        boolean mayRun = fields.flag("mayRun", false);
+        Target target = fields.has("datastore") ? new Target(fields) : null;
         fields.end();
         try (VsphereInventory inventory = new VsphereInventory(login)) {
-            List<Api.VsphereVm> items =
-                    vm.isEmpty() ? inventory.items() : List.of(shown(inventory, vm, release, estimates));
-            Answers.json(context, new Api.ListVsphereVmsAnswer().items(items));
+            if (vm.isEmpty()) {
+                Answers.json(context, new Api.ListVsphereVmsAnswer().items(inventory.items()));
+                return;
+            }
+            VsphereVm source = inventory.vm(vm);
+            // Without a target a wave may yet copy it in full, so the server need not serve parts of its files.
+            boolean parts = target != null && release == ImportOrder.Release.SHUT_DOWN;
+            Preflight preflight = new Preflight(inventory.client());
+            List<Words> notes =
+                    mayRun ? preflight.preview(source, release, parts) : preflight.pass(source, release, parts);
+            if (target != null) {
+                plans.parts().records().signIns().allow(login);
+                StoredLogin stored = StoredLogin.of(login, inventory.client().certificate(), frame.box());
+                imports.requireFree(target.order(context, source, stored, release));
+            }
+            Api.VsphereVm shown = source.shown().notes(Preflight.texts(notes));
+            if (estimates) {
+                shown.estimate(new CopyEstimate(inventory.client(), frame.workers()).of(List.of(source)));
+            }
+            Answers.json(context, new Api.ListVsphereVmsAnswer().items(List.of(shown)));
         }
-    }
-
-    /** A wave may yet copy it in full, so the server need not serve parts of its files. */
-    private Api.VsphereVm shown(
-            VsphereInventory inventory, String asked, ImportOrder.Release release, boolean estimates) {
-        VsphereVm vm = inventory.vm(asked);
-        Api.VsphereVm shown =
-                vm.shown().notes(Preflight.texts(new Preflight(inventory.client()).pass(vm, release, false)));
-        return estimates
-                ? shown.estimate(new CopyEstimate(inventory.client(), frame.workers()).of(List.of(vm)))
-                : shown;
     }
 
     private static ImportOrder.Release release(Fields fields) {
@@ -134,37 +142,62 @@ final class ImportRoutes {
         }
         Fields fields = Fields.of(context.body());
         VsphereLogin login = VsphereLogin.of(fields);
-        ClusterLoop loop = cluster(fields);
         String vm = fields.text("vm");
-        String name = fields.text("name", "");
-        String datastore = Directory.datastoreIn(loop.state(), "datastore", fields.text("datastore"))
-                .name();
-        List<String> networks = fields.texts("networks");
-        Volume virtioWin = virtioWin(fields, loop.state());
-        String folder = fields.text("folder", "");
-        boolean drivers = fields.flag("installDrivers", false) || virtioWin != null;
-        String diskBus = fields.text("diskBus", "");
-        String nicModel = fields.text("nicModel", "");
         ImportOrder.Release release = release(fields);
+        Target target = new Target(fields);
         fields.end();
-        boolean atOnce = release == ImportOrder.Release.SHUT_DOWN;
         try (VsphereInventory inventory = new VsphereInventory(login)) {
             VsphereVm source = inventory.vm(vm);
-            List<Words> notes = new Preflight(inventory.client()).pass(source, release, atOnce);
+            List<Words> notes =
+                    new Preflight(inventory.client()).pass(source, release, release == ImportOrder.Release.SHUT_DOWN);
             plans.parts().records().signIns().allow(login);
+            StoredLogin stored = StoredLogin.of(login, inventory.client().certificate(), frame.box());
+            begin(context, target.loop, target.order(context, source, stored, release), notes);
+        }
+    }
+
+    /** What a VM of vSphere is to become here. */
+    private final class Target {
+        private final ClusterLoop loop;
+        private final String name;
+        private final String datastore;
+        private final List<String> networks;
+        private final @Nullable Volume virtioWin;
+        private final String folder;
+        private final boolean drivers;
+        private final String diskBus;
+        private final String nicModel;
+
+        Target(Fields fields) {
+            loop = cluster(fields);
+            name = fields.text("name", "");
+            datastore = Directory.datastoreIn(loop.state(), "datastore", fields.text("datastore"))
+                    .name();
+            networks = fields.texts("networks");
+            virtioWin = virtioWin(fields, loop.state());
+            folder = fields.text("folder", "");
+            drivers = fields.flag("installDrivers", false) || virtioWin != null;
+            diskBus = fields.text("diskBus", "");
+            nicModel = fields.text("nicModel", "");
+        }
+
+        /** Changes nothing. */
+        ImportOrder order(Context context, VsphereVm source, StoredLogin login, ImportOrder.Release release)
+                throws InterruptedException {
+            boolean atOnce = release == ImportOrder.Release.SHUT_DOWN;
             Api.NewVm definition =
                     source.definition(name, _ -> datastore, networks).folder(folder);
             State state = loop.state();
             ImportOrder order = plans.order(
                     loop,
                     state,
-                    source.original(StoredLogin.of(login, inventory.client().certificate(), frame.box())),
+                    source.original(login),
                     ImportPlans.withDevices(definition, diskBus, nicModel),
                     new ImportPlans.Way(Doorkeeper.name(context), release, atOnce, atOnce, drivers, virtioWin));
             if (atOnce) {
                 plans.requireStart(state, Map.of(order, source));
             }
-            begin(context, loop, order, notes);
+            return order;
         }
     }
 

@@ -34,6 +34,22 @@ final class Preflight {
      */
     List<Words> pass(VsphereVm vm, ImportOrder.Release release, boolean atOnce) {
         vm.require(release);
+        List<Words> notes = passDisks(vm, atOnce);
+        passPrivileges(vm, release, notes);
+        return notes;
+    }
+
+    /** The same for a preview. A person wants that before the shutdown, also where the import will demand one. */
+    List<Words> preview(VsphereVm vm, ImportOrder.Release release, boolean atOnce) {
+        if (release != ImportOrder.Release.OFF || !vm.runs()) {
+            return pass(vm, release, atOnce);
+        }
+        List<Words> notes = passDisks(vm, atOnce);
+        notes.addFirst(VsphereText.STILL_RUNS.of());
+        return notes;
+    }
+
+    private List<Words> passDisks(VsphereVm vm, boolean atOnce) {
         List<Words> notes = new ArrayList<>(vm.notes());
         for (VsphereData disk : vm.files().devices()) {
             if (OF_OBJECTS.contains(
@@ -46,6 +62,10 @@ final class Preflight {
             notes.add(VsphereText.STORAGE_DRS.of());
         }
         requireFiles(vm, atOnce);
+        return notes;
+    }
+
+    private void passPrivileges(VsphereVm vm, ImportOrder.Release release, List<Words> notes) {
         if (!vm.off() && release == ImportOrder.Release.SNAPSHOT) {
             if (againstTest(vm) instanceof Words why) {
                 throw VsphereText.refusing(why);
@@ -58,7 +78,6 @@ final class Preflight {
             }
             requirePrivileges(vm, lacking);
         }
-        return notes;
     }
 
     private static void requirePrivileges(VsphereVm vm, List<String> lacking) {

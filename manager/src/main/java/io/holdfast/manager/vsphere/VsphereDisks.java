@@ -39,11 +39,18 @@ record VsphereDisks(VsphereData vm) {
                     || extents(disk, name).size() > 1
                     || !backing.type().equals("VirtualDiskFlatVer2BackingInfo")
                     || backing.at("keyId").present()
-                    || backing.text("sharing").equals("sharingMultiWriter")) {
+                    || backing.text("sharing").equals("sharingMultiWriter")
+                    || onSharedBus(disk)) {
                 throw VsphereText.DISK_KIND.refusal(name);
             }
         }
         return flat();
+    }
+
+    /** The nodes of a guest cluster would each get a copy of their own. */
+    private boolean onSharedBus(VsphereData disk) {
+        VsphereData controller = vm.property("config").at("hardware").find("device", "key", disk.text("controllerKey"));
+        return !controller.text("sharedBus").matches("noSharing|");
     }
 
     /** Also those that lie under snapshots. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Names what a VM of vSphere loses on its way here. The lists say what needs no word, so a device or a setting that a
@@ -26,6 +27,11 @@ record VsphereNotes(VsphereData config, VsphereBoot boot) {
             keyId latencySensitivity locationId maxMksConnections memoryAllocation migrateEncryption modified name
             npivTemporaryDisabled scheduledHardwareUpgradeInfo swapPlacement swapStorageObjectId template tools uuid
             version vmStorageObjectId vmxConfigChecksum""".split("\\s+"));
+
+    /** The same for the members of its {@code hardware} and its {@code bootOptions}. */
+    private static final Set<String> PLAIN_PARTS = Set.of("""
+            autoCoresPerSocket bootOrder bootRetryDelay device efiSecureBootEnabled memoryMB motherboardLayout
+            networkBootProtocol numCPU numCoresPerSocket simultaneousThreads""".split("\\s+"));
 
     /** Advanced options that vSphere writes by itself. */
     private static final Pattern PLAIN_OPTION = Pattern.compile(
@@ -49,6 +55,7 @@ record VsphereNotes(VsphereData config, VsphereBoot boot) {
         if (tpm(config)) {
             notes.add((uefi ? VsphereText.NEW_TPM : VsphereText.NO_TPM).of());
         }
+        notes.add(VsphereText.BIOS_UUID.of());
         if (boot.disks().size() > 1 && boot.named().isEmpty()) {
             notes.add(VsphereText.NO_BOOT_ORDER.of());
         }
@@ -98,6 +105,10 @@ record VsphereNotes(VsphereData config, VsphereBoot boot) {
         Set<String> names = new TreeSet<>();
         config.members().stream()
                 .filter(member -> !PLAIN_SETTINGS.contains(member.name()) && !usual(member))
+                .forEach(member -> names.add(member.name()));
+        Stream.of("hardware", "bootOptions")
+                .flatMap(part -> config.at(part).members().stream())
+                .filter(member -> !PLAIN_PARTS.contains(member.name()) && !usual(member))
                 .forEach(member -> names.add(member.name()));
         config.all("extraConfig").stream()
                 .map(option -> option.text("key"))

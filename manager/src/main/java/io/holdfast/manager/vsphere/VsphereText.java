@@ -101,6 +101,8 @@ enum VsphereText {
             "The card {0} is disconnected now, but vSphere connects it at power-on. So it is connected here.",
             "网卡 {0} 当前已断开，但 vSphere 会在开机时连接它，因此它在本平台将处于连接状态。"),
     UEFI_ENTRIES("UEFI's boot entries stay behind.", "UEFI 启动项不会导入。"),
+    BIOS_UUID("It gets a new BIOS UUID. A licence may ask to be activated again.", "将使用新的 BIOS UUID，许可证可能需要重新激活。"),
+    STILL_RUNS("It runs. Shut it down before the import, or start it here at once.", "该虚拟机正在运行。请在导入前将其关机，或选择立即启动。"),
     NEW_TPM(
             "It gets a new, empty TPM. Suspend BitLocker before the shutdown, or have its recovery key.",
             "将使用全新的空 TPM。请在关机前暂停 BitLocker，或备好恢复密钥。"),

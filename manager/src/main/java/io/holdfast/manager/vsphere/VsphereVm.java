@@ -106,10 +106,14 @@ final class VsphereVm {
                 && vm.property(CONNECTION).text().equals("connected");
     }
 
+    boolean runs() {
+        return properties.property(POWER).text().equals("poweredOn")
+                && properties.property(CONNECTION).text().equals("connected");
+    }
+
     /** Throws unless its disks can come to rest in this way. */
     void require(ImportOrder.Release release) {
-        boolean runs = properties.property(POWER).text().equals("poweredOn")
-                && properties.property(CONNECTION).text().equals("connected");
+        boolean runs = runs();
         if (!off() && (release == ImportOrder.Release.OFF || !runs)) {
             throw VsphereText.RUNS.refusal(listed.name());
         }
