@@ -5217,6 +5217,7 @@ components:
                   code: {type: string}
                   text: {$ref: '#/components/schemas/Translations'}
         otherVolumes: {type: array, items: {type: string}, description: 'What else lies there. A VM can get each as a disk, under this name'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: What the imported VMs may lack}
     NewDatastore:
       type: object
       required: [name]

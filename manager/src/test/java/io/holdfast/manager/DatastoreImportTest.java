@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -120,6 +121,23 @@ class DatastoreImportTest {
         assertThat(manager.post("/datastores", ADD.formatted("/srv/new")).code())
                 .isEqualTo("datastore-not-shared");
         assertThat(agents.storage.areas).containsOnlyKeys("/srv/shared", "/srv/lost");
+    }
+
+    @Test
+    void aVmInAPortGroupIsSaidToComeWithoutItsFirewall() throws IOException {
+        String office = "{\"uplinks\": [\"eno3\"], \"portGroups\": [{\"name\": \"office\", \"vlan\": 20}]}";
+        assertThat(manager.send("PUT", "/clusters/default/switches/vms", office).status())
+                .isEqualTo(202);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> manager.get("/clusters/default/switches/vms").body().findValuesAsText("state").stream()
+                        .allMatch("applied"::equals));
+        lost(firstFormat().replace("\"business\"", "\"office\""));
+        agents.files.add("web.qcow2");
+
+        JsonNode answer = manager.post("/datastore-imports", IMPORT.formatted("/srv/lost"))
+                .body();
+
+        assertThat(answer.path("warnings").toString()).as("%s", answer).contains("firewall rules", "web");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Definitions;
 import io.holdfast.core.volumes.Volume;
@@ -21,6 +22,7 @@ import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.StorageRequests;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,6 +88,7 @@ record DatastoreImport(
                     .volumes(takeVolumes(datastore, volumes, idle(datastore, machines, files)))
                     .vms(takeVms(datastore, machines, files, runs, start))
                     .otherVolumes(List.copyOf(others(datastore, files)));
+            warnOfFirewalls(report);
             Duration expiry =
                     Duration.ofMillis(loop.state().cluster().settings().lease().expiryMillis());
             Duration left = PATIENCE.minusNanos(nanos.getAsLong() - begun);
@@ -96,6 +99,25 @@ record DatastoreImport(
             return new Done(datastore, report);
         } catch (IOException failure) {
             throw StorageRefusals.unreached(asked, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** The definitions do not tell whether a VM had rules, so each new one in a port group is named. */
+    private void warnOfFirewalls(Api.DatastoreImport report) {
+        State state = loop.state();
+        List<String> open = report.vms().stream()
+                .filter(line -> !line.outcome().equals(VmsItem.OUTCOME_KNOWN)
+                        && state.vms().get(new VmId(line.id())) instanceof Vm vm
+                        && vm.nics().stream().anyMatch(nic -> state.cluster().isPortGroup(nic.network())))
+                .map(VmsItem::name)
+                .toList();
+        if (!open.isEmpty()) {
+            report.warnings(List.of(Words.fill(
+                            "import-without-firewall",
+                            "No firewall rules and no bound addresses lie on the storage. Add those that these virtual machines had, with port-group add-rule and bind: {0}.",
+                            "存储上不保存防火墙规则和绑定地址。请用 port-group add-rule 和 bind 为以下虚拟机重新添加：{0}。",
+                            String.join(", ", open))
+                    .text()));
         }
     }
 
