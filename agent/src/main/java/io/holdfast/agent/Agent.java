@@ -19,7 +19,6 @@ import io.holdfast.agent.libvirt.LibVirtMirrors;
 import io.holdfast.agent.libvirt.LibVirtTuning;
 import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.link.HardwareLook;
-import io.holdfast.agent.link.ManagementInterfaces;
 import io.holdfast.agent.link.ManagerChannels;
 import io.holdfast.agent.link.ManagerLink;
 import io.holdfast.agent.link.ManagerLinks;
@@ -49,7 +48,6 @@ import io.holdfast.agent.storage.san.VolumeGroups;
 import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.LibC;
-import io.holdfast.agent.system.Links;
 import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.ServiceManager;
@@ -144,8 +142,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final HaltedGuests halted;
     private final GuestHeartbeats heartbeats;
     private final Machine machine = Machine.read();
-    private final Links networkLinks = new Links();
-    private final ManagementInterfaces managementInterfaces;
+    private final Networks networks;
     private final VmCommands vms;
     private final Waking waking;
     private final LiveSnapshots snapshots;
@@ -227,7 +224,6 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 Workers.bounded("io-error", 4),
                 this::changed);
         inventory = new Inventory(processes, localRuns, adoption, ends, hypervisor, ioErrors, this::changed);
-        managementInterfaces = new ManagementInterfaces(links::addresses);
         Drivers drivers =
                 new Drivers(new VolumeGroups(configuration.hostId() + machine.mark(), leases, welcomes::last));
         VmCommands.Parts parts = new VmCommands.Parts(
@@ -276,6 +272,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 links::linked,
                 to -> channels != null && channels.reachesAnew(to),
                 this::changed);
+        networks = new Networks(welcomes, links, switches, localRuns, hypervisor, this::changed);
         target = new MigrationTarget(parts);
         migrations = new MigrationPort(configuration, certificate);
         source = new MigrationSource(
@@ -368,8 +365,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("io-errors", ioErrors);
         daemon("thin-disks", thinDisks);
         daemon("ceph-return", ceph);
-        daemon("routes", managementInterfaces);
-        daemon("switches", switches);
+        networks.start();
         daemon("incoming", target);
         daemon("firmware", vms.firmwareSaver());
         daemon("arbiter", arbiter);
@@ -572,10 +568,6 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         EpochMemory.Heard heard = epochs.heard();
         Report.Builder report = Report.newBuilder()
                 .setSentNanos(LibC.bootNanos())
-                .addAllUplinks(ReportContent.uplinks(welcomes.last(), networkLinks))
-                .addAllManagementUplinks(managementInterfaces.names().stream()
-                        .map(name -> ReportContent.uplink(name, "", networkLinks))
-                        .toList())
                 .setLibvirtConnected(hypervisor.connected())
                 .setInventoryComplete(hypervisor.inventoryComplete())
                 .setHighestEpoch(heard.epoch())
@@ -583,7 +575,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 .setWatchdog(keeper.board().keeper().getWatchdog())
                 .setWallMillis(System.currentTimeMillis());
         report.setArbiter(arbiter.status()).setAuthorities(certificate.authorities());
-        switches.addTo(report, welcomes.last());
+        networks.addTo(report);
         uplinks = List.copyOf(report.getUplinksList());
         tellKeeper();
         vms.addHardware(report);

@@ -12,7 +12,29 @@ import java.util.stream.Stream;
 final class Cards {
     static final Path ALL = Path.of("/sys/class/net");
 
+    /** The master of every port of the kernel's datapath, whatever its bridge. */
+    static final String OPEN_VSWITCH = "ovs-system";
+
     private Cards() {}
+
+    /** The bridge or bond that an interface belongs to; empty: none. */
+    static String master(Path all, String card) {
+        try {
+            return String.valueOf(
+                    Files.readSymbolicLink(all.resolve(card).resolve("master")).getFileName());
+        } catch (IOException none) {
+            return "";
+        }
+    }
+
+    /** An attribute in sysfs; empty: unknown. */
+    static String text(Path all, String card, String attribute) {
+        try {
+            return Files.readString(all.resolve(card).resolve(attribute)).strip();
+        } catch (IOException unknown) {
+            return "";
+        }
+    }
 
     static boolean exists(String card) {
         return Files.exists(ALL.resolve(card));

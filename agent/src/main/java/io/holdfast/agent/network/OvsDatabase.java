@@ -112,6 +112,18 @@ record OvsDatabase(Map<String, Row> rows) {
                 .toList();
     }
 
+    /** The bridge of each such interface that is in use, by its name. */
+    Map<String, String> bridgesOfGuests() {
+        Map<String, String> all = new HashMap<>();
+        for (Row bridge : rows.values()) {
+            children(bridge, "ports")
+                    .flatMap(port -> children(port, "interfaces"))
+                    .filter(row -> row.attached() && !row.externalId("attached-mac").isEmpty())
+                    .forEach(row -> all.put(row.text("name"), bridge.text("name")));
+        }
+        return all;
+    }
+
     private Stream<Row> children(Row parent, String column) {
         return parent.words(column).map(rows::get).filter(Objects::nonNull);
     }

@@ -34,6 +34,11 @@ final class SwitchScript {
         return group.getBridge() + "-up";
     }
 
+    /** Its other end, on the switch. */
+    static String peerPort(PortGroupConfig group) {
+        return group.getBridge() + "-down";
+    }
+
     /** Names and addresses go into scripts and flows unquoted. Throws unless they are harmless there. */
     static void requirePlain(SwitchConfig config) throws IOException {
         List<String> names = new ArrayList<>(config.getUplinksList());
@@ -64,7 +69,7 @@ final class SwitchScript {
         SwitchScript script = new SwitchScript(datapath);
         for (PortGroupConfig group : leaving(from, to)) {
             script.add("--if-exists del-br", group.getBridge());
-            script.add("--if-exists del-port", group.getBridge() + "-down");
+            script.add("--if-exists del-port", peerPort(group));
         }
         if (to.getUplinksCount() == 0) {
             script.add("--if-exists del-br", bridge(to));
@@ -110,7 +115,7 @@ final class SwitchScript {
     }
 
     private void addPortGroup(SwitchConfig to, PortGroupConfig group) {
-        String down = group.getBridge() + "-down";
+        String down = peerPort(group);
         addBridge(group.getBridge(), to.getMtu());
         // A secure bridge forwards nothing until its filter is installed.
         add("set-fail-mode", group.getBridge(), group.getAntiSpoofing() ? "secure" : "standalone");

@@ -1,5 +1,6 @@
 package io.holdfast.agent.network;
 
+import io.holdfast.protocol.agent.BridgeStatus;
 import io.holdfast.protocol.agent.HostSwitches;
 import io.holdfast.protocol.agent.PortGroupConfig;
 import io.holdfast.protocol.agent.SwitchConfig;
@@ -43,8 +44,11 @@ final class SwitchWatch {
     private static final int USUAL_TABLE_SIZE = 262_144;
     private static final int TABLE_SHARES = 4;
 
-    /** @param uplinks by the bridge of each port group */
-    record Sight(HostSwitches switches, Map<String, UplinkStatus> uplinks) {}
+    /** Both maps are by the bridge of each port group. */
+    record Sight(HostSwitches switches, Map<String, UplinkStatus> uplinks, Map<String, BridgeStatus> bridges) {}
+
+    /** @param bridges of the guests' taps, by their names */
+    record Guests(Map<String, String> bridges, boolean kernelDatapath) {}
 
     private final DeadManTimer timer;
     private final GuestFilters filters;
@@ -62,6 +66,7 @@ final class SwitchWatch {
     private boolean idle;
     private volatile long seenNanos = System.nanoTime();
     private volatile @Nullable Sight sight;
+    private volatile @Nullable Guests lastGuests;
 
     SwitchWatch(DeadManTimer timer, GuestFilters filters) {
         this.timer = timer;
@@ -74,10 +79,16 @@ final class SwitchWatch {
         return sight;
     }
 
+    /** As last read; null: never. */
+    @Nullable
+    Guests guests() {
+        return lastGuests;
+    }
+
     /** A look has failed. When that lasts, the port groups count as down. */
     void failed(String why) {
         if (System.nanoTime() - seenNanos > PATIENCE_NANOS) {
-            sight = new Sight(HostSwitches.newBuilder().setError(why).build(), Map.of());
+            sight = new Sight(HostSwitches.newBuilder().setError(why).build(), Map.of(), Map.of());
         }
     }
 
@@ -109,6 +120,7 @@ final class SwitchWatch {
         }
         HostSwitches.Builder all = HostSwitches.newBuilder().setUnconfirmed(unconfirmed);
         Map<String, UplinkStatus> uplinks = new HashMap<>();
+        Map<String, BridgeStatus> bridges = new HashMap<>();
         for (SwitchConfig config : database.switches()) {
             BondWatch bond = bonds.computeIfAbsent(config.getName(), name -> new BondWatch());
             if (round) {
@@ -116,17 +128,24 @@ final class SwitchWatch {
             }
             SwitchStatus status = bond.status(config, database, lacp, ports);
             all.addSwitches(status);
+            Set<String> joined = Set.copyOf(database.portsOf(SwitchScript.bridge(config)));
             for (PortGroupConfig group : config.getPortGroupsList()) {
                 if (database.interfaceNamed(SwitchScript.patchPort(group)).attached() && tended(config, group)) {
                     uplinks.put(group.getBridge(), BondWatch.summary(status).build());
+                    bridges.put(group.getBridge(), bridge(config, joined.contains(SwitchScript.peerPort(group))));
                 }
             }
         }
-        Sight now = new Sight(all.build(), uplinks);
+        Sight now = new Sight(all.build(), uplinks, bridges);
         idle = all.getSwitchesCount() == 0 && !all.getUnconfirmed();
         seenNanos = System.nanoTime();
         sight = now;
         return now;
+    }
+
+    private static BridgeStatus bridge(SwitchConfig config, boolean joined) {
+        BridgeStatus.Builder status = BridgeStatus.newBuilder().setMtu(config.getMtu());
+        return (joined ? status : status.setFault(BridgeStatus.Fault.UNPATCHED).setDetail(config.getName())).build();
     }
 
     private void read() throws IOException {
@@ -134,6 +153,7 @@ final class SwitchWatch {
         boolean before = !timer.unconfirmed().isEmpty();
         database = timer.everUsed() ? OvsDatabase.read() : new OvsDatabase(Map.of());
         unconfirmed = before || !timer.unconfirmed().isEmpty();
+        lastGuests = new Guests(database.bridgesOfGuests(), database.datapath().equals("system"));
         // Not the database's lacp_current: that is true for the first seconds without any partner.
         lacp = database.switches().stream().anyMatch(SwitchConfig::getLacp)
                 ? Programs.run("ovs-appctl", "lacp/show")

@@ -4,6 +4,7 @@ import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.system.Uplinks;
 import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.protocol.agent.BridgeStatus;
 import io.holdfast.protocol.agent.CardStatus;
 import io.holdfast.protocol.agent.ChangeSwitch;
 import io.holdfast.protocol.agent.Command;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -157,6 +159,24 @@ public final class Switches implements Runnable {
                     command.hasPrepareIncoming() ? command.getPrepareIncoming().getVm() : command.getStartVm());
             return work.action().apply(command);
         });
+    }
+
+    /** Of a port group; empty: it is missing, which its uplink tells, or not known yet. */
+    public Optional<BridgeStatus.Builder> bridge(Network network) {
+        return Optional.ofNullable(held instanceof SwitchWatch.Sight before ? before : watch.sight())
+                .map(sight -> sight.bridges().get(network.getBridge()))
+                .map(status -> status.toBuilder().setNetwork(network.getName()).setBridge(network.getBridge()));
+    }
+
+    /** The tap was in its port group at the last look, or nothing is known. */
+    boolean holds(Tap tap) {
+        return !(watch.guests() instanceof SwitchWatch.Guests guests)
+                || (tap.bridge().equals(guests.bridges().get(tap.name()))
+                        && tap.master().equals(guests.kernelDatapath() ? Cards.OPEN_VSWITCH : ""));
+    }
+
+    void readAnew() throws IOException {
+        watch.look();
     }
 
     /** Takes one step. Applying waits for links and managers, for half of the timer's time at most. */

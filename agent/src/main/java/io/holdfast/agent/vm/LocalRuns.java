@@ -88,7 +88,7 @@ public final class LocalRuns {
     }
 
     /** Grows when a guest gets or loses a device. */
-    long deviceChanges() {
+    public long deviceChanges() {
         return deviceChanges.get();
     }
 

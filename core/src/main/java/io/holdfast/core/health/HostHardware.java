@@ -1,6 +1,7 @@
 package io.holdfast.core.health;
 
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.network.Networking;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +14,26 @@ import org.jspecify.annotations.Nullable;
  * @param guestCpus of the guests that run there; none: an older agent
  */
 public record HostHardware(
-        List<String> addresses, long correctedMemoryErrors, long hugePagePoolBytes, List<GuestCpu.OfGuests> guestCpus) {
+        List<String> addresses,
+        long correctedMemoryErrors,
+        long hugePagePoolBytes,
+        List<GuestCpu.OfGuests> guestCpus,
+        Networking networking) {
     /** Of an older agent. */
     public static final HostHardware UNKNOWN = new HostHardware(List.of(), 0, 0);
 
     public HostHardware {
         addresses = List.copyOf(addresses);
         guestCpus = List.copyOf(guestCpus);
+    }
+
+    /** Of a host that does not tell its bridges. */
+    public HostHardware(
+            List<String> addresses,
+            long correctedMemoryErrors,
+            long hugePagePoolBytes,
+            List<GuestCpu.OfGuests> guestCpus) {
+        this(addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, Networking.UNKNOWN);
     }
 
     /** Of a host that does not tell its guests' CPUs. */

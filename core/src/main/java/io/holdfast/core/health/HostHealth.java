@@ -6,6 +6,8 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.network.BridgeStatus;
+import io.holdfast.core.network.Networking;
 import io.holdfast.core.patience.BmcSign;
 import io.holdfast.core.patience.Comeback;
 import io.holdfast.core.settings.LeaseProfile;
@@ -344,6 +346,17 @@ public record HostHealth(
     public boolean silentLong(long nowNanos, long limitNanos) {
         long since = Math.max(heardNanos, graceUntilNanos);
         return heardNanos == 0 ? nowNanos > graceUntilNanos : nowNanos - since >= limitNanos;
+    }
+
+    /** As it last reported. */
+    public Networking networking() {
+        return report == null ? Networking.UNKNOWN : report.hardware().networking();
+    }
+
+    /** Neither its uplinks nor its bridge are known to keep guests from this network. */
+    public boolean carries(String network) {
+        return !networksDown.containsKey(network)
+                && !(networking().bridge(network) instanceof BridgeStatus bridge && bridge.broken());
     }
 
     /** A network of the VM has had no uplink here for as long as it takes to count. */

@@ -4,10 +4,36 @@ import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.HostId;
 import java.util.Collection;
 import java.util.List;
+import java.util.TreeMap;
+import org.pcollections.PSortedMap;
 
-/** What the reports of all hosts together say of a port group. */
+/** What reports of uplinks say of a network: those of one host, and those of all hosts together. */
 public final class NetworkReach {
     private NetworkReach() {}
+
+    /** The networks whose uplinks are all down after this report, and since when. */
+    public static PSortedMap<String, Long> down(
+            Cluster cluster, PSortedMap<String, Long> before, Report report, long nowNanos) {
+        TreeMap<String, Boolean> up = new TreeMap<>();
+        for (UplinkStatus uplink : report.uplinks()) {
+            up.merge(uplink.network(), uplink.carrier() && uplink.adminUp(), Boolean::logicalOr);
+        }
+        PSortedMap<String, Long> down = before;
+        for (String network : before.keySet()) {
+            // A port group that was removed while it was down.
+            if (!up.containsKey(network) && !cluster.networks().contains(network)) {
+                down = down.minus(network);
+            }
+        }
+        for (var network : up.entrySet()) {
+            if (network.getValue()) {
+                down = down.minus(network.getKey());
+            } else if (!down.containsKey(network.getKey())) {
+                down = down.plus(network.getKey(), nowNanos);
+            }
+        }
+        return down;
+    }
 
     /** Another host sends beacons into this network, so an uplink that hears none is isolated. */
     public static boolean othersSend(Collection<HostHealth> hosts, HostId host, String network) {

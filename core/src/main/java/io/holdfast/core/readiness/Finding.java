@@ -237,6 +237,10 @@ public enum Finding {
             "Network {0} hangs on one cable ({1}). Add a second uplink or a bond.",
             "网络 {0} 只依赖一条链路（{1}）。请增加第二条上行链路或聚合接口。"),
     UPLINK_DOWN("Network {0} has no uplink that carries. Look at the cable of {1}.", "网络 {0} 没有可用的上行链路。请检查 {1} 的网线。"),
+    BRIDGE_BROKEN("Network {0} is down on this host: {1}.", "网络 {0} 在此主机上不通：{1}。"),
+    UPLINK_ASTRAY(
+            "The uplink {1} of network {0} does not lead into bridge {2}, so it is no spare. Add it to the bridge's bond.",
+            "网络 {0} 的上行链路 {1} 未接入网桥 {2}，无法作为备用。请将其加入网桥的聚合接口。"),
     UPLINKS_UNKNOWN(
             "A network has no uplink that is known, so nobody notices a lost cable. Name it: \"holdfast host set {0} --network\".",
             "有网络未登记上行链路，断线时无人察觉。请登记：\"holdfast host set {0} --network\"。"),

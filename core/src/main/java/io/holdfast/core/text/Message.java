@@ -552,6 +552,15 @@ public enum Message implements Wording {
             WARNING,
             "Host {0} is degraded: network {1} runs without its uplink {2}.",
             "主机 {0} 降级：网络 {1} 的上行链路 {2} 已中断。"),
+    ALARM_BRIDGE(ERROR, "Network {1} is down on host {0}: {2}.", "主机 {0} 上的网络 {1} 不通：{2}。"),
+    ALARM_TAP(
+            ERROR,
+            "{0} on host {1} is cut off from bridge {2}: {3}. A live move or a restart gives it a new tap.",
+            "主机 {1} 上的 {0} 与网桥 {2} 断开：{3}。热迁移或重启可为其创建新的 tap 设备。"),
+    VM_TAP_MENDED(
+            WARNING,
+            "{0} was cut off from bridge {1}. Its host has put its tap {2} back.",
+            "{0} 曾与网桥 {1} 断开，主机已将其 tap 设备 {2} 重新接入。"),
     ALARM_UPLINK_ISOLATED(
             ERROR,
             "Host {0} is isolated on network {1}: {2} has a link, but hears no other host. Check the switch ports of {3}.",

@@ -14,6 +14,27 @@ public enum Phrase implements Wording {
             "{0} cores and {1} MiB are needed; it has {2} cores and {3} MiB free", "需要 {0} 核、{1} MiB；仅剩 {2} 核、{3} MiB"),
     TARGET_AGAINST_RULE("the strict rule {0} forbids it", "严格规则 {0} 不允许"),
 
+    // What keeps guests from a network
+    BRIDGE_MISSING(
+            "it has no bridge {0}. Check /etc/network/interfaces there, and type \"ifup {0}\"",
+            "没有网桥 {0}。请检查该主机的 /etc/network/interfaces，并执行 \"ifup {0}\""),
+    BRIDGE_DOWN("bridge {0} is down. Type \"ip link set {0} up\" there", "网桥 {0} 未启用。请在该主机上执行 \"ip link set {0} up\""),
+    BRIDGE_NO_UPLINK(
+            "the uplink {1} does not lead into bridge {0}. Make it, or its bond or VLAN device, a port of {0}",
+            "上行链路 {1} 未接入网桥 {0}。请将它或其聚合接口、VLAN 接口加入 {0}"),
+    BRIDGE_LINK_DOWN(
+            "{1}, between bridge {0} and its uplink, is down. Type \"ip link set {1} up\" there",
+            "网桥 {0} 与上行链路之间的 {1} 未启用。请在该主机上执行 \"ip link set {1} up\""),
+    BRIDGE_PORT_BLOCKED(
+            "port {1} of bridge {0} does not forward. Look at \"bridge link\" there, and at spanning tree",
+            "网桥 {0} 的端口 {1} 未转发。请在该主机上查看 \"bridge link\" 和生成树设置"),
+    BRIDGE_UNPATCHED(
+            "bridge {0} is not joined to switch {1}. Type \"holdfast switch apply {1}\"",
+            "网桥 {0} 未连接到交换机 {1}。请执行 \"holdfast switch apply {1}\""),
+    TAP_GONE("its tap {0} has been deleted", "其 tap 设备 {0} 已被删除"),
+    TAP_STUCK("its tap {0} cannot be put back ({1})", "其 tap 设备 {0} 无法重新接入（{1}）"),
+    TAP_CONTESTED("another program keeps taking its tap {0} out", "其他程序反复将其 tap 设备 {0} 移出"),
+
     // Why a host's CPU can't take a running guest
     CPU_OTHER_VENDOR(
             "the guest runs on a CPU of {0}, and that host has one of {1}", "虚拟机运行在 {0} 的 CPU 上，而该主机使用 {1} 的 CPU"),

@@ -111,7 +111,8 @@ public final class AgentReports {
                         report.getHardware().getAddressesList(),
                         report.getHardware().getCorrectedMemoryErrors(),
                         Math.clamp(report.getHardware().getHugePagePoolBytes(), 0, 1L << 50),
-                        guestCpus(report)));
+                        guestCpus(report),
+                        NetworkReports.of(report)));
     }
 
     /** What a host can give a guest. */

@@ -237,7 +237,7 @@ public final class InventoryView {
                         .reasons(PlaneView.reasons(health, Evidence.Plane.MANAGEMENT)))
                 .storage(storage(state, host, health))
                 .business(plane(id + "/business", PlaneView.business(state, host))
-                        .reasons(PlaneView.reasons(health, Evidence.Plane.BUSINESS)));
+                        .reasons(PlaneView.businessReasons(host, health)));
     }
 
     private Api.StoragePlane storage(State state, Host host, HostHealth health) {

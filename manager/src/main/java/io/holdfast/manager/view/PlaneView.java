@@ -13,6 +13,8 @@ import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.network.BridgeStatus;
+import io.holdfast.core.text.Message;
 import io.holdfast.manager.problem.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,11 +95,13 @@ public final class PlaneView {
         return result;
     }
 
-    /** Business: per network some uplink must carry; while the host is silent, what its living lease slot says. */
+    /** Business: each network needs its bridge and an uplink; while the host is silent, what its living lease slot says. */
     public static PlaneState business(State state, Host host) {
         HostHealth health = health(state, host.id());
         if (health.connected() && health.report() != null) {
-            return ofUplinks(health, health.report().uplinks());
+            return health.networking().broken().isEmpty()
+                    ? ofUplinks(health, health.report().uplinks())
+                    : PlaneState.FAULT;
         }
         if (!state.facts().containsKey(host.id())) {
             return PlaneState.UNKNOWN; // It has never connected, so it has no slot to look for in all reports.
@@ -132,6 +136,24 @@ public final class PlaneView {
                 .filter(degradation -> degradation.plane() == plane && degradation.counts())
                 .map(degradation -> Texts.of(degradation.reason(), degradation.arguments()))
                 .toList();
+    }
+
+    /** Why a network is down there although its cables may carry; null: it is not. */
+    static Api.@Nullable Text bridgeFault(Host host, HostHealth health, String network) {
+        return health.connected() && health.networking().bridge(network) instanceof BridgeStatus bridge && bridge.broken()
+                ? Texts.of(Message.ALARM_BRIDGE, List.of(host.name(), network, bridge.why()))
+                : null;
+    }
+
+    static List<Api.Text> businessReasons(Host host, HostHealth health) {
+        List<Api.Text> all = new ArrayList<>();
+        for (String network : health.networking().broken()) {
+            if (bridgeFault(host, health, network) instanceof Api.Text fault) {
+                all.add(fault);
+            }
+        }
+        all.addAll(reasons(health, Evidence.Plane.BUSINESS));
+        return all;
     }
 
     /** The worse of two; unknown is worse than ok and better than degraded. */

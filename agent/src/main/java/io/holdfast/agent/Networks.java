@@ -1,0 +1,94 @@
+package io.holdfast.agent;
+
+import static io.holdfast.agent.Workers.daemon;
+
+import io.holdfast.agent.libvirt.LibVirtConnection;
+import io.holdfast.agent.libvirt.LibVirtTuning;
+import io.holdfast.agent.link.ManagementInterfaces;
+import io.holdfast.agent.link.ManagerLinks;
+import io.holdfast.agent.link.ReportContent;
+import io.holdfast.agent.network.Bridges;
+import io.holdfast.agent.network.Switches;
+import io.holdfast.agent.network.TapKeeper;
+import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.system.Links;
+import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.agent.vm.LocalRuns;
+import io.holdfast.protocol.agent.BridgeStatus;
+import io.holdfast.protocol.agent.Network;
+import io.holdfast.protocol.agent.Networking;
+import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.Welcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** All that watches this host's networks, and their part of a report. */
+final class Networks {
+    private final WelcomeMemory welcomes;
+    private final Switches switches;
+    private final TapKeeper taps;
+    private final ManagementInterfaces management;
+    private final Links links = new Links();
+    private final Bridges bridges = new Bridges();
+    private final Map<String, Long> faultSince = new HashMap<>();
+
+    Networks(
+            WelcomeMemory welcomes,
+            ManagerLinks managers,
+            Switches switches,
+            LocalRuns runs,
+            LibVirtConnection libvirt,
+            Runnable changed) {
+        this.welcomes = welcomes;
+        this.switches = switches;
+        management = new ManagementInterfaces(managers::addresses);
+        taps = new TapKeeper(
+                runs,
+                libvirt,
+                new LibVirtTuning(libvirt),
+                switches,
+                () -> welcomes.networksByBridge().keySet(),
+                changed);
+    }
+
+    void start() {
+        daemon("routes", management);
+        daemon("switches", switches);
+        daemon("taps", taps);
+    }
+
+    /**
+     * Bridges stand apart from the uplinks, which alone go into the lease slot: the policy table may end guests for
+     * what it reads there.
+     */
+    synchronized void addTo(Report.Builder report) {
+        Welcome welcome = welcomes.last();
+        report.addAllUplinks(ReportContent.uplinks(welcome, links));
+        management.names().forEach(name -> report.addManagementUplinks(ReportContent.uplink(name, "", links)));
+        switches.addTo(report, welcome);
+        Networking.Builder all = Networking.newBuilder().addAllTaps(taps.statuses());
+        for (Network network : welcome.getNetworksList()) {
+            if (network.getBridge().startsWith(DomainXml.PORT_GROUP_PREFIX)) {
+                switches.bridge(network).ifPresent(all::addBridges);
+            } else {
+                all.addBridges(bridges.look(network));
+            }
+        }
+        timeFaults(all.getBridgesBuilderList());
+        report.setNetworking(all);
+    }
+
+    private void timeFaults(List<BridgeStatus.Builder> all) {
+        long now = System.nanoTime();
+        Map<String, Long> before = Map.copyOf(faultSince);
+        faultSince.clear();
+        for (BridgeStatus.Builder bridge : all) {
+            if (bridge.getFault() != BridgeStatus.Fault.SOUND) {
+                long since = before.getOrDefault(bridge.getNetwork(), now);
+                faultSince.put(bridge.getNetwork(), since);
+                bridge.setFaultMillis((now - since) / 1_000_000);
+            }
+        }
+    }
+}
