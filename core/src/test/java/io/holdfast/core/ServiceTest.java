@@ -7,12 +7,15 @@ import io.holdfast.core.availability.ServiceMeter;
 import io.holdfast.core.decision.readiness.RecoveryTimes;
 import io.holdfast.core.guests.Probe;
 import io.holdfast.core.guests.Service;
+import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.network.Networking;
+import io.holdfast.core.network.TapStatus;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
@@ -212,6 +215,18 @@ class ServiceTest {
         secondWaitsForTheProbeOfTheFirst();
         assertThat(world.request(new Request.StopVm(World.vm(1), true, 0))).isNull();
         answers.put(World.vm(2), Probe.Result.FAILS);
+        world.run(60_000);
+
+        assertThat(lines(Message.VM_RESET_BY_PROBE)).isEmpty();
+    }
+
+    @Test
+    void noGuestIsResetWhileItsTapIsOutOfItsBridge() {
+        put(service("pay", Service.Needs.ALL, 0, 30_000, 1));
+        TapStatus tap = new TapStatus(World.vm(1), "vnet0", "vmbr0", 0, TapStatus.Trouble.STUCK, "");
+        Networking told = new Networking(List.of(), List.of(tap), "", List.of());
+        world.told = (host, report) -> Told.hardware(report, new HostHardware(List.of(), 0, 0, List.of(), told));
+        answers.put(World.vm(1), Probe.Result.FAILS);
         world.run(60_000);
 
         assertThat(lines(Message.VM_RESET_BY_PROBE)).isEmpty();

@@ -55,6 +55,7 @@ final class MigrationReasons {
         MigrationReasons wants = new MigrationReasons(turn);
         wants.drains();
         wants.lostNetworks();
+        wants.brokenBridges();
         wants.brokenRules();
         wants.degraded();
         wants.failingHardware();
@@ -106,6 +107,21 @@ final class MigrationReasons {
                             && own.lacksNetwork(
                                     vm, turn.nanos(), turn.settings().silenceNanos())
                             && migrates(vm)) {
+                        want(id, Move.Why.POLICY, null);
+                    }
+                }
+            }
+        }
+    }
+
+    /** A person may be restarting the host's networking. So VMs wait for the patience, and leave only live. */
+    private void brokenBridges() {
+        for (HostHealth health : turn.health.values()) {
+            if (!health.networking().broken().isEmpty() && health.reporting()) {
+                for (VmId id : turn.liveOn(health.host())) {
+                    if (turn.vms().get(id) instanceof Vm vm
+                            && health.networking().brokenFor(vm, turn.settings().patienceMillis(vm.ha()))
+                            && turn.policy(vm).action(false, false, true) != Action.KEEP) {
                         want(id, Move.Why.POLICY, null);
                     }
                 }

@@ -129,7 +129,7 @@ public final class HostCapacity {
         }
         TreeSet<String> networks = new TreeSet<>();
         for (HostNetwork network : host.networks()) {
-            if (!health.networksDown().containsKey(network.network())) {
+            if (health.carries(network.network())) {
                 networks.add(network.network());
             }
         }

@@ -15,7 +15,6 @@ import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.NfsMount;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
-import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.health.Watchdog;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Datastore;
@@ -28,6 +27,7 @@ import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Mark;
+import io.holdfast.core.readiness.NetworkCheck;
 import io.holdfast.core.readiness.PatienceCheck;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.recovery.Waiting;
@@ -36,9 +36,7 @@ import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +79,7 @@ final class HostChecks {
             watchdog(report.watchdog());
             leases();
             report.leases().forEach(this::storage);
-            uplinks(report.uplinks());
+            lines.addAll(NetworkCheck.ofHost(host, report));
             moveNetwork(health);
             lines.addAll(PatienceCheck.ofHost(
                     turn.cluster(), host.id(), facts.of(host.id()).pauses()));
@@ -258,43 +256,6 @@ final class HostChecks {
         MoveSettings moves = turn.settings().moves();
         if (!moves.network().isEmpty() && MoveWays.address(moves, health) == null) {
             add(Topic.UPLINKS, Mark.WARNING, Finding.MOVE_NETWORK_MISSING, moves.network());
-        }
-    }
-
-    /** The worst network is told. A bond counts as many cables as it has members that carry. */
-    private void uplinks(List<UplinkStatus> uplinks) {
-        Map<String, Integer> cables = new TreeMap<>();
-        Map<String, String> names = new TreeMap<>();
-        for (UplinkStatus uplink : uplinks) {
-            cables.merge(uplink.network(), uplink.up() ? Math.max(1, uplink.members()) : 0, Integer::sum);
-            names.merge(uplink.network(), uplink.interfaceName(), (one, other) -> one + ", " + other);
-        }
-        if (cables.isEmpty()) {
-            if (!host.networks().isEmpty()) {
-                add(Topic.UPLINKS, Mark.UNKNOWN, Finding.UPLINKS_UNKNOWN, host.name());
-            }
-            return;
-        }
-        String weakest = "";
-        int fewest = Integer.MAX_VALUE;
-        for (Map.Entry<String, Integer> network : cables.entrySet()) {
-            if (network.getValue() < fewest) {
-                weakest = network.getKey();
-                fewest = network.getValue();
-            }
-        }
-        String interfaces = names.getOrDefault(weakest, "");
-        switch (fewest) {
-            case 0 -> add(Topic.UPLINKS, Mark.PROBLEM, Finding.UPLINK_DOWN, weakest, interfaces);
-            case 1 -> add(Topic.UPLINKS, Mark.WARNING, Finding.UPLINK_SINGLE, weakest, interfaces);
-            default -> {
-                boolean all = host.networks().stream().allMatch(network -> cables.containsKey(network.network()));
-                add(
-                        Topic.UPLINKS,
-                        all ? Mark.OK : Mark.UNKNOWN,
-                        all ? Finding.UPLINKS_SPARE : Finding.UPLINKS_UNKNOWN,
-                        host.name());
-            }
         }
     }
 

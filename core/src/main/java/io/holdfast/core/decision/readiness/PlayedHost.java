@@ -115,7 +115,8 @@ final class PlayedHost {
                 0,
                 guests.entrySet().stream()
                         .map(alike -> new GuestCpu.OfGuests(alike.getKey(), alike.getValue()))
-                        .toList());
+                        .toList(),
+                last.hardware().networking());
     }
 
     void end(VmId vm, long run, EndCause cause) {

@@ -44,6 +44,7 @@ final class ProbeResets {
                 || !host.reporting()
                 || LiveMigrations.state(turn, placement) != VmState.RUNNING
                 || host.lacksNetwork(vm, turn.nanos(), 0)
+                || host.networking().cutsOff(vm)
                 || host.degradedFor(vm)
                 || DiskWork.freezes(turn, vm.id())
                 || dependencyFails(turn, vm.id())

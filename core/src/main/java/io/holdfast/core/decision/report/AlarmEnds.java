@@ -2,6 +2,7 @@ package io.holdfast.core.decision.report;
 
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.connectivity.NetworkAlarms;
 import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.health.HostHealth;
@@ -48,6 +49,7 @@ public final class AlarmEnds {
                 reports(turn, alarm, (report, part) -> true);
             case ALARM_UPLINK ->
                 reports(turn, alarm, (report, network) -> carries(report, network) || removed(turn, report, network));
+            case ALARM_BRIDGE, ALARM_TAP -> new NetworkAlarms(turn, turn.health).over(alarm);
             case ALARM_NETWORK_DOWN ->
                 allKnown(turn) && !NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), alarm.subject());
             case ALARM_STORAGE, ALARM_STORAGE_MISSING -> leaseIs(turn, alarm, LeaseStatus::renews);

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.report;
 
 import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.connectivity.NetworkAlarms;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.Gate;
 import io.holdfast.core.decision.recovery.Patience;
@@ -22,11 +23,12 @@ import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
+import io.holdfast.core.network.Networking;
+import io.holdfast.core.network.TapStatus;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.policy.Action;
 import io.holdfast.core.text.Message;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -130,24 +132,7 @@ public final class HostPlanes {
      */
     static void uplinks(StepDraft turn, HostId host, Report report) {
         PSortedMap<String, Long> before = turn.health(host).networksDown();
-        TreeMap<String, Boolean> up = new TreeMap<>();
-        for (UplinkStatus uplink : report.uplinks()) {
-            up.merge(uplink.network(), uplink.carrier() && uplink.adminUp(), Boolean::logicalOr);
-        }
-        PSortedMap<String, Long> down = before;
-        for (String network : before.keySet()) {
-            // A port group that was removed while it was down.
-            if (!up.containsKey(network) && !turn.cluster().networks().contains(network)) {
-                down = down.minus(network);
-            }
-        }
-        for (var network : up.entrySet()) {
-            if (network.getValue()) {
-                down = down.minus(network.getKey());
-            } else if (!down.containsKey(network.getKey())) {
-                down = down.plus(network.getKey(), turn.nanos());
-            }
-        }
+        PSortedMap<String, Long> down = NetworkReach.down(turn.cluster(), before, report, turn.nanos());
         if (!down.equals(before)) {
             turn.put(turn.health(host).withNetworksDown(down));
             turn.planDue = true;
@@ -168,6 +153,20 @@ public final class HostPlanes {
             if (turn.nanos() - network.getValue() >= limit) {
                 networkDown(turn, host, network.getKey(), network.getValue());
             }
+        }
+    }
+
+    /** Bridges, taps and addresses. They end no guest. */
+    static void networking(StepDraft turn, HostId host, @Nullable Report last, Report report) {
+        Networking now = report.hardware().networking();
+        Networking before = last == null ? now : last.hardware().networking();
+        turn.planDue |= !now.broken().equals(before.broken());
+        for (TapStatus tap : now.mendedSince(before)) {
+            turn.tell(Message.VM_TAP_MENDED, About.of(host, tap.vm()), turn.name(tap.vm()), tap.bridge(), tap.tap());
+        }
+        for (NetworkAlarms.Due due : new NetworkAlarms(turn, turn.health).shownBy(host)) {
+            turn.announce(due.alarm(), due.subject(), due.about(), due.arguments().toArray(String[]::new));
+            turn.raise(due.alarm(), due.subject(), due.arguments());
         }
     }
 

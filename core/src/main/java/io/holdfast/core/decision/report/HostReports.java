@@ -237,6 +237,7 @@ public final class HostReports {
         StrayRuns.reported(turn, host, report);
         StorageLoss.reported(turn, host, report);
         HostPlanes.uplinks(turn, host, report);
+        HostPlanes.networking(turn, host, last, report);
         Degradations.reported(turn, host, report);
         FailingHardware.reported(turn, host, report);
         UnsafeMounts.reported(turn, host, report);
