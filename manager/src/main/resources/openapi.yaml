@@ -4888,6 +4888,14 @@ components:
         name: {type: string}
         bridge: {type: string}
         uplinks: {type: array, items: {type: string}}
+    BridgeState:
+      type: object
+      required: [network, bridge]
+      properties:
+        network: {type: string}
+        bridge: {type: string}
+        mtu: {type: integer, description: 'The smallest on the way from the bridge to its uplinks; absent: unknown'}
+        fault: {$ref: '#/components/schemas/Text', description: 'Only while the bridge is missing or down, or does not lead to its uplinks'}
     Host:
       type: object
       required: [id, name, cluster, address, leaseSlot, initiator, networks, state, maintenance, agent, planes, power, watchdog, capacity, vmCount]
@@ -4900,6 +4908,8 @@ components:
         leaseSlot: {type: integer}
         initiator: {type: string, description: 'The iSCSI name by which this host logs in to storage, for an array''s access list'}
         networks: {type: array, items: {$ref: '#/components/schemas/HostNetwork'}}
+        bridges: {type: array, items: {$ref: '#/components/schemas/BridgeState'}, description: 'As its agent reports them; none while it is silent, and of an older agent'}
+        reportedAddress: {type: string, description: From which its agent reaches the managers}
         bmc:
           oneOf:
             - {type: 'null'}
@@ -5289,7 +5299,7 @@ components:
         folder: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/FolderReference'}], description: 'Null: it lies in none'}
         cluster: {$ref: '#/components/schemas/Reference'}
         reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a start or a growth that leaves the reserve unproven}
-        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore. Or in the answer that plugs a disk in beside a free place'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore. Or in the answer that plugs a disk in beside a free place, or that moves it to a smaller MTU'}
         tuningWarning: {$ref: '#/components/schemas/Text', description: 'Only in the answer to a change: why the running guest does not have the new size or limits yet'}
         withoutHugePages: {type: boolean, description: 'Only while it runs without the huge pages that it should have'}
         cpuCores: {type: integer}
@@ -5390,6 +5400,7 @@ components:
         host: {$ref: '#/components/schemas/Reference'}
         fits: {type: boolean}
         reason: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
+        warning: {$ref: '#/components/schemas/Text', description: 'Only if it fits, and a network has a smaller MTU there'}
         freeMemoryBytes: {type: integer, format: int64}
     Performance:
       type: object

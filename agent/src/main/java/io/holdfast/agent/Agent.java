@@ -272,7 +272,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 links::linked,
                 to -> channels != null && channels.reachesAnew(to),
                 this::changed);
-        networks = new Networks(welcomes, links, switches, localRuns, hypervisor, this::changed);
+        networks = new Networks(
+                configuration.hostId(), welcomes, links, switches, hardware, localRuns, hypervisor, this::changed);
         target = new MigrationTarget(parts);
         migrations = new MigrationPort(configuration, certificate);
         source = new MigrationSource(

@@ -4,8 +4,10 @@ import static io.holdfast.agent.Workers.daemon;
 
 import io.holdfast.agent.libvirt.LibVirtConnection;
 import io.holdfast.agent.libvirt.LibVirtTuning;
+import io.holdfast.agent.link.HardwareLook;
 import io.holdfast.agent.link.ManagementInterfaces;
 import io.holdfast.agent.link.ManagerLinks;
+import io.holdfast.agent.link.PeerWatch;
 import io.holdfast.agent.link.ReportContent;
 import io.holdfast.agent.network.Bridges;
 import io.holdfast.agent.network.Switches;
@@ -22,6 +24,7 @@ import io.holdfast.protocol.agent.Welcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** All that watches this host's networks, and their part of a report. */
 final class Networks {
@@ -29,20 +32,25 @@ final class Networks {
     private final Switches switches;
     private final TapKeeper taps;
     private final ManagementInterfaces management;
+    private final PeerWatch peers;
     private final Links links = new Links();
-    private final Bridges bridges = new Bridges();
+    private final Bridges bridges;
     private final Map<String, Long> faultSince = new HashMap<>();
 
     Networks(
+            String hostId,
             WelcomeMemory welcomes,
             ManagerLinks managers,
             Switches switches,
+            HardwareLook hardware,
             LocalRuns runs,
             LibVirtConnection libvirt,
             Runnable changed) {
         this.welcomes = welcomes;
         this.switches = switches;
+        bridges = new Bridges(hardware::hasAddress);
         management = new ManagementInterfaces(managers::addresses);
+        peers = new PeerWatch(hostId, () -> welcomes.last().getPeersList(), System::nanoTime);
         taps = new TapKeeper(
                 runs,
                 libvirt,
@@ -56,6 +64,7 @@ final class Networks {
         daemon("routes", management);
         daemon("switches", switches);
         daemon("taps", taps);
+        daemon("peers", peers);
     }
 
     /**
@@ -67,16 +76,28 @@ final class Networks {
         report.addAllUplinks(ReportContent.uplinks(welcome, links));
         management.names().forEach(name -> report.addManagementUplinks(ReportContent.uplink(name, "", links)));
         switches.addTo(report, welcome);
-        Networking.Builder all = Networking.newBuilder().addAllTaps(taps.statuses());
+        Networking.Builder all = Networking.newBuilder()
+                .addAllTaps(taps.statuses())
+                .setAddress(management.address())
+                .addAllPeers(peers.reaches());
         for (Network network : welcome.getNetworksList()) {
             if (network.getBridge().startsWith(DomainXml.PORT_GROUP_PREFIX)) {
                 switches.bridge(network).ifPresent(all::addBridges);
             } else {
-                all.addBridges(bridges.look(network));
+                look(network).ifPresent(all::addBridges);
             }
         }
         timeFaults(all.getBridgesBuilderList());
         report.setNetworking(all);
+    }
+
+    /** A name that no interface can have must not cost the whole report. */
+    private Optional<BridgeStatus.Builder> look(Network network) {
+        try {
+            return Optional.of(bridges.look(network));
+        } catch (IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private void timeFaults(List<BridgeStatus.Builder> all) {

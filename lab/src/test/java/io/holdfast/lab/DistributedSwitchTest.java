@@ -23,6 +23,7 @@ final class DistributedSwitchTest {
         Map<String, ?> office = Map.of("name", "office", "vlan", 20, "antiSpoofing", true);
         client.put(SWITCHES + "/vms", Map.of("uplinks", List.of("nic1", "nic2"), "portGroups", List.of(office)));
         awaitThat(SWITCHES, all -> all.findValuesAsText("state").stream().allMatch("applied"::equals));
+        aPortGroupThatIsCutFromItsSwitchIsAnAlarmUntilTheSwitchIsApplied();
         // A kernel that waits for its disk for ever.
         Map<String, ?> boot = Map.of(
                 "kernel",
@@ -40,6 +41,8 @@ final class DistributedSwitchTest {
                                 128 << 20,
                                 "boot",
                                 boot,
+                                "limits",
+                                Map.of("networkBytesPerSecond", 1_000_000),
                                 "nics",
                                 List.of(Map.of("network", "office", "mac", "52:54:00:77:01:01"))))
                 .path("id")
@@ -52,12 +55,8 @@ final class DistributedSwitchTest {
             assertThat(second.run("sh", "-c", "cat /var/log/libvirt/qemu/" + second.domain("wired") + ".log"))
                     .contains("-incoming");
             assertThat(second.run("ovs-vsctl", "--bare", "list", "Interface")).contains("vm-id=" + id);
-            Waiting.until(
-                    () -> second.run("sh", "-c", "ovs-ofctl dump-flows $(ovs-vsctl list-br | grep hfp-)")
-                            .contains("dl_src=52:54:00:77:01:01"),
-                    200,
-                    LIMIT_MILLIS,
-                    () -> "the filter has not followed the VM");
+            awaitFilter(second);
+            aTapThatIsTakenOutReturnsWithItsFilterAndItsLimit(second);
             awaitThat(SWITCHES, all -> Collections.frequency(all.findValuesAsText("verdict"), "ok") == 4);
         } finally {
             client.post("/vms/wired/actions/stop", Map.of("force", true));
@@ -71,6 +70,37 @@ final class DistributedSwitchTest {
             assertThat(host.run("ovs-vsctl", "list-br")).isBlank();
             host.run("sh", "-ec", "ovs-appctl exit; ovs-appctl -t ovsdb-server exit; ip link del p1; ip link del p2");
         }
+    }
+
+    private static void aPortGroupThatIsCutFromItsSwitchIsAnAlarmUntilTheSwitchIsApplied() {
+        SharedLab.busiest().run("sh", "-ec", "ovs-vsctl del-port $(ovs-vsctl list-br | grep hfp-)-down");
+        awaitThat("/alarms", all -> all.toString().contains("holdfast switch apply vms"));
+        Operator.type(SharedLab.lab(), "switch apply vms");
+        awaitThat("/alarms", all -> !all.toString().contains("alarm-bridge"));
+        awaitThat(SWITCHES, all -> all.findValuesAsText("state").stream().allMatch("applied"::equals));
+    }
+
+    private static void aTapThatIsTakenOutReturnsWithItsFilterAndItsLimit(LabHost host) {
+        String tap = BridgeFaultTest.tapOf(host, "wired");
+        String show = "ovs-vsctl --bare --columns=external_ids,ingress_policing_rate find Interface name=" + tap;
+        String before = host.run("sh", "-c", show);
+        assertThat(before).contains("attached-mac").containsPattern("(?m)^[1-9]\\d+$");
+        host.run("sh", "-ec", "ovs-vsctl del-port " + tap + "; ip link set " + tap + " master vmbr0");
+        awaitThat("/events?vm=wired", events -> events.toString().contains("has put its tap " + tap + " back"));
+        assertThat(host.run("sh", "-c", show)).isEqualTo(before);
+        assertThat(host.run("ovs-vsctl", "port-to-br", tap)).startsWith("hfp-");
+        assertThat(host.run("ip", "link", "show", "master", "vmbr0")).doesNotContain(tap + ":");
+        awaitFilter(host);
+    }
+
+    private static void awaitFilter(LabHost host) {
+        String flows = "ovs-ofctl --names dump-flows $(ovs-vsctl list-br | grep hfp-) in_port="
+                + BridgeFaultTest.tapOf(host, "wired");
+        Waiting.until(
+                () -> host.run("sh", "-c", flows).contains("dl_src=52:54:00:77:01:01"),
+                200,
+                LIMIT_MILLIS,
+                () -> "the filter has not followed the VM");
     }
 
     private static LabHost awaitRunningBeside(String former) {

@@ -37,6 +37,7 @@ public final class HardwareLook {
     private final BooleanSupplier poolRaised;
     private final AtomicBoolean reading = new AtomicBoolean();
     private volatile HostHardware seen = HostHardware.getDefaultInstance();
+    private volatile Set<String> withAddress = Set.of();
     private volatile long readNanos;
     private MemoryErrors errors = MemoryErrors.UNKNOWN;
 
@@ -59,9 +60,14 @@ public final class HardwareLook {
         report.setHardware(seen);
     }
 
+    /** The host has an address of its own on this interface, whether that has a link or not. */
+    public boolean hasAddress(String card) {
+        return withAddress.contains(card);
+    }
+
     private void read() {
         HostHardware.Builder now = seen.toBuilder();
-        for (Part part : List.<Part>of(HardwareLook::addresses, this::memoryErrors, this::hugePages, this::bonds)) {
+        for (Part part : List.<Part>of(this::addresses, this::memoryErrors, this::hugePages, this::bonds)) {
             try {
                 part.addTo(now);
             } catch (IOException | RuntimeException e) {
@@ -78,9 +84,13 @@ public final class HardwareLook {
     }
 
     /** A card without a link is left out, so that no move waits for it. */
-    private static void addresses(HostHardware.Builder hardware) throws SocketException {
+    private void addresses(HostHardware.Builder hardware) throws SocketException {
         Set<String> all = new TreeSet<>();
+        Set<String> cards = new TreeSet<>();
         for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+            if (card.inetAddresses().anyMatch(address -> !address.isLinkLocalAddress())) {
+                cards.add(card.getName());
+            }
             List<String> its = card.inetAddresses()
                     .filter(Inet4Address.class::isInstance)
                     .map(InetAddress::getHostAddress)
@@ -89,6 +99,7 @@ public final class HardwareLook {
                 all.addAll(its);
             }
         }
+        withAddress = cards;
         hardware.clearAddresses().addAllAddresses(all);
     }
 

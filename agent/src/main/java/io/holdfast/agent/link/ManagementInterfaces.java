@@ -13,10 +13,11 @@ import java.util.function.Supplier;
  * because a name may have to be resolved.
  */
 public final class ManagementInterfaces implements Runnable {
-    private static final long PERIOD_MILLIS = 30_000;
+    private static final long PERIOD_MILLIS = 5000;
 
     private final Supplier<List<String>> managers;
     private volatile List<String> names = List.of();
+    private volatile String address = "";
 
     /** @param managers address:port of each */
     public ManagementInterfaces(Supplier<List<String>> managers) {
@@ -26,6 +27,11 @@ public final class ManagementInterfaces implements Runnable {
     /** Names as last looked up; empty: unknown. */
     public List<String> names() {
         return names;
+    }
+
+    /** This host's own address on such an interface, when it last had one; empty: unknown. */
+    public String address() {
+        return address;
     }
 
     @Override
@@ -50,6 +56,7 @@ public final class ManagementInterfaces implements Runnable {
                         manager.substring(0, colon), Integer.parseInt(manager.substring(colon + 1))));
                 NetworkInterface own = NetworkInterface.getByInetAddress(socket.getLocalAddress());
                 if (own != null && !own.isLoopback()) {
+                    address = found.isEmpty() ? socket.getLocalAddress().getHostAddress() : address;
                     found.add(own.getName());
                 }
             } catch (IOException | RuntimeException noRoute) {

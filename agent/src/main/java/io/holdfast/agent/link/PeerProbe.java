@@ -65,12 +65,21 @@ public final class PeerProbe implements Runnable, AutoCloseable {
 
     /** Asks a peer. Never throws for anything that the peer or the network does. */
     public static PeerAnswer ask(String address, int timeoutMillis) {
+        return ask(address, timeoutMillis, GREETING);
+    }
+
+    /** The agent of this very host answers there. */
+    static boolean reaches(String hostId, String address, int timeoutMillis) {
+        return ask(address, timeoutMillis, GREETING + " " + hostId + " ") == PeerAnswer.PEER_AGENT_ANSWERS;
+    }
+
+    private static PeerAnswer ask(String address, int timeoutMillis, String greeting) {
         long deadline = System.nanoTime() + timeoutMillis * 1_000_000L;
         try (Socket socket = new Socket()) {
             socket.connect(parse(address), timeoutMillis);
             int left = (int) Math.max(1, (deadline - System.nanoTime()) / 1_000_000);
             socket.setSoTimeout(left);
-            return greeted(socket) ? PeerAnswer.PEER_AGENT_ANSWERS : PeerAnswer.PEER_AGENT_SILENT;
+            return greeted(socket, greeting) ? PeerAnswer.PEER_AGENT_ANSWERS : PeerAnswer.PEER_AGENT_SILENT;
         } catch (ConnectException e) {
             boolean refused = String.valueOf(e.getMessage()).contains("refused");
             return refused ? PeerAnswer.PEER_REFUSED : PeerAnswer.PEER_SILENT;
@@ -79,10 +88,10 @@ public final class PeerProbe implements Runnable, AutoCloseable {
         }
     }
 
-    private static boolean greeted(Socket socket) {
+    private static boolean greeted(Socket socket, String greeting) {
         try {
             byte[] answer = socket.getInputStream().readNBytes(MOST_BYTES);
-            return new String(answer, StandardCharsets.US_ASCII).startsWith(GREETING);
+            return new String(answer, StandardCharsets.US_ASCII).startsWith(greeting);
         } catch (IOException silent) {
             return false;
         }

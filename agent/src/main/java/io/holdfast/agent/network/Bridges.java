@@ -5,8 +5,6 @@ import io.holdfast.protocol.agent.BridgeStatus.Fault;
 import io.holdfast.protocol.agent.Network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,8 +37,9 @@ public final class Bridges {
         }
     }
 
-    public Bridges() {
-        this(Cards.ALL, Bridges::hasAddress);
+    /** @param hasAddress whether the host has an address on an interface; must not wait */
+    public Bridges(Predicate<String> hasAddress) {
+        this(Cards.ALL, hasAddress);
     }
 
     /** With another folder than the kernel's. */
@@ -177,14 +176,5 @@ public final class Bridges {
 
     private String text(String name, String attribute) {
         return Cards.text(all, name, attribute);
-    }
-
-    private static boolean hasAddress(String name) {
-        try {
-            return NetworkInterface.getByName(name) instanceof NetworkInterface card
-                    && card.inetAddresses().anyMatch(address -> !address.isLinkLocalAddress());
-        } catch (SocketException gone) {
-            return false;
-        }
     }
 }

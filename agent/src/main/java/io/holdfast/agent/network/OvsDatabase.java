@@ -118,7 +118,8 @@ record OvsDatabase(Map<String, Row> rows) {
         for (Row bridge : rows.values()) {
             children(bridge, "ports")
                     .flatMap(port -> children(port, "interfaces"))
-                    .filter(row -> row.attached() && !row.externalId("attached-mac").isEmpty())
+                    .filter(row ->
+                            row.attached() && !row.externalId("attached-mac").isEmpty())
                     .forEach(row -> all.put(row.text("name"), bridge.text("name")));
         }
         return all;

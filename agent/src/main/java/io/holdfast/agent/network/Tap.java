@@ -69,10 +69,11 @@ record Tap(String name, String bridge, String mac, String interfaceId, long kilo
         }
         Programs.run("ip", "link", "set", "dev", name, "mtu", mtu);
         // The filter finds the guest by these ids, and libvirt its limit.
-        Programs.run(("ovs-vsctl --timeout=5 add-port %1$s %2$s -- set Interface %2$s external_ids:attached-mac=\"%3$s\""
-                        + " external_ids:iface-id=%4$s external_ids:vm-id=%5$s external_ids:iface-status=active")
-                .formatted(bridge, name, mac, interfaceId, vmUuid)
-                .split(" "));
+        Programs.run(
+                ("ovs-vsctl --timeout=5 add-port %1$s %2$s -- set Interface %2$s external_ids:attached-mac=\"%3$s\""
+                                + " external_ids:iface-id=%4$s external_ids:vm-id=%5$s external_ids:iface-status=active")
+                        .formatted(bridge, name, mac, interfaceId, vmUuid)
+                        .split(" "));
     }
 
     void raise() throws IOException {

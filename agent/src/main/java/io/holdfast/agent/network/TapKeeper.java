@@ -196,7 +196,8 @@ public final class TapKeeper implements Runnable {
             return switches.holds(tap);
         }
         // The network has been given another bridge, and a person has moved the tap.
-        return master.equals(tap.bridge()) || (!master.isEmpty() && !bridges.get().contains(tap.bridge()));
+        return master.equals(tap.bridge())
+                || (!master.isEmpty() && !bridges.get().contains(tap.bridge()));
     }
 
     private void mend(Guest guest, Tap tap, History history) throws IOException, Hypervisor.Failure {

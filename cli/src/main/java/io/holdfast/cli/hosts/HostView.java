@@ -55,6 +55,7 @@ final class HostView {
                 .add("id", host.id())
                 .add("cluster", host.cluster().name())
                 .add("address", host.address())
+                .add("reportedAddress", host.reportedAddress().equals(host.address()) ? "" : host.reportedAddress())
                 .add("moveAddress", host.moveAddress())
                 .add("rack", host.rack())
                 .add("state", state(session, host))
@@ -80,6 +81,7 @@ final class HostView {
                 .add("work", work(session, host.work()))
                 .print();
         MachineDetails.printMeasured(session, host.qualification());
+        bridges(session, host.bridges());
         moves(session, host.work().moves());
         leases(session, planes.storage().datastores());
     }
@@ -95,6 +97,22 @@ final class HostView {
                                         String.valueOf(work.vmsAway()),
                                         String.valueOf(work.vmsFrozen()))
                 : "";
+    }
+
+    private static void bridges(Session session, List<Api.BridgeState> bridges) {
+        if (bridges.isEmpty()) {
+            return;
+        }
+        session.terminal().line("");
+        Table table = session.table("network", "bridge", ">mtu", "state");
+        for (Api.BridgeState bridge : bridges) {
+            table.row(
+                    View.value(bridge.network()),
+                    View.value(bridge.bridge()),
+                    View.value(bridge.mtu()),
+                    View.code(session, bridge.hasFault() ? "fault" : "ok"));
+        }
+        table.print(session.terminal(), "");
     }
 
     private static void moves(Session session, List<Api.Move> moves) {

@@ -22,7 +22,7 @@ final class MoveTargets {
                         View.value(target.host().name()),
                         View.yesNo(session, target.fits()),
                         Cell.of(Bytes.text(target.freeMemoryBytes())),
-                        Cell.of(session.words().text(target.reason())));
+                        Cell.of(session.words().text(target.hasWarning() ? target.warning() : target.reason())));
             }
             table.print(session.terminal(), session.words().of("none.otherHosts"));
         });

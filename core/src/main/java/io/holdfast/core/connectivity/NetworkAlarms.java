@@ -4,10 +4,12 @@ import io.holdfast.core.About;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepView;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.network.BridgeStatus;
 import io.holdfast.core.network.Networking;
+import io.holdfast.core.network.PeerReach;
 import io.holdfast.core.network.TapStatus;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
@@ -32,7 +34,7 @@ public final class NetworkAlarms {
     }
 
     /** By the last report of this host. */
-    public List<Due> shownBy(HostId host) {
+    public List<Due> shownBy(HostId host, long nowNanos) {
         Networking told = hosts.get(host) instanceof HostHealth health ? health.networking() : Networking.UNKNOWN;
         List<Due> all = new ArrayList<>();
         for (BridgeStatus bridge : told.bridges()) {
@@ -49,6 +51,17 @@ public final class NetworkAlarms {
                 all.add(new Due(Message.ALARM_TAP, subject, About.of(host, tap.vm()), arguments));
             }
         }
+        for (PeerReach reach : told.peers()) {
+            if (view.hosts().get(reach.host()) instanceof Host peer
+                    && Addresses.fails(reach, peer)
+                    && hosts.get(peer.id()) instanceof HostHealth its
+                    && Addresses.steady(its, nowNanos)
+                    && hosts.get(host) instanceof HostHealth own
+                    && Addresses.steady(own, nowNanos)) {
+                List<String> arguments = List.of(peer.name(), Addresses.why(peer, its));
+                all.add(new Due(Message.ALARM_ADDRESS, peer.id().value(), About.of(peer.id()), arguments));
+            }
+        }
         return all;
     }
 
@@ -60,6 +73,9 @@ public final class NetworkAlarms {
                 hosts.get(host) instanceof HostHealth health && health.reporting() ? health.networking() : null;
         if (alarm.message() == Message.ALARM_BRIDGE) {
             return told != null && !told.broken().contains(subject[1]);
+        }
+        if (alarm.message() == Message.ALARM_ADDRESS) {
+            return told != null && !Addresses.unreached(hosts.values(), view.host(host));
         }
         String[] card = subject[1].split("/", 2);
         return !runsOn(new VmId(card[0]), host)

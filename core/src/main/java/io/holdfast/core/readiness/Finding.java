@@ -238,6 +238,10 @@ public enum Finding {
             "网络 {0} 只依赖一条链路（{1}）。请增加第二条上行链路或聚合接口。"),
     UPLINK_DOWN("Network {0} has no uplink that carries. Look at the cable of {1}.", "网络 {0} 没有可用的上行链路。请检查 {1} 的网线。"),
     BRIDGE_BROKEN("Network {0} is down on this host: {1}.", "网络 {0} 在此主机上不通：{1}。"),
+    MTU_SMALLER(
+            "Network {0} has the MTU {1} here, and {2} on host {3}. Guests that come here lose larger frames. Give all hosts the same.",
+            "网络 {0} 在此主机上的 MTU 为 {1}，在主机 {3} 上为 {2}。迁入的客户机会丢失更大的帧。请为所有主机设置相同的值。"),
+    ADDRESS_WRONG("Other hosts cannot reach this one: {0}.", "其他主机无法访问此主机：{0}。"),
     UPLINK_ASTRAY(
             "The uplink {1} of network {0} does not lead into bridge {2}, so it is no spare. Add it to the bridge's bond.",
             "网络 {0} 的上行链路 {1} 未接入网桥 {2}，无法作为备用。请将其加入网桥的聚合接口。"),

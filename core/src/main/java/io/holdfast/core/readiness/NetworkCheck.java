@@ -1,10 +1,18 @@
 package io.holdfast.core.readiness;
 
+import io.holdfast.core.StepView;
+import io.holdfast.core.connectivity.Addresses;
+import io.holdfast.core.connectivity.Mtus;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.network.BridgeStatus;
+import io.holdfast.core.text.Message;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,11 +26,37 @@ public final class NetworkCheck {
         this.host = host;
     }
 
-    public static List<Check> ofHost(Host host, Report report) {
-        NetworkCheck check = new NetworkCheck(host);
-        report.hardware().networking().bridges().forEach(check::bridge);
+    public static List<Check> ofHost(StepView view, Map<HostId, HostHealth> hosts, HostHealth health, Report report) {
+        NetworkCheck check = new NetworkCheck(view.host(health.host()));
+        check.address(view, hosts.values(), health);
+        for (BridgeStatus bridge : health.networking().bridges()) {
+            check.bridge(bridge);
+            check.mtu(view, hosts.values(), bridge.network(), Mtus.of(health, bridge.network()));
+        }
         check.uplinks(report.uplinks());
         return check.lines;
+    }
+
+    private void address(StepView view, Collection<HostHealth> hosts, HostHealth health) {
+        boolean unreached = view.alarmed(Message.ALARM_ADDRESS, host.id().value());
+        if (unreached || Addresses.untriedAndForeign(hosts, host, health)) {
+            Mark mark = unreached ? Mark.PROBLEM : Mark.WARNING;
+            lines.add(new Check(
+                    Topic.AGENT, host.id(), mark, Finding.ADDRESS_WRONG, List.of(Addresses.why(host, health))));
+        }
+    }
+
+    private void mtu(StepView view, Collection<HostHealth> hosts, String network, int own) {
+        hosts.stream()
+                .filter(other -> own > 0 && Mtus.of(other, network) > own)
+                .max(Comparator.comparingInt(other -> Mtus.of(other, network)))
+                .ifPresent(other -> add(
+                        Mark.WARNING,
+                        Finding.MTU_SMALLER,
+                        network,
+                        Integer.toString(own),
+                        Integer.toString(Mtus.of(other, network)),
+                        view.name(other.host())));
     }
 
     private void bridge(BridgeStatus bridge) {
@@ -61,10 +95,7 @@ public final class NetworkCheck {
             case 1 -> add(Mark.WARNING, Finding.UPLINK_SINGLE, weakest, interfaces);
             default -> {
                 boolean all = host.networks().stream().allMatch(network -> cables.containsKey(network.network()));
-                add(
-                        all ? Mark.OK : Mark.UNKNOWN,
-                        all ? Finding.UPLINKS_SPARE : Finding.UPLINKS_UNKNOWN,
-                        host.name());
+                add(all ? Mark.OK : Mark.UNKNOWN, all ? Finding.UPLINKS_SPARE : Finding.UPLINKS_UNKNOWN, host.name());
             }
         }
     }

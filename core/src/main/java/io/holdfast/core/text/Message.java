@@ -557,6 +557,10 @@ public enum Message implements Wording {
             ERROR,
             "{0} on host {1} is cut off from bridge {2}: {3}. A live move or a restart gives it a new tap.",
             "主机 {1} 上的 {0} 与网桥 {2} 断开：{3}。热迁移或重启可为其创建新的 tap 设备。"),
+    ALARM_ADDRESS(
+            ERROR,
+            "Other hosts do not reach host {0}, so live moves to it and probes of it fail: {1}.",
+            "其他主机无法访问主机 {0}，迁往该主机的热迁移和对它的探测都会失败：{1}。"),
     VM_TAP_MENDED(
             WARNING,
             "{0} was cut off from bridge {1}. Its host has put its tap {2} back.",

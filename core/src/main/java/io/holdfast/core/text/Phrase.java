@@ -12,6 +12,9 @@ public enum Phrase implements Wording {
     TARGET_LACKS_NETWORK("it does not carry network {0}", "未接入网络 {0}"),
     TARGET_LACKS_ROOM(
             "{0} cores and {1} MiB are needed; it has {2} cores and {3} MiB free", "需要 {0} 核、{1} MiB；仅剩 {2} 核、{3} MiB"),
+    TARGET_SMALLER_MTU(
+            "Network {0} has the MTU {1} on host {2}, less than {3}. Larger frames of the guest are lost there.",
+            "网络 {0} 在主机 {2} 上的 MTU 为 {1}，小于 {3}。客户机更大的帧在该主机上会丢失。"),
     TARGET_AGAINST_RULE("the strict rule {0} forbids it", "严格规则 {0} 不允许"),
 
     // What keeps guests from a network
@@ -31,6 +34,12 @@ public enum Phrase implements Wording {
     BRIDGE_UNPATCHED(
             "bridge {0} is not joined to switch {1}. Type \"holdfast switch apply {1}\"",
             "网桥 {0} 未连接到交换机 {1}。请执行 \"holdfast switch apply {1}\""),
+    ADDRESS_CHANGED(
+            "its stored address is {0}, but it has {1}. Type \"holdfast host set {2} --address {1}\"",
+            "登记的地址是 {0}，实际地址是 {1}。请执行 \"holdfast host set {2} --address {1}\""),
+    ADDRESS_BLOCKED(
+            "its agent does not answer them at {0}. Check routes and firewalls, or type \"holdfast host set {1} --address\"",
+            "其代理在 {0} 上没有应答。请检查路由和防火墙，或执行 \"holdfast host set {1} --address\""),
     TAP_GONE("its tap {0} has been deleted", "其 tap 设备 {0} 已被删除"),
     TAP_STUCK("its tap {0} cannot be put back ({1})", "其 tap 设备 {0} 无法重新接入（{1}）"),
     TAP_CONTESTED("another program keeps taking its tap {0} out", "其他程序反复将其 tap 设备 {0} 移出"),

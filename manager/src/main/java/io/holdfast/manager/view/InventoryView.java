@@ -129,6 +129,7 @@ public final class InventoryView {
         String id = host.id().value();
         String word = PlaneView.word(health, facts != null || health.hello() != null);
         Bmc bmc = host.bmc();
+        String own = health.networking().address();
         HostWork work = state.hostWork().get(host.id());
         return (ObjectNode) new Api.Host()
                 .id(id)
@@ -139,6 +140,8 @@ public final class InventoryView {
                 .rack(host.rack())
                 .initiator(InitiatorName.of(id))
                 .networks(host.networks().stream().map(InventoryView::network).toList())
+                .bridges(PlaneView.bridges(host, health))
+                .reportedAddress(own.isEmpty() ? null : own)
                 .bmc(bmc == null ? null : MachineView.bmc(bmc))
                 .moveAddress(MoveWays.address(state.cluster().settings().moves(), health))
                 .hardware(MachineView.hardware(state, health))

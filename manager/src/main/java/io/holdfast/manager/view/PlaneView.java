@@ -95,7 +95,9 @@ public final class PlaneView {
         return result;
     }
 
-    /** Business: each network needs its bridge and an uplink; while the host is silent, what its living lease slot says. */
+    /**
+     * Business: each network needs its bridge and an uplink; while the host is silent, what its living lease slot says.
+     */
     public static PlaneState business(State state, Host host) {
         HostHealth health = health(state, host.id());
         if (health.connected() && health.report() != null) {
@@ -139,10 +141,23 @@ public final class PlaneView {
     }
 
     /** Why a network is down there although its cables may carry; null: it is not. */
-    static Api.@Nullable Text bridgeFault(Host host, HostHealth health, String network) {
-        return health.connected() && health.networking().bridge(network) instanceof BridgeStatus bridge && bridge.broken()
+    private static Api.@Nullable Text bridgeFault(Host host, HostHealth health, String network) {
+        return health.connected()
+                        && health.networking().bridge(network) instanceof BridgeStatus bridge
+                        && bridge.broken()
                 ? Texts.of(Message.ALARM_BRIDGE, List.of(host.name(), network, bridge.why()))
                 : null;
+    }
+
+    static List<Api.BridgeState> bridges(Host host, HostHealth health) {
+        return health.networking().bridges().stream()
+                .filter(_ -> health.connected())
+                .map(bridge -> new Api.BridgeState()
+                        .network(bridge.network())
+                        .bridge(bridge.bridge())
+                        .mtu(bridge.mtu() > 0 ? Long.valueOf(bridge.mtu()) : null)
+                        .fault(bridgeFault(host, health, bridge.network())))
+                .toList();
     }
 
     static List<Api.Text> businessReasons(Host host, HostHealth health) {

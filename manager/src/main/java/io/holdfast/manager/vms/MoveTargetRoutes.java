@@ -4,11 +4,15 @@ import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.network.BridgeStatus;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
@@ -27,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Where a VM can be moved. The core is asked as for the move itself, so the answer and the move agree. */
 record MoveTargetRoutes(Directory directory) {
@@ -66,7 +71,8 @@ record MoveTargetRoutes(Directory directory) {
                 .sorted(Comparator.comparing(room -> room.host().admin() != AdminState.ENABLED))
                 .limit(MOST)
                 .map(room -> judge(state, new Request.MoveVm(vm, room.host().id(), live), room))
-                .sorted(Comparator.comparing(target -> !target.fits()))
+                .sorted(Comparator.comparing((Api.MoveTarget target) -> !target.fits())
+                        .thenComparing(Api.MoveTarget::hasWarning))
                 .toList();
         Answers.json(context, new Api.MoveTargets().items(judged).total(others.size()));
     }
@@ -89,12 +95,24 @@ record MoveTargetRoutes(Directory directory) {
         return new Api.MoveTarget()
                 .host(References.host(state, move.host()))
                 .fits(refusal == null)
-                .reason(refusal == null ? null : reason(room.host(), refusal))
+                .reason(refusal == null ? null : reason(state, room.host(), refusal))
+                .warning(refusal == null ? warning(state, move.vm(), move.host()) : null)
                 .freeMemoryBytes(room.freeBytes());
     }
 
+    /** What a person should know of a move that is not refused; null: nothing. */
+    static Api.@Nullable Text warning(State state, VmId id, HostId target) {
+        return state.vms().get(id) instanceof Vm vm
+                        && state.hosts().get(target) instanceof Host host
+                        && new Mtus(state.health(), state.placements()).drop(vm, target) instanceof Mtus.Drop drop
+                ? Texts.of(
+                        Phrase.TARGET_SMALLER_MTU,
+                        List.of(drop.network(), String.valueOf(drop.to()), host.name(), String.valueOf(drop.from())))
+                : null;
+    }
+
     /** The row names VM and host already, and the planner's words are about all hosts. */
-    private static Api.Text reason(Host host, Rejected refusal) {
+    private static Api.Text reason(State state, Host host, Rejected refusal) {
         if (host.admin() != AdminState.ENABLED) {
             return Texts.of(Phrase.TARGET_IN_MAINTENANCE, List.of());
         }
@@ -107,6 +125,13 @@ record MoveTargetRoutes(Directory directory) {
                     .code(Texts.code(said))
                     .arguments(Texts.arguments(refusal.arguments()))
                     .text(Texts.translations(said.english(refusal.arguments()), said.chinese(refusal.arguments())));
+        }
+        if (why.message() == Message.WAIT_NO_HOST_HAS_NETWORK
+                && state.health().get(host.id()) instanceof HostHealth health
+                && health.networking().bridge(why.arguments().getFirst()) instanceof BridgeStatus bridge
+                && bridge.broken()
+                && Sentence.read(bridge.why()) instanceof Sentence fault) {
+            return Texts.of(fault);
         }
         Phrase own = OF_ONE_HOST.get(why.message());
         return own == null ? Texts.of(why) : Texts.of(own, why.arguments());

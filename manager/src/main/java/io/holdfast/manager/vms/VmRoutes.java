@@ -390,13 +390,18 @@ public final class VmRoutes {
         boolean live = fields.flag("live", true);
         fields.end();
         HostId host = directory.host(named).thing().id();
+        Api.Text warning = MoveTargetRoutes.warning(found.loop().state(), id, host);
         writes.submit(
                 context,
                 found.loop(),
                 WriteRequest.of(
                                 "MoveVm",
                                 state -> List.of(new Request.MoveVm(id, host, live)),
-                                state -> answer(state, id, 202))
+                                state -> new Answer(
+                                        202,
+                                        new Api.Vm(view.vm(state, present(state, id)))
+                                                .warnings(warning == null ? null : List.of(warning))
+                                                .toString()))
                         .begins(state -> MoveTask.of(state, id, host)));
     }
 
