@@ -10,6 +10,7 @@ import { ChangeButton, Lines, Lit, Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { type Capacity, type Host, planeNames } from "../model/types";
+import { BridgeState, bridgeOf } from "../network/BridgeState";
 import { useNetworksOf } from "../network/networks";
 import { Space } from "../storage/Space";
 import { type Bmc, kindNames } from "./bmc";
@@ -43,11 +44,13 @@ export function HostSummary({ host, raw }: Props) {
     ...(raw.bmc && signOfLife !== undefined ? [[words.t("hostBmc.signOfLife"), sign] as const] : []),
     ...(fencedAt ? [[words.t("hostBmc.fencedAt"), formats.dateTime(Date.parse(fencedAt))] as const] : []),
   ];
+  const { address, reportedAddress: from = address } = raw;
+  const addresses = from === address ? [] : [[words.t("hostPage.reportsFrom"), from] as const];
   const accelerator = host.accelerator && words.t(`hostPage.${host.accelerator}`, { defaultValue: host.accelerator });
   return (
     <div className="panels">
       <Panel title={words.t("hostPage.connections")}>
-        <Lines lines={planes} />
+        <Lines lines={[...planes, ...addresses]} />
       </Panel>
       <Panel title={words.t("hostPage.control")}>
         <Lines lines={[...facts, ...fencing]} />
@@ -176,6 +179,12 @@ export function HostResources({ host, raw }: Props) {
             {
               title: words.t("hostPage.uplinks"),
               render: (_, { uplinks }) => uplinks?.join(", ") || words.t("table.none"),
+            },
+            { title: "MTU", render: (_, { name }) => bridgeOf(raw, name)?.mtu ?? words.t("table.none") },
+            {
+              title: words.t("hostPage.bridgeState"),
+              className: "wrap",
+              render: (_, { name }) => <BridgeState bridge={bridgeOf(raw, name)} />,
             },
           ]}
         />

@@ -14,6 +14,7 @@ import { vmsTab } from "../common/thingTabs";
 import { useWords } from "../common/Words";
 import { hostActions } from "../hosts/hostActions";
 import { byName } from "../model/cluster";
+import { BridgeState, bridgeOf } from "./BridgeState";
 import { Switches } from "./NetworksPage";
 import { kindOf, VmCount, vlanOf } from "./NetworkTable";
 import { type KnownNetwork, useNetworksOf } from "./networks";
@@ -68,7 +69,7 @@ function useCarriers({ name, clusterId: cluster, group }: KnownNetwork) {
     return cards && { bridge: group.switch.name, uplinks: cards.map((card) => card.name) };
   };
   const rows = asked.data
-    ?.map((host) => ({ ...host, carrier: carrier(host) }))
+    ?.map((host) => ({ ...host, carrier: carrier(host), bridge: bridgeOf(host, name) }))
     .sort((a, b) => Number(!!a.carrier) - Number(!!b.carrier) || byName(a, b));
   return { rows, error: asked.error };
 }
@@ -76,7 +77,7 @@ function useCarriers({ name, clusterId: cluster, group }: KnownNetwork) {
 function Summary({ network }: Props) {
   const words = useWords();
   const { rows } = useCarriers(network);
-  const lacking = rows?.filter(({ carrier }) => !carrier) ?? [];
+  const lacking = rows?.filter(({ carrier, bridge }) => !carrier || bridge?.fault) ?? [];
   const link = { name: network.name, cluster: network.clusterName };
   return (
     <Panel title={words.t("thing.general")}>
@@ -128,8 +129,11 @@ function Hosts({ network }: Props) {
         { title: words.t("table.name"), render: (_, host) => <HostLink host={host} tab="resources" /> },
         {
           title: words.t("networkPage.hostState"),
-          render: (_, { carrier, planes }) =>
-            carrier ? (
+          className: "wrap",
+          render: (_, { carrier, bridge, planes }) =>
+            bridge?.fault ? (
+              <BridgeState bridge={bridge} />
+            ) : carrier ? (
               <Lit light={light(planes.business.state)} />
             ) : (
               <Lit light="degraded" word={words.t("networkPage.lacks")} />
@@ -140,6 +144,7 @@ function Hosts({ network }: Props) {
           title: words.t("hostPage.uplinks"),
           render: (_, { carrier }) => carrier?.uplinks?.join(", ") || words.t("table.none"),
         },
+        { title: "MTU", render: (_, { bridge }) => bridge?.mtu ?? words.t("table.none") },
         {
           title: <span className="visually-hidden">{words.t("thing.actions")}</span>,
           width: 40,

@@ -3,6 +3,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { client } from "../api/client";
 import { show } from "../testing/render";
 import { reference } from "../testing/samples";
+import { BridgeState } from "./BridgeState";
 import { Switches } from "./NetworksPage";
 import { PolicyTable } from "./PolicyPage";
 
@@ -34,6 +35,12 @@ it("a switch shows its cables, and an edit keeps its rules and revision", patien
   fireEvent.click(await find("Apply"));
   await vi.waitFor(() => expect(put).toHaveBeenCalled(), patient);
   expect(put.mock.calls[0]?.[1]).toMatchObject({ body: { revision: 7, portGroups: [{ ...group, vlan: 30 }] } });
+});
+
+it("a broken bridge says what to do", patient, async () => {
+  const fault = { code: "alarm-bridge", arguments: [], text: { en: "bridge vmbr0 is down", zh: "网桥 vmbr0 未启用" } };
+  await show(<BridgeState bridge={{ network: "business", bridge: "vmbr0", fault }} />);
+  expect((await find("bridge vmbr0 is down")).parentElement?.textContent).toMatch(/fault/i);
 });
 
 it("a changed policy names its virtual machines before it is saved", patient, async () => {

@@ -121,14 +121,17 @@ export function MoveDialog({ things: vms, onClose }: DialogProps<Vm>) {
   );
 }
 
-function Verdict({ choice: { verdict, refusals }, isOfMany }: { choice: MoveChoice; isOfMany: boolean }) {
+function Verdict({ choice: { verdict, refusals, warnings }, isOfMany }: { choice: MoveChoice; isOfMany: boolean }) {
   const words = useWords();
   const formats = useFormats();
   return (
     <div className="vm-said">
-      <StatusGlyph light={verdict === "fits" ? "ok" : "degraded"} />
+      <StatusGlyph light={verdict === "fits" && !warnings.length ? "ok" : "degraded"} />
       <div>
         {verdict === "refused" ? null : words.t(`vmMove.${verdict}`)}
+        {warnings.map((warning) => (
+          <div key={warning.en}>{formats.text(warning)}</div>
+        ))}
         {refusals.slice(0, refusalsShown).map(({ vm, why }) => (
           <div key={vm.id}>
             {isOfMany ? <strong>{vm.displayName} </strong> : null}

@@ -29,3 +29,13 @@ it("a host that has some of them fits the rest, but is not the first choice", ()
   ];
   expect(verdicts([vm("a", "one"), vm("b", "two")], targets)).toEqual(["three fits", "two fits", "one fits"]);
 });
+
+it("a host with a warning is the last of those that fit, and says it once", () => {
+  const mtu = { en: "smaller MTU", zh: "MTU 更小" };
+  const targets = [{ ...target("narrow", true), warning: { code: "mtu", text: mtu } }, target("wide", true)];
+  const choices = moveChoices([vm("a", "home"), vm("b", "home")], [targets, targets]);
+  expect(choices.map(({ host, warnings }) => [host.id, warnings])).toEqual([
+    ["wide", []],
+    ["narrow", [mtu]],
+  ]);
+});

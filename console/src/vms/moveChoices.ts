@@ -9,6 +9,8 @@ export interface MoveChoice {
   /** `tooSmall`: it has room for each of them, but not for all. */
   verdict: "fits" | "refused" | "tooSmall";
   refusals: { vm: Vm; why: Text | null }[];
+  /** Each once, though many VMs may have it. */
+  warnings: Text[];
 }
 
 /** Judges each host for all VMs together. Those that fit come first, in the manager's order. */
@@ -25,10 +27,12 @@ export function moveChoices(vms: readonly Vm[], targets: readonly (readonly Move
     const needed = coming.reduce((sum, { vm }) => sum + vm.memoryBytes, 0);
     const isTooSmall = coming.length > 1 && needed > freeMemoryBytes;
     const verdict = refusals.length ? "refused" : isTooSmall ? "tooSmall" : "fits";
-    return { host, freeMemoryBytes, verdict, refusals };
+    const warned = coming.flatMap(({ target }) => target?.warning?.text ?? []);
+    const warnings = [...new Map(warned.map((text) => [text.en, text])).values()];
+    return { host, freeMemoryBytes, verdict, refusals, warnings };
   });
   // Whoever moves several VMs most often wants them off their hosts.
-  const rank = ({ host, verdict }: MoveChoice) =>
-    verdict === "fits" ? Number(vms.some((vm) => vm.hostId === host.id)) : 2;
+  const rank = ({ host, verdict, warnings }: MoveChoice) =>
+    verdict !== "fits" ? 3 : warnings.length ? 2 : Number(vms.some((vm) => vm.hostId === host.id));
   return choices.sort((one, other) => rank(one) - rank(other));
 }
