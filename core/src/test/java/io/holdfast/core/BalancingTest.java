@@ -98,6 +98,14 @@ class BalancingTest {
     }
 
     @Test
+    void nothingIsBalancedOntoASmallerMtu() {
+        Told.mtus(world, 9000, 1500, 9000);
+        on(1, 8, 8, 8, 8);
+        assertThat(moves(0)).isNotEmpty().allMatch(move -> move.endsWith(">host3"));
+        assertThat(world.request(move(1, 2))).isNotNull();
+    }
+
+    @Test
     void realLoadCountsButShortPeaksMoveNothing() {
         for (int host = 1; host <= 3; host++) {
             on(host, 2, 2);

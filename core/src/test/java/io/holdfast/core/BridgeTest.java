@@ -4,7 +4,6 @@ import static io.holdfast.core.World.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.readiness.ReadinessCheck;
-import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
@@ -42,7 +41,7 @@ class BridgeTest {
             BridgeStatus bridge = new BridgeStatus(
                     "net", "vmbr0", fault, fault == Fault.NONE ? "" : "b0", now - since.getOrDefault(host, now), 1500);
             Networking told = new Networking(List.of(bridge), host.equals(host(1)) ? taps : List.of(), "", List.of());
-            return Told.hardware(report, new HostHardware(List.of(), 0, 0, List.of(), told));
+            return Told.networking(report, told);
         };
         world.run(2000);
     }
@@ -152,10 +151,14 @@ class BridgeTest {
     }
 
     private long told(Message message) {
-        return world.database.timeline.stream().filter(line -> line.message() == message).count();
+        return world.database.timeline.stream()
+                .filter(line -> line.message() == message)
+                .count();
     }
 
     private Protection protection() {
-        return ReadinessCheck.of(world.state, world.now(), Told.facts(world)).vms().get(vm);
+        return ReadinessCheck.of(world.state, world.now(), Told.facts(world))
+                .vms()
+                .get(vm);
     }
 }

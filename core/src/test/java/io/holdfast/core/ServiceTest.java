@@ -7,7 +7,6 @@ import io.holdfast.core.availability.ServiceMeter;
 import io.holdfast.core.decision.readiness.RecoveryTimes;
 import io.holdfast.core.guests.Probe;
 import io.holdfast.core.guests.Service;
-import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Rule;
@@ -225,7 +224,7 @@ class ServiceTest {
         put(service("pay", Service.Needs.ALL, 0, 30_000, 1));
         TapStatus tap = new TapStatus(World.vm(1), "vnet0", "vmbr0", 0, TapStatus.Trouble.STUCK, "");
         Networking told = new Networking(List.of(), List.of(tap), "", List.of());
-        world.told = (host, report) -> Told.hardware(report, new HostHardware(List.of(), 0, 0, List.of(), told));
+        world.told = (host, report) -> Told.networking(report, told);
         answers.put(World.vm(1), Probe.Result.FAILS);
         world.run(60_000);
 

@@ -11,6 +11,8 @@ import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.network.BridgeStatus;
+import io.holdfast.core.network.Networking;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
@@ -26,6 +28,20 @@ final class Told {
 
     static Report hardware(Report of, HostHardware hardware) {
         return with(of, of.serviceMemoryBytes(), hardware);
+    }
+
+    static Report networking(Report of, Networking told) {
+        return hardware(of, new HostHardware(List.of(), 0, 0, List.of(), told));
+    }
+
+    /** From now on the hosts report these, in their order. */
+    static void mtus(World world, int... mtus) {
+        world.told = (host, report) -> {
+            int mtu = mtus[List.copyOf(world.hosts.keySet()).indexOf(host)];
+            BridgeStatus bridge = new BridgeStatus("net", "vmbr0", BridgeStatus.Fault.NONE, "", 0, mtu);
+            return networking(report, new Networking(List.of(bridge), List.of(), "", List.of()));
+        };
+        world.run(1000);
     }
 
     static Report withServices(Report of, long memoryBytes) {

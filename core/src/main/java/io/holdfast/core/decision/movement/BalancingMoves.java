@@ -5,6 +5,7 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.RestartPlanning;
@@ -57,6 +58,7 @@ public final class BalancingMoves {
                 && movable(turn, vm.id())
                 && HostCapacity.welcomes(turn, host)
                 && !turn.health(host.id()).degradedFor(vm)
+                && new Mtus(turn.health, turn.placements()).drop(vm, host.id()) == null
                 && RestartPlanning.whyNotThere(turn, List.of(vm), host) == null
                 && LiveMigrations.begin(
                         turn, Move.wanted(vm.id(), Move.Why.BALANCING, host.id(), turn.wall()), host.id());

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.movement;
 import io.holdfast.core.About;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.placement.VmGroups;
@@ -148,8 +149,9 @@ public final class MigrationPlanning {
             return;
         }
         PlanProblem problem = problem(turn, ready, targets);
+        Map<VmId, List<HostId>> smaller = new Mtus(turn.health, turn.placements()).smaller(problem.vms());
         Plan plan = RestartPlanning.planAvoiding(
-                problem, List.of(HostCapacity.flapped(turn, problem.vms()), lastFailedTargets(turn, ready)));
+                problem, List.of(smaller, HostCapacity.flapped(turn, problem.vms()), lastFailedTargets(turn, ready)));
         List<Move> order = new ArrayList<>(ready.values());
         order.sort(Comparator.<Move>comparingInt(move -> move.why().ordinal())
                 .thenComparingInt(move -> priority(turn, move.vm()))

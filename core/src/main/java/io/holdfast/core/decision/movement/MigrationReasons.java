@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.movement;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.health.HostHealth;
@@ -289,7 +290,8 @@ final class MigrationReasons {
         if (well
                 && at != null
                 && rank(id, to) > rank(id, at)
-                && targets.whyNever(Objects.requireNonNull(vm), to) == null) {
+                && targets.whyNever(Objects.requireNonNull(vm), to) == null
+                && new Mtus(turn.health, turn.placements()).drop(vm, to) == null) {
             want(id, Move.Why.FAILBACK, to);
         }
     }

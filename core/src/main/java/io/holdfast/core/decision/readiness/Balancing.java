@@ -7,6 +7,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.TimelineEntry;
+import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.movement.BalancingMoves;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
@@ -152,12 +153,13 @@ public final class Balancing {
         }
         List<PlanVm> vms = new ArrayList<>();
         LiveTargets targets = new LiveTargets(turn);
+        Mtus mtus = new Mtus(turn.health, turn.placements());
         for (Vm vm : turn.vms().values()) {
             List<TimelineEntry> moves = begun.getOrDefault(vm.id(), List.of());
             if (!spared.contains(vm.id())
                     && BalancingMoves.movable(turn, vm.id())
                     && moves.stream().noneMatch(line -> within(line, STAY_MILLIS))) {
-                vms.add(demand(vm, moves, targets));
+                vms.add(demand(vm, moves, targets, mtus));
             }
         }
         Map<VmId, HostId> homes = new HashMap<>();
@@ -171,11 +173,12 @@ public final class Balancing {
                 measuredCores);
     }
 
-    private PlanVm demand(Vm vm, List<TimelineEntry> moves, LiveTargets targets) {
+    private PlanVm demand(Vm vm, List<TimelineEntry> moves, LiveTargets targets, Mtus mtus) {
         List<HostId> excluded = targets.barred(vm);
         for (Host host : turn.hosts().values()) {
             if (!HostCapacity.welcomes(turn, host)
                     || turn.health(host.id()).degradedFor(vm)
+                    || mtus.drop(vm, host.id()) != null
                     || moves.stream().anyMatch(move -> touched(move, host))) {
                 excluded.add(host.id());
             }

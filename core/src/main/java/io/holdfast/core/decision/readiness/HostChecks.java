@@ -79,7 +79,7 @@ final class HostChecks {
             watchdog(report.watchdog());
             leases();
             report.leases().forEach(this::storage);
-            lines.addAll(NetworkCheck.ofHost(host, report));
+            lines.addAll(NetworkCheck.ofHost(turn, turn.health, health, report));
             moveNetwork(health);
             lines.addAll(PatienceCheck.ofHost(
                     turn.cluster(), host.id(), facts.of(host.id()).pauses()));

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
@@ -185,6 +186,7 @@ public final class RestartPlanning {
         }
         return List.of(
                 left,
+                new Mtus(turn.health, turn.placements()).smaller(vms),
                 HostCapacity.changeHardware(turn, vms),
                 ClusterCpus.weaker(turn, vms),
                 HostCapacity.flapped(turn, vms),

@@ -49,7 +49,7 @@ public final class AlarmEnds {
                 reports(turn, alarm, (report, part) -> true);
             case ALARM_UPLINK ->
                 reports(turn, alarm, (report, network) -> carries(report, network) || removed(turn, report, network));
-            case ALARM_BRIDGE, ALARM_TAP -> new NetworkAlarms(turn, turn.health).over(alarm);
+            case ALARM_BRIDGE, ALARM_TAP, ALARM_ADDRESS -> new NetworkAlarms(turn, turn.health).over(alarm);
             case ALARM_NETWORK_DOWN ->
                 allKnown(turn) && !NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), alarm.subject());
             case ALARM_STORAGE, ALARM_STORAGE_MISSING -> leaseIs(turn, alarm, LeaseStatus::renews);

@@ -164,8 +164,9 @@ public final class HostPlanes {
         for (TapStatus tap : now.mendedSince(before)) {
             turn.tell(Message.VM_TAP_MENDED, About.of(host, tap.vm()), turn.name(tap.vm()), tap.bridge(), tap.tap());
         }
-        for (NetworkAlarms.Due due : new NetworkAlarms(turn, turn.health).shownBy(host)) {
-            turn.announce(due.alarm(), due.subject(), due.about(), due.arguments().toArray(String[]::new));
+        for (NetworkAlarms.Due due : new NetworkAlarms(turn, turn.health).shownBy(host, turn.nanos())) {
+            turn.announce(
+                    due.alarm(), due.subject(), due.about(), due.arguments().toArray(String[]::new));
             turn.raise(due.alarm(), due.subject(), due.arguments());
         }
     }
