@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.network.BridgeStatus;
 import io.holdfast.core.network.BridgeStatus.Fault;
@@ -107,7 +108,9 @@ class BridgeTest {
     @Test
     void aBrokenBridgeEndsNoGuestBesideAFlappingCableOrASilentManagementNetwork() {
         restartWhenTheNetworkIsLost();
-        world.lost = Command.PrepareIncoming.class::isInstance;
+        Vm fixed = world.state.vms().get(vm);
+        assertThat(world.request(new Request.ChangeVm(fixed.withHa(fixed.ha().withLiveMigration(false)))))
+                .isNull();
         long run = world.at(1).running.get(vm);
         fail(1, Fault.DOWN);
         world.run(60_000);
