@@ -92,7 +92,6 @@ public final class SimKeeper extends Actor {
             host.processes().forEach(process -> process.parking = false);
             for (int storage = 0; storage < leases.length; storage++) {
                 outstanding[storage] = false;
-                sequences[storage] = 0;
                 long granted = leases[storage].generation() == recordGeneration[storage]
                         ? leases[storage].grantedNanos()
                         : LeaseRule.NEVER;
