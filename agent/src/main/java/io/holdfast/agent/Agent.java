@@ -225,7 +225,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::changed);
         inventory = new Inventory(processes, localRuns, adoption, ends, hypervisor, ioErrors, this::changed);
         Drivers drivers =
-                new Drivers(new VolumeGroups(configuration.hostId() + machine.mark(), leases, welcomes::last));
+                new Drivers(new VolumeGroups(configuration.hostId() + machine.mark(), leases, welcomes::last), leases);
         VmCommands.Parts parts = new VmCommands.Parts(
                 configuration.hostId(),
                 boot.bootId(),

@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.health.UnseenRenewals;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import org.pcollections.PSortedMap;
@@ -12,11 +13,21 @@ import org.pcollections.TreePMap;
  * @param ledSinceNanos the take-over
  * @param granted the latest grant for each lease
  * @param neverHeld leases, as host/datastore, that their host has not got in this boot, and since when that is seen
+ * @param unseen renewals that observers do not show
  */
 public record LeaseMemory(
         long ledSinceNanos,
         PSortedMap<HostId, PSortedMap<DatastoreId, Long>> granted,
-        PSortedMap<String, Long> neverHeld) {
+        PSortedMap<String, Long> neverHeld,
+        UnseenRenewals unseen) {
+    /** Of a leader that has looked for no copies yet. */
+    public LeaseMemory(
+            long ledSinceNanos,
+            PSortedMap<HostId, PSortedMap<DatastoreId, Long>> granted,
+            PSortedMap<String, Long> neverHeld) {
+        this(ledSinceNanos, granted, neverHeld, UnseenRenewals.NONE);
+    }
+
     /** Of a leader that took over at this instant. */
     public static LeaseMemory since(long nanos) {
         return new LeaseMemory(nanos, TreePMap.empty(), TreePMap.empty());
@@ -36,12 +47,17 @@ public record LeaseMemory(
     public LeaseMemory withGrant(HostId host, DatastoreId datastore, long nanos) {
         // Never backwards: events are not taken in the order of their instants.
         long latest = Math.max(nanos, grantedNanos(host, datastore));
-        return new LeaseMemory(ledSinceNanos, granted.plus(host, of(host).plus(datastore, latest)), neverHeld);
+        return new LeaseMemory(ledSinceNanos, granted.plus(host, of(host).plus(datastore, latest)), neverHeld, unseen);
     }
 
     /** With other leases that were never held. */
     public LeaseMemory withNeverHeld(PSortedMap<String, Long> other) {
-        return new LeaseMemory(ledSinceNanos, granted, other);
+        return new LeaseMemory(ledSinceNanos, granted, other, unseen);
+    }
+
+    /** After another look for copies. */
+    public LeaseMemory with(UnseenRenewals other) {
+        return new LeaseMemory(ledSinceNanos, granted, neverHeld, other);
     }
 
     private PSortedMap<DatastoreId, Long> of(HostId host) {

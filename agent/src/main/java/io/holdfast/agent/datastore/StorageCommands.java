@@ -130,6 +130,7 @@ record StorageCommands(
         if (!held.test(datastore.getDatastoreId())) {
             throw new IOException("this host holds no lease on the datastore");
         }
+        drivers.copies().refuse(datastore.getDatastoreId());
         byte[] sector = area.read(LeaseAreaLayout.HEADER_OFFSET, LeaseAreaLayout.SECTOR_BYTES);
         if (!(LeaseHeader.decode(sector) instanceof Decoded.Present<LeaseHeader>(LeaseHeader header))
                 || !isOwn(header, datastore)) {

@@ -84,6 +84,11 @@ public final class LeaseRenewal implements OwnLease {
     /** So many looks in a row have found an older value in the slot. */
     private int putBack;
 
+    /** The last renewal of the keeper before this one; 0 after the first of its own. */
+    private long formerSequence;
+    /** The generation in which the slot was last found older than this host had left it. */
+    private volatile long fellBackIn = -1;
+
     private long sealedWith;
     private long sealedRenewals;
     private volatile long slotKeyInUse = -1;
@@ -116,6 +121,7 @@ public final class LeaseRenewal implements OwnLease {
                 .map(r -> LeaseRule.restored(times, r.generation(), r.lastStartNanos(), granted(r.generation()), now))
                 .orElse(LeaseRule.none(times));
         sequence = memory.renewed().map(r -> r.sequence() + SEQUENCE_GAP).orElse(0L);
+        formerSequence = memory.renewed().map(LeaseMemory.Renewed::sequence).orElse(0L);
         mailboxAcknowledged = memory.obeyed().commandId();
     }
 
@@ -191,6 +197,7 @@ public final class LeaseRenewal implements OwnLease {
                         .setSincePauseMillis(sincePause < 0 ? 0 : Math.max(1, sincePause / 1_000_000))
                         .setError(error)
                         .setFull(full)
+                        .setFellBack(fellBackIn == now.generation())
                         .setLastWriteMillis(lastWriteMillis)
                         .setSlow(slow())
                         .setSlotKey(slotKeyInUse)
@@ -378,6 +385,9 @@ public final class LeaseRenewal implements OwnLease {
                 && (written < after.generation()
                         || (written == after.generation() && slot.sequence() < acknowledgedSequence));
         putBack = older ? putBack + 1 : 0;
+        if (older || (slot != null && slot.sequence() < formerSequence)) {
+            fellBackIn = after.generation();
+        }
         if (written > after.generation()) {
             report("another machine has taken the lease of " + identity.hostId()
                     + ": two machines claim to be this host; switch the wrong one off");
@@ -409,6 +419,7 @@ public final class LeaseRenewal implements OwnLease {
         lastWriteMillis = (int) ((end - start) / 1_000_000);
         speed = speed.took(end - start);
         acknowledgedSequence = number;
+        formerSequence = 0;
         noteSeal(slot.seal().getKeyNumber());
         // Once is a write of this host that landed late. More often, somebody shows the observers a slot that stands
         // still, so the renewal must not count.

@@ -6,6 +6,7 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.LeaseStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The agent's side of one lease area: the observer of the other hosts' slots, the mailbox, and a connection for
@@ -18,6 +19,8 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
         T with(LeaseArea area) throws IOException;
     }
 
+    private static final long LEAST_PATIENCE_NANOS = 15_000_000_000L;
+
     private final Identity identity;
     private final Datastore datastore;
     private final boolean reserved;
@@ -28,6 +31,8 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
     private final LeaseArea forCommands;
     private final StrangerWatch strangers;
     private final LeaseLoop sweeping;
+    private final CopyGuard copies;
+    private final LeaseLoop comparing;
     private volatile long mailboxAcknowledged;
     private volatile long forgedUntilNanos = Long.MIN_VALUE;
 
@@ -51,11 +56,20 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
         strangers =
                 new StrangerWatch(this, (offset, length) -> use(area -> area.read(offset, length)), LibC::bootNanos);
         sweeping = new LeaseLoop("strangers-" + identity.datastoreId(), strangers::step, forCommands);
+        CopyGuard.Way way = new CopyGuard.Way(
+                () -> areas.open(datastore, times),
+                !areas.logsIn(datastore),
+                Duration.ofNanos(Math.max(LEAST_PATIENCE_NANOS, times.lossNanos())),
+                Duration.ofSeconds(3),
+                () -> List.of(observed, forCommands).forEach(LeaseArea::followAddress));
+        copies = new CopyGuard(this, () -> keeper.lease(identity.datastoreId()).build(), way);
+        comparing = new LeaseLoop("copies-" + identity.datastoreId(), copies::step, null);
     }
 
     void start() {
         observing.start();
         sweeping.start();
+        comparing.start();
     }
 
     boolean reserved() {
@@ -83,7 +97,11 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
 
     /** For the report. */
     public LeaseStatus.Builder status() {
-        return keeper.lease(identity.datastoreId()).setForgedMail(LibC.bootNanos() < forgedUntilNanos);
+        return keeper.lease(identity.datastoreId()).setForgedMail(LibC.bootNanos() < forgedUntilNanos).setLeadsElsewhere(copies.elsewhere());
+    }
+
+    public CopyGuard copies() {
+        return copies;
     }
 
     public LeaseObserver observer() {
@@ -120,6 +138,7 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
     public void close() {
         observing.close();
         sweeping.close();
+        comparing.close();
         // A command may hang there with its storage, and the caller's thread also brings the grants.
         Thread.ofPlatform().daemon().name("close-" + identity.datastoreId()).start(() -> {
             synchronized (forCommands) {

@@ -45,6 +45,7 @@ public final class FileLeaseArea implements LeaseArea {
     private int descriptor = CLOSED;
     private boolean reopened;
     private boolean headerChecked;
+    private volatile boolean outdated;
 
     /** {@code location}: a directory or block device that every host sees under the same path. */
     public FileLeaseArea(Path location) {
@@ -95,7 +96,20 @@ public final class FileLeaseArea implements LeaseArea {
     }
 
     @Override
+    public void followAddress() {
+        outdated = true;
+    }
+
+    private void dropIfOutdated() {
+        if (outdated) {
+            outdated = false;
+            drop();
+        }
+    }
+
+    @Override
     public synchronized byte[] read(long offset, int length) throws IOException {
+        dropIfOutdated();
         if (descriptor != CLOSED) {
             try {
                 return readOnce(offset, length);
@@ -135,6 +149,7 @@ public final class FileLeaseArea implements LeaseArea {
         if (data.length > CHUNK) {
             throw new IllegalArgumentException("a record of " + data.length + " bytes, at most " + CHUNK);
         }
+        dropIfOutdated();
         try {
             checkHeader(offset);
             MemorySegment.copy(data, 0, buffer, ValueLayout.JAVA_BYTE, 0, data.length);
@@ -162,13 +177,17 @@ public final class FileLeaseArea implements LeaseArea {
         if (cause instanceof LibC.NativeException e && (e.errno() == LibC.ENOSPC || e.errno() == LibC.EDQUOT)) {
             return new StorageFullException(location + " is full (" + e.getMessage() + "); make room there");
         }
+        drop();
+        return cause;
+    }
+
+    private void drop() {
         if (!datastoreId.isEmpty() && descriptor != CLOSED) {
             LibC.close(descriptor);
             descriptor = CLOSED;
             reopened = true;
             headerChecked = false;
         }
-        return cause;
     }
 
     private void transferred(int asked, long offset, String what, long done) throws IOException {

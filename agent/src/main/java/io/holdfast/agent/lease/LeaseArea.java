@@ -23,6 +23,9 @@ public interface LeaseArea extends AutoCloseable {
         write(LeaseAreaLayout.HEADER_OFFSET, new byte[2 * LeaseAreaLayout.SECTOR_BYTES], Durability.FLUSHED);
     }
 
+    /** Has the next read or write look the address up anew. Any thread may call it, and it never waits. */
+    default void followAddress() {}
+
     @Override
     void close();
 

@@ -8,6 +8,11 @@ public interface LeaseAreas {
     /** A new connection of its own; nothing is touched before its first use. */
     LeaseArea open(Datastore datastore, LeaseTimes times);
 
+    /** Whether a new connection needs a login. */
+    default boolean logsIn(Datastore datastore) {
+        return false;
+    }
+
     /** Whether the storage may refuse this host's paths until a new generation registers them again. */
     default boolean registersPaths(Datastore datastore) {
         return false;

@@ -3,6 +3,7 @@ package io.holdfast.agent.lease;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +16,7 @@ public final class LeaseLoop implements AutoCloseable {
     private volatile boolean stopped;
 
     /** {@code step} gives the time to wait. The loop closes {@code area} at its end. */
-    public LeaseLoop(String name, Supplier<Duration> step, LeaseArea area) {
+    public LeaseLoop(String name, Supplier<Duration> step, @Nullable LeaseArea area) {
         thread = Thread.ofPlatform().daemon().name(name).unstarted(() -> repeat(step, area));
     }
 
@@ -23,7 +24,7 @@ public final class LeaseLoop implements AutoCloseable {
         thread.start();
     }
 
-    private void repeat(Supplier<Duration> step, LeaseArea area) {
+    private void repeat(Supplier<Duration> step, @Nullable LeaseArea area) {
         while (!stopped) {
             long wait;
             try {
@@ -36,7 +37,9 @@ public final class LeaseLoop implements AutoCloseable {
                 LockSupport.parkNanos(wait);
             }
         }
-        area.close();
+        if (area != null) {
+            area.close();
+        }
     }
 
     /** Returns at once. A step under way runs to its end. */

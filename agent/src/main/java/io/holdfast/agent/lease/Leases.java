@@ -5,9 +5,11 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.KeeperStatus;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.Renewal;
 import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.MailboxRecord;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +54,7 @@ public final class Leases implements AutoCloseable {
     private final long formerAgentNanos;
     private final Grants grants;
     private final Map<String, DatastoreLease> byDatastore = new ConcurrentHashMap<>();
+    private volatile List<LeaseObserver.Subject> peers = List.of();
 
     public Leases(String hostId, long machine, LeaseAreas areas, KeeperView keeper, Listener listener) {
         this.hostId = hostId;
@@ -95,7 +98,7 @@ public final class Leases implements AutoCloseable {
                 Objects.requireNonNull(byDatastore.remove(id)).close();
             }
         }
-        List<LeaseObserver.Subject> peers = welcome.getPeersList().stream()
+        peers = welcome.getPeersList().stream()
                 .filter(peer -> !peer.getHostId().equals(hostId))
                 .map(peer -> new LeaseObserver.Subject(peer.getHostId(), peer.getLeaseSlot()))
                 .toList();
@@ -145,6 +148,24 @@ public final class Leases implements AutoCloseable {
 
     public Optional<DatastoreLease> find(String datastoreId) {
         return Optional.ofNullable(byDatastore.get(datastoreId));
+    }
+
+    /** See {@link CopyGuard#require()}. A storage that is none of this host's datastores has no lease to compare. */
+    public void requireNoCopy(String datastoreId) throws IOException {
+        DatastoreLease lease = byDatastore.get(datastoreId);
+        if (lease != null) {
+            lease.copies().require();
+        }
+    }
+
+    /** The same by a renewal of another host. */
+    public void requireSeen(String peerId, Renewal renewal) throws IOException {
+        DatastoreLease lease = byDatastore.get(renewal.getDatastoreId());
+        for (LeaseObserver.Subject peer : peers) {
+            if (lease != null && peer.hostId().equals(peerId)) {
+                lease.copies().require(peer.slot(), renewal);
+            }
+        }
     }
 
     public Collection<DatastoreLease> all() {

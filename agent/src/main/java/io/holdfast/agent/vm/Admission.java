@@ -60,6 +60,10 @@ public final class Admission {
             long epoch, StartVm start, LocalRun localRun, RunJournal.Phase phase, DomainXml.Environment environment)
             throws Refusal, IOException {
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
+        for (String datastore : localRun.datastores()) {
+            // Before anything touches its path, or claims the VM there.
+            parts.drivers().copies().refuse(datastore);
+        }
         String xml = DomainXml.of(start, environment);
         try {
             StorageLogin.tell(

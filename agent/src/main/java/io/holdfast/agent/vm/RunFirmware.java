@@ -234,7 +234,7 @@ public final class RunFirmware {
     private FirmwareVolume volume(Place place) throws IOException {
         Map<String, Datastore> datastores = parts.environment().get().datastores();
         parts.drivers()
-                .leased(place.datastoreId(), datastores)
+                .opening(place.datastoreId(), datastores)
                 .reopen(place.disk().getVolume());
         return FirmwareVolume.of(place.disk(), datastores);
     }

@@ -64,16 +64,16 @@ public final class DiskInspection {
     /** See {@link StorageDriver#content}. */
     public DiskContent content(Datastore datastore, String volume, boolean boots)
             throws IOException, InterruptedException {
-        return drivers.leased(datastore).content(volume, boots, initiator);
+        return drivers.opening(datastore).content(volume, boots, initiator);
     }
 
     /** See {@link StorageDriver#snapshot}. */
     VolumeStore.Source snapshot(Datastore datastore, String volume, String tag) throws IOException {
-        return drivers.leased(datastore).snapshot(volume, tag, initiator);
+        return drivers.opening(datastore).snapshot(volume, tag, initiator);
     }
 
     /** See {@link StorageDriver#image}. */
     public String image(Datastore datastore, String volume, DiskFormat format) throws IOException {
-        return drivers.leased(datastore).image(volume, format, initiator);
+        return drivers.opening(datastore).image(volume, format, initiator);
     }
 }

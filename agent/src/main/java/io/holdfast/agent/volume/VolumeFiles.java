@@ -137,7 +137,7 @@ public final class VolumeFiles {
         public CommandResult.Builder finish(String operationId) throws IOException, InterruptedException {
             store.complete(name);
             var content = inspection.content(datastore, name, false);
-            gate.require(datastore);
+            require(datastore);
             store.publish(name, file);
             return Results.done(operationId).toBuilder().setDiskContent(content);
         }
@@ -155,7 +155,7 @@ public final class VolumeFiles {
      */
     public String source(CopyVolume copy) throws IOException, InterruptedException {
         Datastore datastore = copy.getSourceDatastore();
-        gate.require(datastore);
+        require(datastore);
         Disk disk = Disk.newBuilder()
                 .setDiskId("source")
                 .setDatastoreId(datastore.getDatastoreId())
@@ -172,13 +172,13 @@ public final class VolumeFiles {
 
     /** The same for a disk of a VM, on any kind of datastore. */
     public String image(Datastore datastore, Disk disk) throws IOException {
-        gate.require(datastore);
+        require(datastore);
         return inspection.image(datastore, Drivers.of(datastore).checkedName(disk, datastores.get()), disk.getFormat());
     }
 
     /** The same for a snapshot, whose volume a guest may have open. */
     public VolumeStore.Source snapshot(Datastore datastore, SnapshotSource source) throws IOException {
-        gate.require(datastore);
+        require(datastore);
         if (!source.getTag().matches("[A-Za-z0-9-]+")) {
             throw new IllegalArgumentException(source.getTag() + " isn't the name of a snapshot");
         }
@@ -188,7 +188,7 @@ public final class VolumeFiles {
     /** What a firmware volume is to be made of. */
     public FirmwareContent firmware(Datastore datastore, FirmwareSource source) throws IOException {
         // A directory that is not mounted would look like a VM that has never run.
-        gate.require(datastore);
+        require(datastore);
         if (source.hasVmId()) {
             PrivateFiles.refuse(variables(datastore, source.getVmId()));
             return FirmwareContent.besideDisk(directory(datastore).orElseThrow(), source.getVmId());
@@ -249,10 +249,17 @@ public final class VolumeFiles {
         store(datastore).read(checked(datastore, file), reading);
     }
 
+    /** The guard comes first, because it gives up on a dead server, and last, for the lease may only just be back. */
+    private void require(Datastore datastore) throws IOException {
+        inspection.drivers().copies().refuse(datastore.getDatastoreId());
+        gate.require(datastore);
+        inspection.drivers().copies().refuse(datastore.getDatastoreId());
+    }
+
     /** The one way to a datastore's volumes. */
     private VolumeStore store(Datastore datastore) throws IOException {
         VolumeStore store = inspection.drivers().leased(datastore).volumes();
-        gate.require(datastore);
+        require(datastore);
         return store;
     }
 

@@ -132,6 +132,22 @@ class LeaseRenewalTest {
     }
 
     @Test
+    void aKeeperThatRestartsOnACopySaysThatItsSlotFellBack() throws IOException {
+        LeaseRenewal first = held();
+        byte[] copied = slot().encode();
+        first.step();
+        LeaseRenewal second = keeper("host-1", "boot-1");
+        second.step();
+        assertThat(second.status().getStatus().getFellBack()).isFalse();
+
+        area.write(LeaseAreaLayout.slotOffset(3), copied, LeaseArea.Durability.ACKNOWLEDGED);
+        LeaseRenewal third = keeper("host-1", "boot-1");
+        third.step();
+        assertThat(third.status().getStatus().getFellBack()).isTrue();
+        assertThat(third.held()).isTrue();
+    }
+
+    @Test
     void aLostLeaseBeginsAnewOnlyWhenEveryVmThereIsReaped() throws IOException {
         LeaseRenewal keeper = held();
         vmsAlive = true;

@@ -1,9 +1,9 @@
-package io.holdfast.core.decision.request;
+package io.holdfast.core.datastores;
 
 import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.Rejected;
-import io.holdfast.core.StepDraft;
+import io.holdfast.core.StepView;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Nic;
@@ -12,14 +12,15 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /** Who needs what a request would take away. Each method answers with the refusal, or null when nobody does. */
-final class InUse {
+public final class InUse {
     private InUse() {}
 
     /** A datastore that would be removed, or be somewhere else. */
-    static @Nullable Rejected datastore(StepDraft turn, DatastoreId id) {
+    public static @Nullable Rejected datastore(StepView turn, DatastoreId id) {
         for (Vm vm : turn.vms().values()) {
             if (reads(vm, id) || reads(vm.atNextStart(), id)) {
                 return by(turn, "datastore", id, vm.name());
@@ -36,8 +37,8 @@ final class InUse {
     }
 
     /** The datastores and networks that a host would lose. */
-    static @Nullable Rejected host(StepDraft turn, Host before, Host after) {
-        for (VmId id : turn.liveOn(before.id())) {
+    public static @Nullable Rejected host(StepView turn, Host before, Host after, Collection<VmId> live) {
+        for (VmId id : live) {
             Vm vm = turn.vms().get(id);
             Rejected needed = vm == null ? null : neededBy(turn, vm, before, after);
             if (needed != null) {
@@ -45,14 +46,14 @@ final class InUse {
             }
             for (LeaseGeneration lease : turn.liveHere(id, before.id()).generations()) {
                 if (!after.datastores().contains(lease.datastore())) {
-                    return DiskMirrors.stillLeased(turn, id, lease.datastore());
+                    return stillLeased(turn, id, lease.datastore());
                 }
             }
         }
         return null;
     }
 
-    private static @Nullable Rejected neededBy(StepDraft turn, Vm vm, Host before, Host after) {
+    private static @Nullable Rejected neededBy(StepView turn, Vm vm, Host before, Host after) {
         for (DatastoreId datastore : before.datastores()) {
             if (reads(vm, datastore) && !after.datastores().contains(datastore)) {
                 return by(turn, "datastores", datastore, vm.name());
@@ -82,7 +83,18 @@ final class InUse {
                         .anyMatch(disc -> disc.datastore().equals(datastore));
     }
 
-    static Rejected by(StepDraft turn, String field, DatastoreId id, String user) {
+    /** This user needs the datastore. */
+    public static Rejected by(StepView turn, String field, DatastoreId id, String user) {
         return reject(Rejected.Code.CONFLICT, field, Refusal.REJECT_DATASTORE_IN_USE, turn.name(id), user);
+    }
+
+    /** A run is guarded by a lease there, though it has no disk there any more. */
+    public static Rejected stillLeased(StepView turn, VmId vm, DatastoreId datastore) {
+        return reject(
+                Rejected.Code.CONFLICT,
+                "datastore",
+                Refusal.REJECT_DATASTORE_LEASED,
+                turn.name(datastore),
+                turn.name(vm));
     }
 }

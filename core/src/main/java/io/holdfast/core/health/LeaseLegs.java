@@ -10,6 +10,8 @@ package io.holdfast.core.health;
  * @param full the storage has refused the latest renewal because it is full
  * @param unboundedWrites the kernel may hold a write without a bound, and then its run can't be parked
  * @param seeksStrangers the agent has not read all slots for long enough to tell whether a stranger renews one
+ * @param leadsElsewhere the datastore's address leads the host to a copy, on which it does not renew
+ * @param fellBack in this generation the keeper has found its slot older than it had left it
  */
 public record LeaseLegs(
         boolean two,
@@ -17,10 +19,23 @@ public record LeaseLegs(
         long sincePauseMillis,
         boolean full,
         boolean unboundedWrites,
-        boolean seeksStrangers) {
+        boolean seeksStrangers,
+        boolean leadsElsewhere,
+        boolean fellBack) {
     /** Of a keeper that knows no grants. */
     public static final LeaseLegs ONE = new LeaseLegs(false, false, 0, false, false, false);
 
     /** Two legs, and nothing wrong. */
     public static final LeaseLegs TWO = new LeaseLegs(true, false, 0, false, false, false);
+
+    /** Of a host that has met no copy of the datastore. */
+    public LeaseLegs(
+            boolean two,
+            boolean storageSilent,
+            long sincePauseMillis,
+            boolean full,
+            boolean unboundedWrites,
+            boolean seeksStrangers) {
+        this(two, storageSilent, sincePauseMillis, full, unboundedWrites, seeksStrangers, false, false);
+    }
 }

@@ -22,6 +22,8 @@ public record Waiting(Reason reason, List<String> arguments) {
         NO_HOST_REACHES_DATASTORE(Message.WAIT_NO_HOST_REACHES_DATASTORE),
         /** The host holds its leases, but has not yet shown this leader what the other hosts run. */
         HOST_READS_LEASES(Message.WAIT_HOST_READS_LEASES),
+        /** The host would open another copy of the VM's disks. Arguments: the host, the datastore. */
+        TWO_COPIES(Message.WAIT_TWO_COPIES),
         NO_HOST_HAS_NETWORK(Message.WAIT_NO_HOST_HAS_NETWORK),
         NO_CAPACITY(Message.WAIT_NO_CAPACITY),
         RULES(Message.WAIT_RULES),

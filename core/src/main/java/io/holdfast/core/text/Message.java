@@ -263,6 +263,9 @@ public enum Message implements Wording {
     WAIT_AGENT_TOO_OLD(
             "the agent on host {0} is too old for its disks or its hardware; upgrade that agent",
             "主机 {0} 上的代理版本过旧，不支持其磁盘格式或硬件；请升级该代理"),
+    WAIT_TWO_COPIES(
+            "there are two copies of datastore {1}, and host {0} may reach the one without its latest data; give all hosts the same storage",
+            "数据存储 {1} 存在两份副本，主机 {0} 访问的那份可能没有其最新数据；请让所有主机使用同一份存储"),
     WAIT_MACHINE_VERSION(
             "the QEMU on host {0} lacks its machine version {1}; update that QEMU, or set the version to auto and start it anew",
             "主机 {0} 上的 QEMU 不支持其机型版本 {1}；请升级该 QEMU，或将机型版本设为 auto 后重新启动虚拟机"),
@@ -341,6 +344,10 @@ public enum Message implements Wording {
             "Host {0} has no KVM, but other hosts have. It takes no virtual machines. Turn virtualisation on in its setup (BIOS).",
             "主机 {0} 没有 KVM，而其他主机有，因此不接收虚拟机。请在其设置（BIOS）中开启虚拟化。"),
     ALARM_NFS_UNSAFE(WARNING, "Host {0} has mounted datastore {1} unsafely: {2}.", "主机 {0} 挂载数据存储 {1} 的方式不安全：{2}。"),
+    ALARM_DATASTORE_COPIES(
+            ERROR,
+            "There are two copies of datastore {0}. Its address leads {1} to another one than the lease or the other hosts use. Guests run on, and none crosses between the copies. Give every host the storage with the latest data. If the alarm stays, restart holdfast-keeper on the hosts that you have changed.",
+            "数据存储 {0} 存在两份副本：{1} 按其地址访问到的，与租约或其他主机所用的不是同一份。虚拟机继续运行，但不会跨副本迁移或重启。请让每台主机都使用含最新数据的那份存储；若告警仍在，请在改动过的主机上重启 holdfast-keeper。"),
     ALARM_SAN_METADATA(
             WARNING,
             "The list of volumes on SAN {0} fills more than half of its room. When that is full, no disk there can grow. Delete volumes, or move disks to another datastore.",

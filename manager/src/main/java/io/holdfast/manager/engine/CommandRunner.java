@@ -15,6 +15,7 @@ import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.CommandSigner;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.SanRequests;
+import io.holdfast.manager.link.SourceRenewals;
 import io.holdfast.manager.link.SpareGenerations;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.HostSigns;
@@ -173,6 +174,9 @@ public final class CommandRunner {
         var report = health == null ? null : health.report();
         ManagerMessage message = SpareGenerations.add(
                 AgentCommands.message(command, commit), report == null ? List.of() : report.leases());
+        if (command instanceof Command.PrepareIncoming prepare) {
+            message = SourceRenewals.add(message, prepare, loop.state());
+        }
         if (message.getCommand().hasStartVm()) {
             ManagerMessage.Builder whole = message.toBuilder();
             StartVm.Builder vm = whole.getCommandBuilder().getStartVmBuilder();

@@ -194,7 +194,9 @@ public final class AgentReports {
                         Math.max(0, lease.getSincePauseMillis()),
                         lease.getFull(),
                         lease.getUnboundedWrites(),
-                        lease.getSeeksStrangers()),
+                        lease.getSeeksStrangers(),
+ lease.getLeadsElsewhere(),
+ lease.getFellBack()),
                 new LeaderInstant(
                         lease.getReadAfter().getEpoch(), lease.getReadAfter().getNanos()),
                 lease.hasNfs() ? mount(lease.getNfs()) : null,

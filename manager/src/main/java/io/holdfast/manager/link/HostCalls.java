@@ -1,6 +1,7 @@
 package io.holdfast.manager.link;
 
 import io.holdfast.core.State;
+import io.holdfast.core.datastores.Copies;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.AdminState;
@@ -219,6 +220,7 @@ public final class HostCalls {
         var health = state.health().get(host.id());
         var lease = health == null ? null : health.lease(datastore.id());
         return lease != null
+                && !new Copies(state.stored(), state.health()).astray(host.id(), datastore.id())
                 && (lease.renews()
                         || (lease.legs().full() && !(datastore.location() instanceof Datastore.Location.San)));
     }

@@ -2,6 +2,7 @@ package io.holdfast.agent.storage.drivers;
 
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.LeaseAreas;
+import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.UnknownDriver;
@@ -29,10 +30,16 @@ import org.slf4j.LoggerFactory;
  *
  * @param groups what this host remembers of its SANs
  * @param mounts the NFS exports that it mounts
+ * @param copies keeps this host from the copy of a datastore
  */
-public record Drivers(VolumeGroups groups, NfsMounts mounts) {
+public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
     private static final Logger LOG = LoggerFactory.getLogger(Drivers.class);
     private static final Drivers WITHOUT_LEASES = new Drivers();
+
+    /** See {@link io.holdfast.agent.lease.CopyGuard}. */
+    public interface Copies {
+        void refuse(String datastoreId) throws IOException;
+    }
 
     /** For work without leases, which no SAN allows. */
     public Drivers() {
@@ -40,7 +47,24 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts) {
     }
 
     public Drivers(VolumeGroups groups) {
-        this(groups, new NfsMounts());
+        this(groups, new NfsMounts(), _ -> {});
+    }
+
+    /** Those of an agent. */
+    public Drivers(VolumeGroups groups, Leases leases) {
+        this(groups, new NfsMounts(), leases::requireNoCopy);
+    }
+
+    /** The driver for whoever opens a volume now. It throws where the address leads to a copy of the datastore. */
+    public StorageDriver opening(Datastore datastore) throws IOException {
+        copies.refuse(datastore.getDatastoreId());
+        return leased(datastore);
+    }
+
+    /** The same for the datastore of this id, which this host may lack. */
+    public StorageDriver opening(String datastoreId, Map<String, Datastore> datastores) throws IOException {
+        copies.refuse(datastoreId);
+        return leased(datastoreId, datastores);
     }
 
     /** A driver that can do everything. */
@@ -79,6 +103,11 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts) {
             }
 
             @Override
+            public boolean logsIn(Datastore datastore) {
+                return !of(datastore).endpoints().isEmpty();
+            }
+
+            @Override
             public boolean registersPaths(Datastore datastore) {
                 return of(datastore).registersPaths();
             }
@@ -108,7 +137,7 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts) {
                 .collect(Collectors.groupingBy(
                         Disk::getDatastoreId, Collectors.mapping(Disk::getVolume, Collectors.toList())));
         for (Map.Entry<String, List<String>> some : volumes.entrySet()) {
-            leased(some.getKey(), datastores).open(some.getValue());
+            opening(some.getKey(), datastores).open(some.getValue());
         }
         for (Disk disk : disks) {
             // QEMU never opens a firmware volume, which holds the secrets of a TPM.
@@ -122,7 +151,7 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts) {
     public void takeOver(List<Disk> disks, Map<String, Datastore> datastores) throws IOException {
         for (Disk disk : disks) {
             if (!disk.getReadOnly()) {
-                leased(disk.getDatastoreId(), datastores).takeOver(disk.getVolume());
+                opening(disk.getDatastoreId(), datastores).takeOver(disk.getVolume());
             }
         }
     }

@@ -204,6 +204,7 @@ public final class MigrationSource {
                 .filter(r -> r.run() == migrate.getRun())
                 .orElseThrow(() -> new Admission.Refusal("not-here", "the run isn't here"));
         admission.checkStillAllowed(command.getEpoch(), migrate.getGenerationsList(), localRun.datastores());
+        FormerMounts.refuse(parts, localRun);
         AtomicBoolean begun = new AtomicBoolean();
         parts.localRuns().change(localRun.vmId(), localRun.run(), r -> {
             begun.set(r.lasting() && r.phase() == Phase.RUNNING && r.transfer() == Transfer.NONE);

@@ -14,6 +14,7 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.PrepareIncoming;
+import io.holdfast.protocol.agent.Renewal;
 import io.holdfast.protocol.agent.ResumeVm;
 import io.holdfast.protocol.agent.StartVm;
 import java.io.IOException;
@@ -95,6 +96,9 @@ public final class MigrationTarget implements Runnable {
             if (!added) {
                 throw new Admission.Refusal(
                         "other-run-here", "another run of the VM lives here, or the same one is being accepted");
+            }
+            for (Renewal renewal : prepare.getSourceRenewalsList()) {
+                parts.leases().requireSeen(prepare.getSourceHostId(), renewal);
             }
             admission.admit(
                     command.getEpoch(),

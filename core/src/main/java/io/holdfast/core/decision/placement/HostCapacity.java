@@ -2,6 +2,7 @@ package io.holdfast.core.decision.placement;
 
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.datastores.Copies;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
@@ -170,10 +171,11 @@ public final class HostCapacity {
      * a raw one, which shows the guest garbage and lets it destroy the disk. Such agents do not tell their machine
      * either. Or they know one kind of hardware only, and would start the VM without its disc, its UEFI or its disk
      * bus. Or they can't work on disks. A live migration to them is safe: it takes the whole definition along. Besides,
-     * the hosts that {@link #lackMachine}.
+     * the hosts that {@link #lackMachine}, and those on another copy of a datastore.
      */
     public static List<HostId> tooOld(StepDraft turn, Vm vm) {
         List<HostId> result = lackMachine(turn, vm);
+        result.addAll(copies(turn).barred(vm));
         boolean formats = vm.disks().stream().anyMatch(disk -> disk.format() != DiskFormat.RAW);
         boolean hardware = !vm.hardware().classic();
         boolean devices = !vm.hardware().devices().equals(GuestDevices.CLASSIC);
@@ -197,6 +199,11 @@ public final class HostCapacity {
         return result;
     }
 
+    /** Which hosts reach a copy of a datastore. */
+    public static Copies copies(StepDraft turn) {
+        return new Copies(turn.stored(), turn.health);
+    }
+
     /** Hosts whose QEMU lacks the VM's machine version. They can neither start it nor take it live. */
     public static List<HostId> lackMachine(StepDraft turn, Vm vm) {
         return MachineVersions.lacking(turn.health.values(), vm.hardware());
@@ -204,6 +211,9 @@ public final class HostCapacity {
 
     /** Why this host, one of {@link #tooOld}, does not take the VM. */
     public static Waiting whyTooOld(StepDraft turn, Vm vm, HostId host) {
+        if (copies(turn).whyNot(vm, host) instanceof Waiting why) {
+            return why;
+        }
         return lackMachine(turn, vm).contains(host)
                 ? new Waiting(
                         Waiting.Reason.MACHINE_VERSION,
@@ -241,7 +251,7 @@ public final class HostCapacity {
      * A host that was booted a moment ago holds its lease before it has read them.
      */
     public static boolean examined(StepDraft turn, HostId host, DatastoreId datastore) {
-        return turn.examined.contains(key(host, datastore));
+        return turn.examined.contains(key(host, datastore)) && !copies(turn).cameUpOnACopy(host, datastore);
     }
 
     /**

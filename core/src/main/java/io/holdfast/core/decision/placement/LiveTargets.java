@@ -47,7 +47,7 @@ public final class LiveTargets {
         if (demand == null || demand.source().equals(target)) {
             return null; // Its QEMU may have been replaced under the guest.
         }
-        if (MachineVersions.lacks(turn.health(target), vm.hardware())) {
+        if (MachineVersions.lacks(turn.health(target), vm.hardware()) || HostCapacity.copies(turn).whyNot(vm, target) != null) {
             return HostCapacity.whyTooOld(turn, vm, target);
         }
         HostCpu there = ClusterCpus.of(turn, target);
@@ -77,6 +77,7 @@ public final class LiveTargets {
             return new ArrayList<>();
         }
         List<HostId> result = HostCapacity.lackMachine(turn, vm);
+        result.addAll(HostCapacity.copies(turn).barred(vm));
         result.addAll(judged.computeIfAbsent(demand, this::barredByCpu));
         result.removeIf(demand.source()::equals);
         return result;

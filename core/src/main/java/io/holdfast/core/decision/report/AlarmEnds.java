@@ -28,6 +28,7 @@ public final class AlarmEnds {
 
     /** Looks at every alarm. */
     public static void tick(StepDraft turn) {
+        DatastoreCopies.tick(turn);
         for (Alarm alarm : turn.alarms().values()) {
             if (over(turn, alarm)) {
                 turn.clear(alarm.message(), alarm.subject());
@@ -71,6 +72,7 @@ public final class AlarmEnds {
             case ALARM_NO_NETWORK_LIMIT -> !MissingTuning.lacksNetworkLimit(turn, new VmId(alarm.subject()));
             case ALARM_NFS_UNSAFE -> leaseIs(turn, alarm, UnsafeMounts::safe);
             case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));
+            case ALARM_DATASTORE_COPIES -> !turn.datastores().containsKey(new DatastoreId(alarm.subject()));
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));
             case ALARM_VM_LEFT_OUT -> leftOutEnded(turn, alarm);
             case ALARM_STOP_STUCK -> !StuckStops.lasts(turn, new VmId(alarm.subject()));

@@ -177,14 +177,4 @@ final class DiskMirrors {
                         ? volume.madeOf(mirror.to(Mirror.Step.FAILED, problem))
                         : volume.withoutSource());
     }
-
-    /** Why a datastore can't go although the VM has no disk there any more: its run has not given the lease back. */
-    static Rejected stillLeased(StepDraft turn, VmId vm, DatastoreId datastore) {
-        return reject(
-                Rejected.Code.CONFLICT,
-                "datastore",
-                Refusal.REJECT_DATASTORE_LEASED,
-                turn.name(datastore),
-                turn.name(vm));
-    }
 }

@@ -9,6 +9,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.datastores.InUse;
 import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.isolation.StrayRuns;
@@ -94,7 +95,7 @@ final class HostRequests {
         Host changed = SwitchRequests.keepPortGroups(turn, before, host)
                 .withLeaseSlot(before.leaseSlot())
                 .withQualification(before.qualification());
-        Rejected rejected = Rejected.first(Validation.host(turn, host), InUse.host(turn, before, changed));
+        Rejected rejected = Rejected.first(Validation.host(turn, host), InUse.host(turn, before, changed, turn.liveOn(before.id())));
         if (rejected != null) {
             return rejected;
         }

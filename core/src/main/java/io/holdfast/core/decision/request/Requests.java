@@ -8,6 +8,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Removals;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.datastores.InUse;
 import io.holdfast.core.decision.movement.BalancingMoves;
 import io.holdfast.core.decision.movement.ClusterShutdown;
 import io.holdfast.core.decision.movement.HaPause;
@@ -216,7 +217,7 @@ public final class Requests {
         }
         for (Placement placement : turn.placements().values()) {
             if (moves && placement.live() && placement.generationOn(datastore.id()) != 0) {
-                return DiskMirrors.stillLeased(turn, placement.vm(), datastore.id());
+                return InUse.stillLeased(turn, placement.vm(), datastore.id());
             }
         }
         return checkedDatastore(turn, datastore);
