@@ -10,6 +10,18 @@ export const storePageEn = {
     removeAsk: "Remove the datastore {{names}}?",
     removeEffect:
       "Holdfast forgets it, and the hosts stop using it. Nothing on the storage is erased: “Import datastore” takes it back. It is refused while a virtual machine has a disk there.",
+    address: "Change address",
+    addressOf: "New address of {{name}}",
+    addressHelp: "Stop its virtual machines first, then copy the storage. Every host tries the new address.",
+    acceptOlder: "Take a copy that lacks the latest data (--accept-older)",
+    copiedEarly: "These virtual machines still ran when the copy was made, and may lack their last writes: {{names}}.",
+    forget: "Forget as lost",
+    forgetAsk: "Is the datastore {{name}} lost for good?",
+    forgetEffect:
+      "Its volumes leave the inventory, and so does every virtual machine that writes there. Others lose their discs and read-only disks there. Nothing is erased on any storage: “Import datastore” takes it back.",
+    forgetVms: "Virtual machines with a disk there: {{names}}.",
+    forgetName: "Type the datastore's name",
+    forgotten: "The datastore {{name}} is forgotten.",
     added: "The datastore {{name}} is added.",
   },
   volumeAction: {
@@ -48,6 +60,18 @@ export const storePageZh: typeof storePageEn = {
     removeAsk: "要移除数据存储 {{names}} 吗？",
     removeEffect:
       "Holdfast 将不再管理它，主机也不再使用它。存储上的数据不会被删除，可通过“导入数据存储”恢复。若仍有虚拟机的磁盘位于其上，操作会被拒绝。",
+    address: "更改地址",
+    addressOf: "{{name}} 的新地址",
+    addressHelp: "请先停止其上的虚拟机，再复制存储。每台主机都会先试用新地址。",
+    acceptOlder: "接受缺少最新数据的副本（--accept-older）",
+    copiedEarly: "复制时这些虚拟机仍在运行，可能缺少最后的写入：{{names}}。",
+    forget: "按丢失放弃",
+    forgetAsk: "数据存储 {{name}} 已永久丢失？",
+    forgetEffect:
+      "其上的卷，以及所有向其写入的虚拟机，都将从清单中删除。其他虚拟机会失去位于其上的光盘和只读磁盘。任何存储上的数据都不会被擦除，可通过“导入数据存储”恢复。",
+    forgetVms: "在其上有磁盘的虚拟机：{{names}}。",
+    forgetName: "请输入数据存储的名称",
+    forgotten: "已放弃数据存储 {{name}}。",
     added: "已添加数据存储 {{name}}。",
   },
   volumeAction: {

@@ -31,7 +31,7 @@ export interface Typed {
   inFlightMillis: number;
 }
 
-const nfsVersions = ["4.2", "4.1", "4.0", "3"] as const;
+export const nfsVersions = ["4.2", "4.1", "4.0", "3"] as const;
 
 const fieldsOf = {
   nfs: ["server", "export"],

@@ -38,6 +38,19 @@ export const datastoreActions: Action<Datastore>[] = [
     link: (store) => `/datastores/${store.name}?tab=volumes`,
   },
   changeDatastore,
+  {
+    key: "address",
+    label: (words) => words.t("datastorePage.address"),
+    group: "settings",
+    role: "administrator",
+    isShown: (store) => !store.san && !store.ceph,
+    Dialog: lazy(async () => {
+      const { DatastoreAddress } = await import("./DatastoreAddress");
+      return {
+        default: ({ things: [store], onClose }: Props) => store && <DatastoreAddress store={store} onClose={onClose} />,
+      };
+    }),
+  },
   findVms,
   {
     key: "remove",
@@ -52,5 +65,18 @@ export const datastoreActions: Action<Datastore>[] = [
     }),
     run: async ({ id }) =>
       succeed("datastore", await client.DELETE("/datastores/{datastore}", { params: { path: { datastore: id } } })),
+  },
+  {
+    key: "forget",
+    label: (words) => words.t("datastorePage.forget"),
+    group: "remove",
+    role: "administrator",
+    isDanger: true,
+    Dialog: lazy(async () => {
+      const { ForgetDatastore } = await import("./ForgetDatastore");
+      return {
+        default: ({ things: [store], onClose }: Props) => store && <ForgetDatastore store={store} onClose={onClose} />,
+      };
+    }),
   },
 ];

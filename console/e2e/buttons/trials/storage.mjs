@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
 import { webServer } from "../servers.mjs";
 
 const disc = Buffer.alloc(1 << 20, "disc");
@@ -52,6 +53,28 @@ export async function datastoreImport({ person, manager, scene }) {
   await person.picture("datastore-imported");
   await manager.datastoreIsReady("loft");
   await manager.ask("DELETE", "/datastores/loft");
+}
+
+export async function datastoreMovesAndIsLost({ person, manager }) {
+  await manager.addDatastore("cellar");
+  await manager.addVm("cellared", { disks: [{ datastore: "cellar", sizeBytes: 16 << 20 }] });
+  await manager.disksAreReady("cellared");
+  await person.open("/datastores");
+  await person.rightClick(person.row("cellar"), "address");
+  await person.fill({ "datastores.path": manager.directory("vault") });
+  await person.ok();
+  await person.dialog().locator(".ant-alert-error", { hasText: "cellar" }).waitFor();
+  cpSync(manager.directory("cellar"), manager.directory("vault"), { recursive: true });
+  await person.submit("DatastoreAddress PATCH /datastores/{datastore}");
+  assert.equal((await manager.get("/datastores/cellar")).sharedPath.path, manager.directory("vault"));
+
+  await person.rightClick(person.row("cellar"), "forget");
+  await person.sees(person.text("datastorePage.forgetVms", { names: "cellared" }), person.dialog());
+  await person.fill({ "datastorePage.forgetName": "cellar" });
+  await person.picture("datastore-forget");
+  await person.submit("ForgetDatastore POST /datastores/{datastore}/actions/forget");
+  await manager.gone("/datastores/cellar");
+  await manager.gone("/vms/cellared");
 }
 
 export async function images({ person, manager, scene }) {

@@ -1239,8 +1239,8 @@ paths:
       operationId: changeDatastore
       x-role: administrator
       x-scope: cluster
-      summary: Change the login, Ceph's monitors, the version of NFS, or the wait for writes in flight
-      description: Every host tries a new login first. Running VMs keep the login with which they were started.
+      summary: Change the address, the login, Ceph's monitors, the version of NFS, or the wait for writes in flight
+      description: Every host tries a new address or login first. A new address needs the datastore's VMs stopped. Running VMs keep the login with which they were started.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1260,6 +1260,26 @@ paths:
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '204': {description: Removed}
+        default: {$ref: '#/components/responses/Problem'}
+  /datastores/{datastore}/actions/forget:
+    parameters: [{$ref: '#/components/parameters/Datastore'}]
+    post:
+      operationId: forgetDatastore
+      x-role: administrator
+      x-scope: cluster
+      summary: Forget a datastore that is lost for good, with its volumes and the VMs that write there
+      description: Nothing on any storage is deleted. Other VMs lose their discs and read-only disks there. Refused while a guest may use it.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                confirm: {type: string, description: 'The name of the datastore. Without it, the refusal says what would go'}
+      responses:
+        '200': {description: Forgotten, content: {application/json: {schema: {$ref: '#/components/schemas/ForgottenDatastore'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /volumes:
     get:
@@ -5116,6 +5136,7 @@ components:
           required: [fsid, monitors, pool, username]
           properties: {fsid: {type: string}, monitors: {type: array, items: {type: string}}, pool: {type: string}, username: {type: string}}
         cephStatus: {$ref: '#/components/schemas/CephStatus'}
+        copiedWhileRunning: {type: array, items: {type: string}, description: In the answer to a new address only. These VMs still ran when the copy was made}
         san:
           type: object
           description: One LUN that every host reaches over several paths
@@ -5195,15 +5216,27 @@ components:
       properties:
         nfs:
           type: object
-          description: Every connected host tries the version first. A host takes it when it next mounts the export
-          required: [version]
-          properties: {version: {type: string, enum: ['3', '4.0', '4.1', '4.2']}}
+          description: Server and export together are a new address. A version alone is tried by every connected host, and taken when it next mounts the export
+          properties: {server: {type: string}, export: {type: string}, version: {type: string, enum: ['3', '4.0', '4.1', '4.2']}}
+        sharedPath: {type: object, description: A new address of a directory or an NFS export, required: [path], properties: {path: {type: string}}}
+        iscsi:
+          type: object
+          description: A new address of an iSCSI target. The disks keep their LUNs
+          required: [portal, target]
+          properties: {portal: {type: string}, target: {type: string}, leaseLun: {type: integer}}
+        acceptOlder: {type: boolean, description: Take the new address although the copy there lacks later runs or volumes}
         ceph:
           type: object
           description: Other monitors of the same Ceph cluster, or another username with its key
           properties: {monitors: {type: array, items: {type: string}}, username: {type: string}, key: {type: string}}
         chap: {$ref: '#/components/schemas/Chap'}
         inFlightMillis: {type: integer, minimum: 0, maximum: 600000}
+    ForgottenDatastore:
+      type: object
+      required: [vms, volumes]
+      properties:
+        vms: {type: array, items: {type: string}, description: Names of the VMs that went with it}
+        volumes: {type: array, items: {type: string}}
     DatastoreImport:
       type: object
       required: [datastore, definitionsFound, volumes, vms, otherVolumes]

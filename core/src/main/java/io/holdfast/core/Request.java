@@ -110,6 +110,9 @@ public sealed interface Request {
     /** Only when neither a VM nor a host uses it. */
     record RemoveDatastore(DatastoreId datastore) implements Request {}
 
+    /** Its storage is lost for good. Its volumes leave the inventory, and no host is ever told to delete them. */
+    record GiveUpDatastore(DatastoreId datastore) implements Request {}
+
     /** Takes over volumes that were found on a datastore. */
     record ImportVolumes(DatastoreId datastore, List<Volume> volumes) implements Request {}
 

@@ -114,11 +114,14 @@ class InUseTest {
         Volume copy = volume("copy").madeOf(new Volume.Source.Copy(OTHER, "own.img", DiskFormat.RAW));
         assertThat(ask(new Request.AddVolume(copy))).isNull();
         assertOtherStays();
+        assertThat(ask(new Request.ChangeDatastore(directory(OTHER, "/srv/elsewhere"))))
+                .isEqualTo(Refusal.REJECT_DATASTORE_BUSY);
     }
 
     private void assertOtherStays() {
         assertThat(ask(new Request.RemoveDatastore(OTHER))).isEqualTo(Refusal.REJECT_DATASTORE_IN_USE);
-        assertThat(ask(new Request.ChangeDatastore(directory(OTHER, "/srv/elsewhere"))))
+        Datastore.Location target = new Datastore.Location.Iscsi("10.77.2.9:3260", "iqn.elsewhere", 0);
+        assertThat(ask(new Request.ChangeDatastore(directory(OTHER, "/srv/elsewhere").withLocation(target))))
                 .isEqualTo(Refusal.REJECT_DATASTORE_IN_USE);
     }
 

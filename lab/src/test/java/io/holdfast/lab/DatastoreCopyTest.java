@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -14,10 +16,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedLab.class)
 final class DatastoreCopyTest {
     private static final String VM = "ledger";
-    private static final long LIMIT_MILLIS = 90_000;
+    private static final long LIMIT_MILLIS = 60_000;
 
     private final Path filer = LabPaths.INSIDE.root().resolve("filer");
     private final Path mirror = LabPaths.INSIDE.root().resolve("mirror");
+    private final Path next = LabPaths.INSIDE.root().resolve("next-filer");
 
     private static Typed.Said holdfast(String... arguments) {
         return Typed.cli(SharedLab.lab().manager().address(), arguments);
@@ -61,12 +64,18 @@ final class DatastoreCopyTest {
                 () -> SharedLab.cluster().describe(VM));
     }
 
-    private static void restartKeeper(LabHost host) {
-        SharedLab.lab().apply(SharedLab.call(Fault.KEEPER_KILL, host));
+    /** With other times, every keeper opens its lease areas anew, as after its restart. */
+    private static void reopenLeases(Map<String, Object> lease) {
+        SharedLab.lab().client().patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", lease));
+    }
+
+    @AfterEach
+    void usualTimes() {
+        reopenLeases(Map.of("profile", LabOptions.DEFAULT_PROFILE));
     }
 
     @Test
-    void noVmCrossesToACopy() throws IOException {
+    void noVmCrossesToACopyUntilTheDatastoreGetsItsAddress() throws IOException {
         done("datastore", "add", "filer", "--path", Files.createDirectories(filer).toString());
         done("vm", "create", VM, "--cpu", "1", "--memory", "64MiB", "--disk", "filer:1GiB", "--start");
         LabHost home = SharedLab.lab().host(vm().host().name());
@@ -86,7 +95,7 @@ final class DatastoreCopyTest {
         refused("two copies", "vm", "move", VM, astray.name());
         assertThat(holdfast("alarm", "list").all()).contains("two copies");
 
-        restartKeeper(astray);
+        reopenLeases(Map.of("profile", "custom", "renewMillis", 500, "lossMillis", 5000, "killMillis", 500, "watchdogMillis", 3000, "inFlightMillis", 1000, "expiryMillis", 12_000));
         // The alarm's last argument names the hosts of each copy.
         Waiting.until(
                 () -> SharedLab.lab().client().get("/alarms").toString().matches(".*\"-?\\d \\S+ \\d \\d+ .*"),
@@ -101,8 +110,46 @@ final class DatastoreCopyTest {
         move(others.getLast());
 
         astray.run("umount", "--lazy", filer.toString());
-        restartKeeper(astray);
+        usualTimes();
         awaitAlarms(0);
         move(astray);
+
+        newAddress(home);
+        lostAndBack(home);
+    }
+
+    private void newAddress(LabHost host) {
+        refused("Stop it first", "datastore", "set", "filer", "--path", mirror.toString());
+        stop();
+        refused("older", "datastore", "set", "filer", "--path", mirror.toString());
+        host.run("cp", "-a", filer.toString(), next.toString());
+        host.run("rm", "-r", filer.toString());
+        refused("datastore set filer", "datastore", "import", "other", "--path", next.toString(), "--former-hosts-off");
+        refused("datastore forget filer", "datastore", "remove", "filer");
+        done("datastore", "set", "filer", "--path", next.toString());
+        done("vm", "start", VM);
+        Waiting.until(() -> vm().state().equals("running"), 200, LIMIT_MILLIS, () -> SharedLab.cluster().describe(VM));
+        LabHost there = SharedLab.lab().host(vm().host().name());
+        assertThat(there.run("virsh", "domblklist", there.domain(VM))).contains(next.toString());
+        awaitAlarms(0);
+        refused("Stop it first", "datastore", "forget", "filer", "--confirm", "filer");
+        stop();
+    }
+
+    private void lostAndBack(LabHost host) {
+        Path disk = next.resolve(vm().disks().getFirst().volume());
+        host.run("mv", next.toString(), filer.toString());
+        refused(VM, "datastore", "forget", "filer");
+        done("vm", "delete", VM);
+        refused("forget", "volume", "delete", VM + "-disk0");
+        done("datastore", "forget", "filer", "--confirm", "filer");
+        host.run("mv", filer.toString(), next.toString());
+        assertThat(holdfast("volume", "list").all()).doesNotContain(VM);
+        assertThat(disk).exists();
+    }
+
+    private static void stop() {
+        done("vm", "stop", VM, "--force");
+        Waiting.until(() -> !vm().host().exists(), 200, LIMIT_MILLIS, () -> VM + " does not stop");
     }
 }

@@ -120,6 +120,8 @@ class FourEyesTest {
             PATCH /clusters/default | {'brake': {'windowMillis': 1000}}
             PATCH /clusters/default | {'lease': {'profile': 'custom', 'renewMillis': 500, 'lossMillis': 3000, 'killMillis': 500, 'watchdogMillis': 3000, 'inFlightMillis': 0, 'expiryMillis': 60000}}
             PATCH /datastores/shared | {'inFlightMillis': 0}
+            PATCH /datastores/shared | {'sharedPath': {'path': '/srv/new'}}
+            POST /datastores/shared/actions/forget | {'confirm': 'shared'}
             POST /datastore-imports | {'name': 'old', 'ceph': {'key': 'top-secret'}, 'formerHostsOff': true}
             PATCH /hosts/host1 | {'address': '10.0.0.99'}
             PATCH /hosts/host1 | {'bmc': {'address': '10.0.9.9', 'username': 'admin', 'password': 'top-secret'}}

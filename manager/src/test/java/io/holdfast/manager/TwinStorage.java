@@ -6,6 +6,7 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.StorageAnswer;
 import io.holdfast.protocol.agent.StorageRequest;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -15,6 +16,7 @@ final class TwinStorage {
         final String datastore;
         volatile ByteString definitions = ByteString.EMPTY;
         volatile Map<String, Long> runs = Map.of();
+        volatile Map<String, Long> livingRuns = Map.of();
         /** A stranger renews its lease there. */
         volatile boolean alive;
 
@@ -31,6 +33,12 @@ final class TwinStorage {
     static String place(Datastore datastore) {
         var shared = datastore.getSharedPath();
         return shared.hasNfs() ? shared.getNfs().getExport() : shared.getPath();
+    }
+
+    Area copy(String from, String to) {
+        Area copy = new Area(Objects.requireNonNull(areas.get(from)).datastore);
+        areas.put(to, copy);
+        return copy;
     }
 
     void layOut(Datastore datastore) {
@@ -52,6 +60,9 @@ final class TwinStorage {
                 answer.setContent(StorageAnswer.Content.HOLDFAST)
                         .setDatastoreId(area.datastore)
                         .setPulse(ByteString.copyFromUtf8(area.alive ? "at " + System.nanoTime() : "still"));
+                if (asked.getWithRuns()) {
+                    answer.putAllRuns(area.runs).putAllLivingRuns(area.livingRuns);
+                }
                 if (area.alive) {
                     answer.addHosts("stranger");
                 }

@@ -257,7 +257,8 @@ final class VmTrials {
         trials.type("datastore add third --path /srv/third", "third");
         trials.type("datastore remove third", "third");
         trials.type("datastore import third --path /srv/third --former-hosts-off --start", "third");
-        trials.type("datastore remove third", "third");
+        trials.type("datastore set third --path /srv/third", "third");
+        trials.type("datastore forget third --confirm third", "third");
     }
 
     private static void folders(Trials trials) {

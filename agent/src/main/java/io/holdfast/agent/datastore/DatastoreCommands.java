@@ -63,7 +63,8 @@ public final class DatastoreCommands {
             // A datastore in use gets an alarm instead, and its settings can still be changed.
             if (welcome.get().getDatastoresList().stream()
                     .noneMatch(known ->
-                            known.getDatastoreId().equals(probe.getDatastore().getDatastoreId()))) {
+                            known.getDatastoreId().equals(probe.getDatastore().getDatastoreId())
+ && known.getSharedPath().getPath().equals(probe.getDatastore().getSharedPath().getPath()))) {
                 driver.requireFit();
             }
             if (probe.getInitialise()) {

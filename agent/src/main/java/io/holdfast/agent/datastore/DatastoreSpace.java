@@ -39,7 +39,7 @@ public final class DatastoreSpace {
     private final Supplier<Collection<Datastore>> datastores;
     private final Drivers drivers;
     private final Executor readers;
-    private final Set<String> reading = ConcurrentHashMap.newKeySet();
+    private final Set<Datastore> reading = ConcurrentHashMap.newKeySet();
     /** 0: never. */
     private volatile long lastLook;
 
@@ -66,7 +66,7 @@ public final class DatastoreSpace {
         }
         lastLook = System.nanoTime();
         for (Datastore datastore : datastores.get()) {
-            if (Drivers.of(datastore).abilities().makesVolumes() && reading.add(datastore.getDatastoreId())) {
+            if (Drivers.of(datastore).abilities().makesVolumes() && reading.add(datastore)) {
                 readers.execute(() -> read(datastore));
             }
         }
@@ -91,7 +91,7 @@ public final class DatastoreSpace {
         } catch (IOException | RuntimeException e) {
             LOG.debug("space of {} can't be read", datastore.getDatastoreId(), e);
         } finally {
-            reading.remove(datastore.getDatastoreId());
+            reading.remove(datastore);
         }
     }
 

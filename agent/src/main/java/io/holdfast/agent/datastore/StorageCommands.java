@@ -50,6 +50,10 @@ record StorageCommands(
                             volumes(datastore, asked.getListVolumes().getNamesList()));
                 case KIND_NOT_SET -> throw new IOException("this agent doesn't know the request; upgrade it");
             }
+            if (asked.getWithRuns() && answer.getContent() == Content.HOLDFAST) {
+                FoundArea whole = new FoundArea(area, _ -> false);
+                answer.putAllRuns(whole.runs()).putAllLivingRuns(whole.livingRuns());
+            }
             return Results.done(command.getOperationId()).toBuilder()
                     .setStorage(answer)
                     .build();

@@ -29,6 +29,7 @@ public final class CopyGuard {
     private static final Logger LOG = LoggerFactory.getLogger(CopyGuard.class);
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final long POLL_MILLIS = 20;
+    private static final int TRIES = 3;
     /** A restarted keeper skips at least so many numbers. */
     private static final long RESTART_GAP = 1000;
     /** Each read of a dead NFS server keeps its thread. */
@@ -45,7 +46,7 @@ public final class CopyGuard {
      * The way to a lease area.
      *
      * @param fresh a new connection by the address
-     * @param cheap a connection needs no login
+     * @param cheap see {@link LeaseAreas#costly}
      * @param patience for the storage's answers
      * @param settling the keeper takes a new address a moment after the agent
      * @param moved has the agent's lasting connections follow the address
@@ -158,8 +159,15 @@ public final class CopyGuard {
 
     private boolean shows(int slot, long generation, long sequence) throws IOException {
         byte[] sector = bounded(() -> {
-            try (LeaseArea area = way.fresh().get()) {
-                return area.read(LeaseAreaLayout.slotOffset(slot), LeaseAreaLayout.SECTOR_BYTES);
+            for (int tried = 1; ; tried++) {
+                try (LeaseArea area = way.fresh().get()) {
+                    return area.read(LeaseAreaLayout.slotOffset(slot), LeaseAreaLayout.SECTOR_BYTES);
+                } catch (IOException e) {
+                    // A monitor or a controller may have died with the host whose VMs start here.
+                    if (tried == TRIES || !own.storageHeld()) {
+                        throw e;
+                    }
+                }
             }
         });
         return HostSlot.decode(sector) instanceof Decoded.Present<HostSlot>(HostSlot found)
@@ -185,7 +193,8 @@ public final class CopyGuard {
         } catch (ExecutionException e) {
             throw new IOException(
                     "datastore " + own.identity().datastoreId() + " can't be read by its address: "
-                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage()
+                            + "; mount the shared storage there, or see `holdfast datastore set` and `forget`",
                     e);
         } catch (InterruptedException e) {
             throw stopped();

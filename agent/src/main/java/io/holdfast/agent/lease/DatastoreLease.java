@@ -58,7 +58,7 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
         sweeping = new LeaseLoop("strangers-" + identity.datastoreId(), strangers::step, forCommands);
         CopyGuard.Way way = new CopyGuard.Way(
                 () -> areas.open(datastore, times),
-                !areas.logsIn(datastore),
+                !areas.costly(datastore),
                 Duration.ofNanos(Math.max(LEAST_PATIENCE_NANOS, times.lossNanos())),
                 Duration.ofSeconds(3),
                 () -> List.of(observed, forCommands).forEach(LeaseArea::followAddress));

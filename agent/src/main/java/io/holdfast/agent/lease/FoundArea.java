@@ -95,6 +95,16 @@ public final class FoundArea {
         return true;
     }
 
+    /** The highest run that a slot lists as alive, by the VM's id. */
+    public Map<String, Long> livingRuns() {
+        Map<String, Long> runs = new HashMap<>();
+        slots.values().stream()
+                .flatMap(slot -> slot.runs().stream())
+                .filter(run -> !run.ended())
+                .forEach(run -> runs.merge(run.vmId(), run.run(), Math::max));
+        return runs;
+    }
+
     /** The highest run that an ownership record shows, by the VM's id. */
     public Map<String, Long> runs() throws IOException {
         int size = LeaseAreaLayout.OWNERSHIP_BYTES;

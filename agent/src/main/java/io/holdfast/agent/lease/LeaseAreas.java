@@ -8,8 +8,8 @@ public interface LeaseAreas {
     /** A new connection of its own; nothing is touched before its first use. */
     LeaseArea open(Datastore datastore, LeaseTimes times);
 
-    /** Whether a new connection needs a login. */
-    default boolean logsIn(Datastore datastore) {
+    /** Whether a new connection costs a login, or an event of udev. */
+    default boolean costly(Datastore datastore) {
         return false;
     }
 

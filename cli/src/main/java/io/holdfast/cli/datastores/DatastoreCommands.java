@@ -40,7 +40,7 @@ public final class DatastoreCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with datastores: list, show, add, import, create, expand, shrink, set or remove");
+                "say what to do with datastores: list, show, add, import, create, expand, shrink, set, remove or forget");
     }
 
     @Command(name = "list", description = "All datastores")
@@ -155,9 +155,10 @@ public final class DatastoreCommands implements Runnable {
 
     @Command(
             name = "set",
-            description = "Changes the login, the NFS version, or how long a restart waits for writes in flight")
+            description = "Changes the address, the login, the NFS version, or the wait for writes in flight")
     int set(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Mixin DatastoreAddress address,
             @Option(names = "--chap-username", paramLabel = "NAME", description = DatastorePlace.CHAP_HELP) @Nullable
                     String chapUser,
             @Option(names = "--no-chap", description = "The target asks for no login any more") boolean noChap,
@@ -196,13 +197,19 @@ public final class DatastoreCommands implements Runnable {
         if (nfsVersion != null) {
             body.nfs(new Api.DatastoreChange.Nfs().version(nfsVersion));
         }
+        boolean moves = address.addTo(root, body, nfsVersion);
         body.inFlightMillis(inFlight);
         if (body.json().isEmpty()) {
             throw root.wrong(
-                    "say what to change: --chap-username, --no-chap, --ceph-monitors, --ceph-username, --nfs-version or --in-flight-millis");
+                    "say what to change: --path, --nfs, --iscsi, --chap-username, --no-chap, --ceph-monitors, --ceph-username, --nfs-version or --in-flight-millis");
         }
         Session session = root.session();
         String answer = session.api().patch(ApiClient.path("datastores", name), body.json());
+        if (moves) {
+            List<String> ran = Json.parse(answer, Api.Datastore::new).copiedWhileRunning();
+            return session.done(
+                    answer, ran.isEmpty() ? "datastore.moved" : "datastore.movedEarly", name, String.join(", ", ran));
+        }
         return session.done(
                 answer,
                 noChap || chapUser != null || cephUser != null ? "datastore.loginChanged" : "datastore.changed",
@@ -214,6 +221,25 @@ public final class DatastoreCommands implements Runnable {
         Session session = root.session();
         session.api().delete(ApiClient.path("datastores", name));
         return session.removed("datastore.removed", name);
+    }
+
+    @Command(
+            name = "forget",
+            description = {
+                "Forgets a datastore that is lost for good, with its volumes and VMs",
+                "Nothing on any storage is deleted. Without --confirm it only says what would go."
+            })
+    int forget(
+            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Option(names = "--confirm", paramLabel = "NAME", description = "The name, once more") @Nullable
+                    String confirm) {
+        Session session = root.session();
+        String answer = session.api()
+                .post(
+                        ApiClient.path("datastores", name) + "/actions/forget",
+                        new Api.ForgetDatastoreRequest().confirm(confirm).json());
+        Api.ForgottenDatastore gone = Json.parse(answer, Api.ForgottenDatastore::new);
+        return session.done(answer, "datastore.forgotten", name, gone.vms().size(), gone.volumes().size());
     }
 
     private static void print(Session session, Api.Datastore datastore) {

@@ -111,11 +111,14 @@ final class DatastorePlace {
         if (path != null) {
             body.sharedPath(new Api.NewDatastore.SharedPath().path(path));
         } else if (nfs != null) {
-            body.nfs(nfs(root, nfs));
+            body.nfs(nfs(root, nfs, nfsVersion));
         } else if (san != null) {
             body.san(new Api.NewDatastore.San().wwid(san).thin(!thick).reservations(Given.flag(reservations)));
         } else if (iscsi != null) {
-            body.iscsi(iscsi(root, iscsi));
+            body.iscsi(iscsi(root, iscsi).leaseLun(leaseLun));
+            if (leaseLun == null) {
+                throw root.wrong("--iscsi needs --lease-lun, the LUN that holds the host leases");
+            }
         }
         if (chapUser != null) {
             if (iscsi == null) {
@@ -126,7 +129,7 @@ final class DatastorePlace {
         return body;
     }
 
-    private Api.NewDatastore.Nfs nfs(Holdfast root, String source) {
+    static Api.NewDatastore.Nfs nfs(Holdfast root, String source, @Nullable String nfsVersion) {
         int colon = source.indexOf(":/");
         if (colon <= 0 || source.startsWith("://", colon)) {
             throw root.wrong("--nfs is '" + source + "', but must be SERVER:/EXPORT, for example nas1:/export/vms");
@@ -137,18 +140,14 @@ final class DatastorePlace {
                 .version(nfsVersion);
     }
 
-    private Api.NewDatastore.Iscsi iscsi(Holdfast root, String target) {
+    static Api.NewDatastore.Iscsi iscsi(Holdfast root, String target) {
         int slash = target.indexOf('/');
         if (slash <= 0 || slash == target.length() - 1) {
             throw root.wrong("--iscsi is '" + target + "', but must be ADDRESS:PORT/IQN");
         }
-        if (leaseLun == null) {
-            throw root.wrong("--iscsi needs --lease-lun, the LUN that holds the host leases");
-        }
         return new Api.NewDatastore.Iscsi()
                 .portal(target.substring(0, slash))
-                .target(target.substring(slash + 1))
-                .leaseLun(leaseLun);
+                .target(target.substring(slash + 1));
     }
 
     static Api.DatastoreChange.Ceph cephAccess(Holdfast root, @Nullable String monitors, @Nullable String user) {

@@ -4,14 +4,18 @@ import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepView;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +23,61 @@ import org.jspecify.annotations.Nullable;
 public final class InUse {
     private InUse() {}
 
-    /** A datastore that would be removed, or be somewhere else. */
+    /** Whether hosts would look for the storage in another place. A login or a version of NFS is none. */
+    public static boolean moves(Datastore.Location from, Datastore.Location to) {
+        return !VolumeIdentity.leaseArea(from).equals(VolumeIdentity.leaseArea(to))
+                || (from instanceof Datastore.Location.Iscsi one
+                        && to instanceof Datastore.Location.Iscsi other
+                        && !one.portal().equals(other.portal()));
+    }
+
+    /** A datastore that would get this location. Its VMs must be off, and stay so. */
+    public static @Nullable Rejected move(StepView turn, Datastore datastore, Datastore.Location to) {
+        DatastoreId id = datastore.id();
+        if (!moves(datastore.location(), to)) {
+            return null;
+        }
+        if (!datastore.location().getClass().equals(to.getClass())) {
+            // What its volumes are depends on its kind.
+            return Rejected.first(datastore(turn, id), guests(turn, id));
+        }
+        for (Vm vm : turn.vms().values()) {
+            if (vm.requested() == RequestedState.STARTED && reads(vm, id)) {
+                return notOff(turn, id, vm.id());
+            }
+        }
+        for (Volume volume : turn.volumes().values()) {
+            if (volume.stage() == Volume.Stage.CREATING && touches(volume, id)) {
+                return reject(
+                        Rejected.Code.NOT_NOW, "datastore", Refusal.REJECT_DATASTORE_BUSY, datastore.name(), volume.name());
+            }
+        }
+        return guests(turn, id);
+    }
+
+    /** A datastore that no guest may have open. */
+    public static @Nullable Rejected guests(StepView turn, DatastoreId id) {
+        for (Placement placement : turn.placements().values()) {
+            if (placement.live() && turn.vms().get(placement.vm()) instanceof Vm vm && reads(vm, id)) {
+                return notOff(turn, id, vm.id());
+            }
+            if (placement.live() && placement.generationOn(id) != 0) {
+                return stillLeased(turn, placement.vm(), id);
+            }
+        }
+        return null;
+    }
+
+    private static Rejected notOff(StepView turn, DatastoreId id, VmId vm) {
+        return reject(Rejected.Code.CONFLICT, "datastore", Refusal.REJECT_DATASTORE_GUEST, turn.name(id), turn.name(vm));
+    }
+
+    private static boolean touches(Volume volume, DatastoreId id) {
+        return volume.datastore().equals(id)
+                || (volume.original() instanceof Volume.Source.Copy original && original.datastore().equals(id));
+    }
+
+    /** A datastore that would be removed. */
     public static @Nullable Rejected datastore(StepView turn, DatastoreId id) {
         for (Vm vm : turn.vms().values()) {
             if (reads(vm, id) || reads(vm.atNextStart(), id)) {
@@ -27,9 +85,7 @@ public final class InUse {
             }
         }
         for (Volume volume : turn.volumes().values()) {
-            Volume.Source.Copy original = volume.original();
-            if (volume.datastore().equals(id)
-                    || (original != null && original.datastore().equals(id))) {
+            if (touches(volume, id)) {
                 return by(turn, "datastore", id, volume.name());
             }
         }
@@ -77,7 +133,8 @@ public final class InUse {
         return host.networks().stream().anyMatch(network -> network.network().equals(nic.network()));
     }
 
-    private static boolean reads(Vm vm, DatastoreId datastore) {
+    /** The VM has a disk or a disc there. */
+    public static boolean reads(Vm vm, DatastoreId datastore) {
         return vm.datastores().contains(datastore)
                 || vm.hardware().discs().stream()
                         .anyMatch(disc -> disc.datastore().equals(datastore));
@@ -89,7 +146,7 @@ public final class InUse {
     }
 
     /** A run is guarded by a lease there, though it has no disk there any more. */
-    public static Rejected stillLeased(StepView turn, VmId vm, DatastoreId datastore) {
+    private static Rejected stillLeased(StepView turn, VmId vm, DatastoreId datastore) {
         return reject(
                 Rejected.Code.CONFLICT,
                 "datastore",

@@ -276,6 +276,7 @@ public enum Phrase implements Wording {
     DID_IMPORT_VM("imported virtual machine", "导入虚拟机"),
     DID_CHANGE_DATASTORE("changed datastore", "修改数据存储"),
     DID_REMOVE_DATASTORE("removed datastore", "移除数据存储"),
+    DID_GIVE_UP_DATASTORE("forgot the volumes of the lost datastore", "放弃了已丢失数据存储上的卷"),
     DID_ADD_VOLUME("began to make volume", "开始创建卷"),
     DID_OPEN_OVERLAY("laid its source under volume", "已将数据源接入卷"),
     DID_FINISH_VOLUME("made volume", "已创建卷"),

@@ -273,7 +273,15 @@ public enum Refusal implements Text {
     REJECT_HOST_IN_USE(
             "Host {0} may still run {1}. Put it into maintenance, or stop its virtual machines, and try again.",
             "主机 {0} 可能仍在运行 {1}。请将其转入维护模式，或停止其虚拟机后重试。"),
-    REJECT_DATASTORE_IN_USE("Datastore {0} is used by {1}. Remove it there first.", "{1} 正在使用数据存储 {0}。请先在那里移除。"),
+    REJECT_DATASTORE_IN_USE(
+            "Datastore {0} is used by {1}. Remove it there first. If its storage has a new address, use \"holdfast datastore set {0}\"; if it is lost for good, \"holdfast datastore forget {0}\".",
+            "{1} 正在使用数据存储 {0}。请先在那里移除。若存储换了地址，请用 \"holdfast datastore set {0}\"；若已永久丢失，请用 \"holdfast datastore forget {0}\"。"),
+    REJECT_DATASTORE_GUEST(
+            "Virtual machine {1} uses datastore {0}, and may run or is to run. Stop it first.",
+            "虚拟机 {1} 使用数据存储 {0}，且可能正在运行或即将启动。请先将其停止。"),
+    REJECT_DATASTORE_BUSY(
+            "Volume {1} is being made on or from datastore {0}. Wait for it, or delete it.",
+            "卷 {1} 正在数据存储 {0} 上创建，或正从其复制。请等待完成，或将其删除。"),
     REJECT_NETWORK_IN_USE("Network {0} is used by {1}. Remove it there first.", "{1} 正在使用网络 {0}。请先在那里移除。"),
     REJECT_HOST_NETWORK_IN_USE(
             "Virtual machine {1} runs on host {2}, and uses network {0}. Name that network too, or move the virtual machine first.",

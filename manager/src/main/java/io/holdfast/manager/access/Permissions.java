@@ -170,6 +170,7 @@ public final class Permissions {
             administrator     POST   /datastore-imports                                       two
             viewer            GET    /datastores/{datastore}                         cluster
             administrator     PATCH  /datastores/{datastore}                         cluster  two-if
+            administrator     POST   /datastores/{datastore}/actions/forget          cluster  two-if
             administrator     DELETE /datastores/{datastore}                         cluster  two
 
             viewer            GET    /volumes                                        folder

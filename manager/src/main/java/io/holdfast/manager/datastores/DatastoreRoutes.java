@@ -7,10 +7,12 @@ import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.datastores.InUse;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.VolumeIdentity;
 import io.holdfast.manager.ceph.CephWatch;
@@ -35,6 +37,7 @@ import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.InventoryView;
 import io.holdfast.manager.work.Workers;
+import io.holdfast.protocol.agent.StorageAnswer;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;
@@ -101,6 +104,7 @@ public final class DatastoreRoutes {
                 Route.post("/datastore-imports", this::takeOver),
                 Route.get("/datastores/{datastore}", this::show),
                 Route.patch("/datastores/{datastore}", this::change),
+                Route.post("/datastores/{datastore}/actions/forget", this::forget),
                 Route.delete("/datastores/{datastore}", this::remove));
     }
 
@@ -172,12 +176,22 @@ public final class DatastoreRoutes {
                 case Finding.Blank _ -> {}
                 case Finding.Foreign foreign -> throw StorageRefusals.foreign(datastore, foreign.what());
                 case Finding.Alive alive -> throw StorageRefusals.alive(datastore, alive.seen());
-                case Finding.Still still -> throw StorageRefusals.still(datastore, still.seen(), still.definitions());
+                case Finding.Still still -> throw known(datastore, still.seen(), StorageRefusals.still(datastore, still.seen(), still.definitions()));
             }
         } catch (IOException unseen) {
             // The host that lays the area out looks for itself, and its refusal is the one to tell.
             LOG.info("No look at the storage of {}: {}", datastore.name(), unseen.getMessage());
         }
+    }
+
+    /** An import would refuse the copy of a datastore that is in the inventory, so it is not advised. */
+    private ProblemException known(Datastore asked, StorageAnswer seen, ProblemException otherwise) {
+        for (State state : clusters.states()) {
+            if (state.datastores().get(new DatastoreId(seen.getDatastoreId())) instanceof Datastore same) {
+                return StorageRefusals.known(asked, same.name(), state.cluster().name());
+            }
+        }
+        return otherwise;
     }
 
     /** By the host that has laid the area out: on a storage that is not shared, no other one sees it. */
@@ -234,13 +248,27 @@ public final class DatastoreRoutes {
         Datastore.Chap chap = chap(fields.object("chap"));
         Fields pool = fields.object("ceph");
         Datastore.Location next = pool == null ? null : CephFields.changed(seen, pool, box);
-        String version = NfsFields.version(fields.object("nfs"));
+        Fields export = fields.object("nfs");
+        Datastore.Location address = NewAddress.read(seen, fields, export);
+        String version = address == null
+                ? NfsFields.version(export)
+                : address instanceof Datastore.Location.SharedPath(var _, Datastore.Nfs nfs) && nfs != null && !nfs.version().isEmpty()
+                        ? nfs.version()
+                        : null;
+        boolean acceptOlder = fields.flag("acceptOlder", false);
         fields.end();
         State now = found.loop().state();
-        Datastore.Location mounted = version == null ? null : NfsFields.triedVersion(now, seen, version, calls);
-        Datastore.Location location = chapNamed
-                ? triedLogin(now, seen, chap)
-                : next == null ? mounted : CephFields.tried(now, seen, next, calls);
+        List<String> ran = new ArrayList<>();
+        Datastore.Location location;
+        if (address != null && InUse.moves(seen.location(), address)) {
+            location = chapNamed ? withLogin(seen.withLocation(address), chap) : address;
+            ran.addAll(triedAddress(found.loop(), seen.withLocation(location), acceptOlder));
+        } else {
+            Datastore.Location mounted = version == null ? null : NfsFields.triedVersion(now, seen, version, calls);
+            location = chapNamed
+                    ? triedLogin(now, seen, chap)
+                    : next == null ? mounted : CephFields.tried(now, seen, next, calls);
+        }
         writes.submit(
                 context,
                 found.loop(),
@@ -256,18 +284,34 @@ public final class DatastoreRoutes {
                                     old.expiryProves(),
                                     inFlight == null ? old.inFlightMillis() : inFlight)));
                         },
-                        state -> new Answer(
-                                200,
-                                view(state, state.datastores().getOrDefault(seen.id(), seen))
-                                        .toString())));
+                        state -> {
+                            Api.Datastore changed =
+                                    new Api.Datastore(view(state, state.datastores().getOrDefault(seen.id(), seen)));
+                            return new Answer(200, changed.copiedWhileRunning(ran.isEmpty() ? null : ran).toString());
+                        }));
+    }
+
+    /** Gives the VMs that still ran when the copy was made. */
+    private List<String> triedAddress(ClusterLoop loop, Datastore moved, boolean acceptOlder) {
+        State state = loop.state();
+        clusters.all().stream().filter(other -> other != loop).forEach(other -> refuseTaken(other.state(), moved, false));
+        if (RequestPreview.refusal(state, new Request.ChangeDatastore(moved)) instanceof Rejected rejected) {
+            throw ProblemException.of(rejected);
+        }
+        refuseUncheckedLogin(state, moved);
+        return new NewAddress(calls).tried(state, moved, acceptOlder);
+    }
+
+    private static Datastore.Location withLogin(Datastore datastore, Datastore.@Nullable Chap chap) {
+        if (!(datastore.location() instanceof Datastore.Location.Iscsi old)) {
+            throw ProblemException.about("chap", ProblemText.CHAP_NEEDS_ISCSI, datastore.name());
+        }
+        return new Datastore.Location.Iscsi(old.portal(), old.target(), old.leaseLun(), chap);
     }
 
     /** A wrong password would cost every host its lease, and so end every VM there. */
     private Datastore.Location triedLogin(State state, Datastore datastore, Datastore.@Nullable Chap chap) {
-        if (!(datastore.location() instanceof Datastore.Location.Iscsi old)) {
-            throw ProblemException.about("chap", ProblemText.CHAP_NEEDS_ISCSI, datastore.name());
-        }
-        var location = new Datastore.Location.Iscsi(old.portal(), old.target(), old.leaseLun(), chap);
+        Datastore.Location location = withLogin(datastore, chap);
         Datastore changed = new Datastore(datastore.id(), datastore.name(), location);
         refuseUncheckedLogin(state, changed);
         List<String> unreached = new DatastoreProbe(calls).unreached(state, changed);
@@ -395,18 +439,51 @@ public final class DatastoreRoutes {
                         "RemoveDatastore",
                         state -> {
                             refuseUsed(state, found.thing());
-                            List<Request> result = new ArrayList<>();
-                            state.hosts().values().stream()
-                                    .filter(host -> host.datastores().contains(id))
-                                    .forEach(host -> result.add(new Request.ChangeHost(with(
-                                            host,
-                                            host.datastores().stream()
-                                                    .filter(other -> !other.equals(id))
-                                                    .toList()))));
-                            result.add(new Request.RemoveDatastore(id));
-                            return result;
+                            return removed(state, id);
                         },
                         state -> new Answer(204, "")));
+    }
+
+    private static List<Request> removed(State state, DatastoreId id) {
+        List<Request> result = new ArrayList<>();
+        state.hosts().values().stream()
+                .filter(host -> host.datastores().contains(id))
+                .forEach(host -> result.add(new Request.ChangeHost(with(
+                        host,
+                        host.datastores().stream()
+                                .filter(other -> !other.equals(id))
+                                .toList()))));
+        result.add(new Request.RemoveDatastore(id));
+        return result;
+    }
+
+    private void forget(Context context) {
+        if (writes.replayed(context)) {
+            return;
+        }
+        var found = directory.datastore(context.pathParam("datastore"));
+        Datastore datastore = found.thing();
+        Fields fields = Fields.of(context.body());
+        boolean confirmed = fields.text("confirm", "").equals(datastore.name());
+        fields.end();
+        Api.ForgottenDatastore answer = new Api.ForgottenDatastore();
+        writes.submit(
+                context,
+                found.loop(),
+                WriteRequest.of(
+                        "ForgetDatastore",
+                        state -> {
+                            LostDatastore lost = new LostDatastore(state, datastore.id());
+                            List<String> vms = lost.vms().stream().map(Vm::name).toList();
+                            if (!confirmed) {
+                                throw StorageRefusals.notForgotten(
+                                        datastore, StorageRefusals.some(vms), lost.volumes().size());
+                            }
+                            answer.vms(vms).volumes(lost.volumes());
+                            return Stream.concat(lost.requests().stream(), removed(state, datastore.id()).stream())
+                                    .toList();
+                        },
+                        _ -> new Answer(200, answer.toString())));
     }
 
     private static void refuseUsed(State state, Datastore datastore) {
@@ -451,7 +528,7 @@ public final class DatastoreRoutes {
             return CephFields.read(pool, box);
         }
         if (export != null) {
-            return NfsFields.read(id, export);
+            return NfsFields.read(id, export, "");
         }
         if (lun != null) {
             return SanFields.read(lun);

@@ -38,9 +38,9 @@ final class NfsFields {
     private NfsFields() {}
 
     /** The core judges the values. */
-    static Datastore.Location read(DatastoreId id, Fields nfs) {
+    static Datastore.Location read(DatastoreId id, Fields nfs, String usualVersion) {
         String server = nfs.text("server").replaceFirst("^\\[(.*)]$", "$1");
-        Datastore.Nfs export = new Datastore.Nfs(server, nfs.text("export"), nfs.text("version", ""));
+        Datastore.Nfs export = new Datastore.Nfs(server, nfs.text("export"), nfs.text("version", usualVersion));
         nfs.end();
         return Datastore.Location.SharedPath.mounted(id, export);
     }

@@ -5,10 +5,13 @@ import io.holdfast.core.volumes.Definitions;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.agent.StorageAnswer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Why a storage is not added or imported. None advises erasing it: nobody here knows who needs its data. */
 final class StorageRefusals {
+    private static final int MOST_NAMES = 20;
+
     private StorageRefusals() {}
 
     static ProblemException blank(Datastore asked) {
@@ -69,10 +72,58 @@ final class StorageRefusals {
         return refusal(
                 asked,
                 "datastore-known",
-                "The storage of %s is the datastore %s of cluster %s, or a copy of it. Remove that datastore first, or use another storage.",
-                "%1$s 的存储就是集群 %3$s 的数据存储 %2$s，或是它的副本。请先移除该数据存储，或改用其他存储。",
+                "The storage of %s is the datastore %s of cluster %s, or a copy of it. To give that datastore this address, use `holdfast datastore set %2$s`. To import it anew, first use `holdfast datastore forget %2$s`.",
+                "%1$s 的存储就是集群 %3$s 的数据存储 %2$s，或是它的副本。要让该数据存储改用此地址，请用 `holdfast datastore set %2$s`；要重新导入，请先用 `holdfast datastore forget %2$s`。",
                 name,
                 cluster);
+    }
+
+    static ProblemException otherKind(Datastore asked) {
+        return refusal(
+                asked,
+                "datastore-other-kind",
+                "Datastore %1$s is of another kind than that address. Move its disks to another datastore, or use `holdfast datastore forget %1$s` and import the copy.",
+                "数据存储 %1$s 与该地址不是同一类型。请将其磁盘迁移到其他数据存储，或先用 `holdfast datastore forget %1$s` 再导入副本。");
+    }
+
+    static ProblemException notThere(Datastore asked, Words why) {
+        Words words = Words.fill(
+                "datastore-not-there",
+                "Datastore {0} keeps its address: {1}. Every host must find it at the new one. Copy all of it, also the hidden files or the lease LUN, and let every host reach it.",
+                "数据存储 {0} 的地址未更改：{1}。每台主机都必须能在新地址找到它。请完整复制（包括隐藏文件或租约 LUN），并确保每台主机都能访问。",
+                asked.name(),
+                why);
+        return ProblemException.said(409, words.code(), DatastoreRoutes.field(asked), words.english(), words.chinese());
+    }
+
+    static ProblemException older(Datastore asked, String names) {
+        return refusal(
+                asked,
+                "datastore-older",
+                "The copy of %s at that address is older than the datastore: it lacks the latest data of %s. Nothing was changed. Copy it again. If there is no newer one, accept the loss with --accept-older.",
+                "该地址上的 %s 副本比数据存储旧：缺少 %s 的最新数据。未做任何更改。请重新复制；若没有更新的副本，请用 --accept-older 接受数据丢失。",
+                names);
+    }
+
+    static ProblemException notForgotten(Datastore asked, String vms, int volumes) {
+        String english =
+                "Forgetting %1$s deletes these virtual machines from the inventory: %2$s. Volumes that are forgotten with it: %3$d. Volumes on other datastores stay, and nothing on the storage is erased. To keep a virtual machine, take its disks there off it first. To go on, confirm with the name: --confirm %1$s";
+        String chinese =
+                "放弃 %1$s 会从清单中删除这些虚拟机：%2$s。一并放弃的卷：%3$d 个。其他数据存储上的卷保留，存储上的内容不会被擦除。若要保留某台虚拟机，请先移除它在此处的磁盘。确认请输入名称：--confirm %1$s";
+        return ProblemException.said(
+                422,
+                "datastore-not-confirmed",
+                "confirm",
+                english.formatted(asked.name(), vms, volumes),
+                chinese.formatted(asked.name(), vms, volumes));
+    }
+
+    /** The first few, for a sentence. */
+    static String some(List<String> names) {
+        return names.isEmpty()
+                ? "-"
+                : String.join(", ", names.subList(0, Math.min(names.size(), MOST_NAMES)))
+                        + (names.size() > MOST_NAMES ? " … (" + names.size() + ")" : "");
     }
 
     static ProblemException unreached(Datastore asked, String why) {

@@ -77,6 +77,7 @@ public final class Stakes {
             entry("PATCH /hosts/{host}", Stakes::host),
             entry("POST /hosts/{host}/confirm-isolation", Stakes::isolation),
             entry("PATCH /datastores/{datastore}", Stakes::datastore),
+            entry("POST /datastores/{datastore}/actions/forget", Stakes::lostDatastore),
             entry("DELETE /volumes/{volume}", Stakes::volume),
             entry("PUT /vms/{vm}/snapshot-plan", Stakes::snapshotPlan),
             entry("DELETE /vms/{vm}/snapshots/{snapshot}", Stakes::snapshot),
@@ -325,7 +326,14 @@ public final class Stakes {
     private @Nullable Stake datastore(Context context) {
         int before = directory.datastore(context.pathParam("datastore")).thing().inFlightMillis();
         int wanted = Fields.of(context.body()).integer("inFlightMillis", before);
-        return wanted < before ? withBody(context, named(context, "holdfast datastore set {datastore}")) : null;
+        ObjectNode body = body(context);
+        boolean moves = body.has("sharedPath") || body.has("iscsi") || body.path("nfs").has("server");
+        return wanted < before || moves ? withBody(context, named(context, "holdfast datastore set {datastore}")) : null;
+    }
+
+    /** Without the name it only says what would go. */
+    private @Nullable Stake lostDatastore(Context context) {
+        return body(context).has("confirm") ? typed(context, "datastore forget {datastore} --confirm {datastore}", "") : null;
     }
 
     /** What is unfinished, or given up already, holds nobody's data. */

@@ -32,6 +32,11 @@ public record StorageRequests(HostCalls calls, State state, Host host) {
         return ask(datastore, StorageRequest.newBuilder().setLook(true));
     }
 
+    /** A look that also tells which runs the storage knows. */
+    public StorageAnswer lookWithRuns(Datastore datastore) throws IOException {
+        return ask(datastore, StorageRequest.newBuilder().setLook(true).setWithRuns(true));
+    }
+
     public void takeBack(Datastore datastore) throws IOException {
         ask(datastore, StorageRequest.newBuilder().setTakeBack(true));
     }

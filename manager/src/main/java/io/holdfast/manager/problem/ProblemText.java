@@ -243,8 +243,8 @@ public enum ProblemText implements ProblemKind {
             "{1} 刚刚停止或迁移，快照 {0} 未完成。请将其删除后重试。"),
     VOLUME_NO_HOST(
             409,
-            "Volume {0} of datastore {1} can't be reached: no connected host holds its lease. `holdfast datastore show {1}` says why; mend that, then try again.",
-            "无法访问数据存储 {1} 的卷 {0}：没有已连接的主机持有其租约。`holdfast datastore show {1}` 会显示原因；排除后请重试。"),
+            "Volume {0} of datastore {1} can't be reached: no connected host holds its lease. `holdfast datastore show {1}` says why; mend that, then try again. If its storage has a new address, use `holdfast datastore set {1}`; if it is lost for good, `holdfast datastore forget {1}`.",
+            "无法访问数据存储 {1} 的卷 {0}：没有已连接的主机持有其租约。`holdfast datastore show {1}` 会显示原因；排除后请重试。若存储换了地址，请用 `holdfast datastore set {1}`；若已永久丢失，请用 `holdfast datastore forget {1}`。"),
     COPY_TOO_LARGE(
             409,
             "Datastore {0} has too little room for {1}: the copy takes {2} MiB, and {3} MiB can be spared. Delete volumes or snapshots, enlarge it, or use another one.",

@@ -103,8 +103,8 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
             }
 
             @Override
-            public boolean logsIn(Datastore datastore) {
-                return !of(datastore).endpoints().isEmpty();
+            public boolean costly(Datastore datastore) {
+                return of(datastore).directory().isEmpty();
             }
 
             @Override

@@ -55,10 +55,12 @@ final class FormerMounts {
     }
 
     /** A file that the process writes, and whose name means another file in the directories now. */
-    static Optional<Path> leftBehind(long pid, List<Path> directories) throws IOException {
+    static Optional<Path> leftBehind(long pid, List<Path> directories) {
         try (Stream<Path> open = Files.list(Path.of("/proc/" + pid + "/fd"))) {
             return open.flatMap(descriptor -> leftBehind(descriptor, directories).stream())
                     .findFirst();
+        } catch (IOException ended) {
+            return Optional.empty();
         }
     }
 

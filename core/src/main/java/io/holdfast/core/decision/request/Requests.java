@@ -22,10 +22,10 @@ import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.placement.Placement;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +82,7 @@ public final class Requests {
             case Request.AddDatastore add -> addDatastore(turn, add.datastore());
             case Request.ChangeDatastore change -> changeDatastore(turn, change.datastore());
             case Request.RemoveDatastore remove -> removeDatastore(turn, remove.datastore());
+            case Request.GiveUpDatastore lost -> giveUpDatastore(turn, lost.datastore());
             case Request.ImportVolumes found -> ImportRequests.volumes(turn, found);
             case Request.ImportVm found -> ImportRequests.vm(turn, actor, found);
             case Request.AddVolume add -> VolumeRequests.add(turn, add.volume());
@@ -208,19 +209,17 @@ public final class Requests {
         if (before == null) {
             return unknownDatastore(datastore.id());
         }
-        // What its volumes are depends on where it is.
-        boolean moves =
-                !VolumeIdentity.leaseArea(before.location()).equals(VolumeIdentity.leaseArea(datastore.location()));
-        Rejected used = moves ? InUse.datastore(turn, datastore.id()) : null;
-        if (used != null) {
-            return used;
-        }
-        for (Placement placement : turn.placements().values()) {
-            if (moves && placement.live() && placement.generationOn(datastore.id()) != 0) {
-                return InUse.stillLeased(turn, placement.vm(), datastore.id());
+        return InUse.move(turn, before, datastore.location()) instanceof Rejected used ? used : checkedDatastore(turn, datastore);
+    }
+
+    private static @Nullable Rejected giveUpDatastore(StepDraft turn, DatastoreId id) {
+        Rejected refused = turn.datastores().containsKey(id) ? InUse.guests(turn, id) : unknownDatastore(id);
+        for (Volume volume : turn.volumes().values()) {
+            if (refused == null && volume.datastore().equals(id)) {
+                turn.change(new Change.RemoveVolume(volume.id()));
             }
         }
-        return checkedDatastore(turn, datastore);
+        return refused;
     }
 
     private static @Nullable Rejected checkedDatastore(StepDraft turn, Datastore datastore) {
