@@ -121,7 +121,8 @@ class InUseTest {
     private void assertOtherStays() {
         assertThat(ask(new Request.RemoveDatastore(OTHER))).isEqualTo(Refusal.REJECT_DATASTORE_IN_USE);
         Datastore.Location target = new Datastore.Location.Iscsi("10.77.2.9:3260", "iqn.elsewhere", 0);
-        assertThat(ask(new Request.ChangeDatastore(directory(OTHER, "/srv/elsewhere").withLocation(target))))
+        assertThat(ask(new Request.ChangeDatastore(
+                        directory(OTHER, "/srv/elsewhere").withLocation(target))))
                 .isEqualTo(Refusal.REJECT_DATASTORE_IN_USE);
     }
 

@@ -65,19 +65,51 @@ class TwoCopiesTest {
         for (LeaseObservation seen : of.observations()) {
             boolean onCopy = left.containsKey(host);
             long[] still = onCopy == left.containsKey(seen.host()) ? null : (onCopy ? copied : left).get(seen.host());
-            slots.add(still == null ? seen : new LeaseObservation(seen.datastore(), seen.host(), still[0], still[1],
-                    (world.nanos - Objects.requireNonNull(left.get(onCopy ? host : seen.host()))[2]) / World.MILLI,
-                    seen.observerHeld(), seen.management(), seen.business(), 0, List.of()));
+            slots.add(
+                    still == null
+                            ? seen
+                            : new LeaseObservation(
+                                    seen.datastore(),
+                                    seen.host(),
+                                    still[0],
+                                    still[1],
+                                    (world.nanos - Objects.requireNonNull(left.get(onCopy ? host : seen.host()))[2])
+                                            / World.MILLI,
+                                    seen.observerHeld(),
+                                    seen.management(),
+                                    seen.business(),
+                                    0,
+                                    List.of()));
         }
         List<LeaseStatus> leases = of.leases().stream()
                 .map(lease -> lease.with(
-                        new LeaseLegs(true, lease.legs().storageSilent(), 0, false, false, false,
-                                remounted.contains(host), fellBack.contains(host)),
+                        new LeaseLegs(
+                                true,
+                                lease.legs().storageSilent(),
+                                0,
+                                false,
+                                false,
+                                false,
+                                remounted.contains(host),
+                                fellBack.contains(host)),
                         lease.readAfter()))
                 .toList();
-        return new Report(of.sequence(), leases, of.vms(), of.uplinks(), slots, of.libvirtConnected(), of.watchdog(),
-                of.highestEpoch(), of.cpuLoadCores(), of.memoryUsedBytes(), of.inventoryComplete(),
-                of.managementUplinks(), of.highestCommit(), of.leaseProfile(), of.sentNanos());
+        return new Report(
+                of.sequence(),
+                leases,
+                of.vms(),
+                of.uplinks(),
+                slots,
+                of.libvirtConnected(),
+                of.watchdog(),
+                of.highestEpoch(),
+                of.cpuLoadCores(),
+                of.memoryUsedBytes(),
+                of.inventoryComplete(),
+                of.managementUplinks(),
+                of.highestCommit(),
+                of.leaseProfile(),
+                of.sentNanos());
     }
 
     private List<String> named() {
@@ -97,7 +129,9 @@ class TwoCopiesTest {
     }
 
     private boolean isProtected(VmId vm) {
-        return Objects.requireNonNull(ReadinessCheck.of(world.state, world.now(), Told.facts(world)).vms().get(vm))
+        return Objects.requireNonNull(ReadinessCheck.of(world.state, world.now(), Told.facts(world))
+                        .vms()
+                        .get(vm))
                 .holds();
     }
 
@@ -128,7 +162,8 @@ class TwoCopiesTest {
         bootOnTheCopy(2);
         world.run(30_000);
         assertThat(world.runningOn(second)).isEqualTo(World.host(1));
-        assertThat(world.placement(2).highestRun() + world.placement(1).highestRun()).isEqualTo(3);
+        assertThat(world.placement(2).highestRun() + world.placement(1).highestRun())
+                .isEqualTo(3);
         assertThat(named()).containsExactly(name(2));
         assertThat(refusal(first, 2, true)).contains("two copies");
         assertThat(isProtected(first)).isFalse();

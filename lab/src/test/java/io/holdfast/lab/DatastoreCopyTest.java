@@ -76,10 +76,17 @@ final class DatastoreCopyTest {
 
     @Test
     void noVmCrossesToACopyUntilTheDatastoreGetsItsAddress() throws IOException {
-        done("datastore", "add", "filer", "--path", Files.createDirectories(filer).toString());
+        done(
+                "datastore",
+                "add",
+                "filer",
+                "--path",
+                Files.createDirectories(filer).toString());
         done("vm", "create", VM, "--cpu", "1", "--memory", "64MiB", "--disk", "filer:1GiB", "--start");
         LabHost home = SharedLab.lab().host(vm().host().name());
-        List<LabHost> others = SharedLab.lab().hosts().stream().filter(host -> !host.equals(home)).toList();
+        List<LabHost> others = SharedLab.lab().hosts().stream()
+                .filter(host -> !host.equals(home))
+                .toList();
         LabHost astray = others.getFirst();
         // Every host renews there before the copy is made.
         move(astray);
@@ -95,13 +102,28 @@ final class DatastoreCopyTest {
         refused("two copies", "vm", "move", VM, astray.name());
         assertThat(holdfast("alarm", "list").all()).contains("two copies");
 
-        reopenLeases(Map.of("profile", "custom", "renewMillis", 500, "lossMillis", 5000, "killMillis", 500, "watchdogMillis", 3000, "inFlightMillis", 1000, "expiryMillis", 12_000));
+        reopenLeases(Map.of(
+                "profile",
+                "custom",
+                "renewMillis",
+                500,
+                "lossMillis",
+                5000,
+                "killMillis",
+                500,
+                "watchdogMillis",
+                3000,
+                "inFlightMillis",
+                1000,
+                "expiryMillis",
+                12_000));
         // The alarm's last argument names the hosts of each copy.
         Waiting.until(
                 () -> SharedLab.lab().client().get("/alarms").toString().matches(".*\"-?\\d \\S+ \\d \\d+ .*"),
                 200,
                 LIMIT_MILLIS,
-                () -> "the hosts are not told apart: " + SharedLab.lab().client().get("/alarms"));
+                () -> "the hosts are not told apart: "
+                        + SharedLab.lab().client().get("/alarms"));
         awaitAlarms(1);
         refused("two copies", "vm", "move", VM, astray.name());
         refused("two copies", "vm", "move", VM, astray.name(), "--cold");
@@ -128,7 +150,11 @@ final class DatastoreCopyTest {
         refused("datastore forget filer", "datastore", "remove", "filer");
         done("datastore", "set", "filer", "--path", next.toString());
         done("vm", "start", VM);
-        Waiting.until(() -> vm().state().equals("running"), 200, LIMIT_MILLIS, () -> SharedLab.cluster().describe(VM));
+        Waiting.until(
+                () -> vm().state().equals("running"),
+                200,
+                LIMIT_MILLIS,
+                () -> SharedLab.cluster().describe(VM));
         LabHost there = SharedLab.lab().host(vm().host().name());
         assertThat(there.run("virsh", "domblklist", there.domain(VM))).contains(next.toString());
         awaitAlarms(0);

@@ -62,9 +62,11 @@ public final class DatastoreCommands {
             driver.reach();
             // A datastore in use gets an alarm instead, and its settings can still be changed.
             if (welcome.get().getDatastoresList().stream()
-                    .noneMatch(known ->
-                            known.getDatastoreId().equals(probe.getDatastore().getDatastoreId())
- && known.getSharedPath().getPath().equals(probe.getDatastore().getSharedPath().getPath()))) {
+                    .noneMatch(known -> known.getDatastoreId()
+                                    .equals(probe.getDatastore().getDatastoreId())
+                            && known.getSharedPath()
+                                    .getPath()
+                                    .equals(probe.getDatastore().getSharedPath().getPath()))) {
                 driver.requireFit();
             }
             if (probe.getInitialise()) {

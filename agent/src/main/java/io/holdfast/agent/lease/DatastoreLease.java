@@ -97,7 +97,9 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
 
     /** For the report. */
     public LeaseStatus.Builder status() {
-        return keeper.lease(identity.datastoreId()).setForgedMail(LibC.bootNanos() < forgedUntilNanos).setLeadsElsewhere(copies.elsewhere());
+        return keeper.lease(identity.datastoreId())
+                .setForgedMail(LibC.bootNanos() < forgedUntilNanos)
+                .setLeadsElsewhere(copies.elsewhere());
     }
 
     public CopyGuard copies() {

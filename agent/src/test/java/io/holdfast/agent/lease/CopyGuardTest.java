@@ -46,7 +46,10 @@ class CopyGuardTest {
     };
 
     private CopyGuard guard(Duration patience) {
-        return new CopyGuard(own, keeper::build, new CopyGuard.Way(() -> address.get(), true, patience, Duration.ZERO, () -> moved++));
+        return new CopyGuard(
+                own,
+                keeper::build,
+                new CopyGuard.Way(() -> address.get(), true, patience, Duration.ZERO, () -> moved++));
     }
 
     private final CopyGuard guard = guard(Duration.ofSeconds(30));

@@ -22,7 +22,10 @@ final class DatastoreAddress {
     @Nullable
     String iscsi;
 
-    @Option(names = "--lease-lun", paramLabel = "N", description = "With --iscsi, if the lease area has another LUN there")
+    @Option(
+            names = "--lease-lun",
+            paramLabel = "N",
+            description = "With --iscsi, if the lease area has another LUN there")
     @Nullable
     Integer leaseLun;
 
@@ -44,9 +47,12 @@ final class DatastoreAddress {
         if (path != null) {
             body.sharedPath(new Api.DatastoreChange.SharedPath().path(path));
         } else if (nfs != null) {
-            body.nfs(new Api.DatastoreChange.Nfs(DatastorePlace.nfs(root, nfs, nfsVersion).json()));
+            body.nfs(new Api.DatastoreChange.Nfs(
+                    DatastorePlace.nfs(root, nfs, nfsVersion).json()));
         } else if (iscsi != null) {
-            body.iscsi(new Api.DatastoreChange.Iscsi(DatastorePlace.iscsi(root, iscsi).json()).leaseLun(leaseLun));
+            body.iscsi(new Api.DatastoreChange.Iscsi(
+                            DatastorePlace.iscsi(root, iscsi).json())
+                    .leaseLun(leaseLun));
         }
         body.acceptOlder(Given.flag(acceptOlder));
         return given == 1;

@@ -239,7 +239,12 @@ public final class DatastoreCommands implements Runnable {
                         ApiClient.path("datastores", name) + "/actions/forget",
                         new Api.ForgetDatastoreRequest().confirm(confirm).json());
         Api.ForgottenDatastore gone = Json.parse(answer, Api.ForgottenDatastore::new);
-        return session.done(answer, "datastore.forgotten", name, gone.vms().size(), gone.volumes().size());
+        return session.done(
+                answer,
+                "datastore.forgotten",
+                name,
+                gone.vms().size(),
+                gone.volumes().size());
     }
 
     private static void print(Session session, Api.Datastore datastore) {

@@ -145,9 +145,7 @@ final class DatastorePlace {
         if (slash <= 0 || slash == target.length() - 1) {
             throw root.wrong("--iscsi is '" + target + "', but must be ADDRESS:PORT/IQN");
         }
-        return new Api.NewDatastore.Iscsi()
-                .portal(target.substring(0, slash))
-                .target(target.substring(slash + 1));
+        return new Api.NewDatastore.Iscsi().portal(target.substring(0, slash)).target(target.substring(slash + 1));
     }
 
     static Api.DatastoreChange.Ceph cephAccess(Holdfast root, @Nullable String monitors, @Nullable String user) {

@@ -48,7 +48,8 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
     }
 
     boolean leadsElsewhere(HostId host, DatastoreId datastore) {
-        return lease(host, datastore) instanceof LeaseStatus lease && lease.legs().leadsElsewhere();
+        return lease(host, datastore) instanceof LeaseStatus lease
+                && lease.legs().leadsElsewhere();
     }
 
     /** The hosts that would open another copy of this VM's disks than the one with its latest data. */
@@ -92,7 +93,9 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
         return off(sides, sides.original(), host, datastore) || cameUpOnACopy(host, datastore);
     }
 
-    /** The observer may read another copy than the host renews on. There the slot stands still whatever the host does. */
+    /**
+     * The observer may read another copy than the host renews on. There the slot stands still whatever the host does.
+     */
     public boolean apart(HostId observer, HostId host, DatastoreId datastore) {
         Sides sides = sides(datastore);
         return leadsElsewhere(observer, datastore)
@@ -131,7 +134,12 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
                                 && slot.observerHeld()
                                 && (slot.generation() < own.generation()
                                         || (own.legs().fellBack()
- && slot.unchangedMillis() >= 2L * stored.cluster().settings().lease().renewMillis()
+                                                && slot.unchangedMillis()
+                                                        >= 2L
+                                                                * stored.cluster()
+                                                                        .settings()
+                                                                        .lease()
+                                                                        .renewMillis()
                                                 && own.sequence() - slot.sequence() > LATE_RENEWALS)));
     }
 }

@@ -45,8 +45,11 @@ public final class CopySearch {
         before = copies.sides(datastore.id());
         for (HostHealth observer : copies.health().values()) {
             if (observer.renews(datastore.id()) && !copies.leadsElsewhere(observer.host(), datastore.id())) {
-                for (LeaseObservation slot : Objects.requireNonNull(observer.report()).observations()) {
-                    if (slot.observerHeld() && slot.generation() > 0 && slot.datastore().equals(datastore.id())) {
+                for (LeaseObservation slot :
+                        Objects.requireNonNull(observer.report()).observations()) {
+                    if (slot.observerHeld()
+                            && slot.generation() > 0
+                            && slot.datastore().equals(datastore.id())) {
                         sort(new Sight(observer, slot));
                     }
                 }
@@ -75,7 +78,8 @@ public final class CopySearch {
     }
 
     private boolean uses(HostId id) {
-        return copies.stored().hosts().get(id) instanceof Host host && host.datastores().contains(datastore.id());
+        return copies.stored().hosts().get(id) instanceof Host host
+                && host.datastores().contains(datastore.id());
     }
 
     /** The renewal to wait for: the former one while some observer lacks it. Null: none is missed. */
@@ -93,7 +97,8 @@ public final class CopySearch {
 
     private Stream<Sight> lacking(UnseenRenewals.Unseen unseen) {
         return blind.stream()
-                .filter(sight -> sight.slot().host().equals(unseen.host()) && unseen.renewal().missedBy(sight.slot(), 0));
+                .filter(sight -> sight.slot().host().equals(unseen.host())
+                        && unseen.renewal().missedBy(sight.slot(), 0));
     }
 
     /** An older agent does not tell when it has read. */
@@ -101,7 +106,9 @@ public final class CopySearch {
         LeaderInstant read =
                 Objects.requireNonNull(sight.observer().lease(datastore.id())).readAfter();
         boolean tells = Objects.requireNonNull(sight.observer().report()).knowsGrants();
-        long readNanos = !tells ? sight.observer().heardNanos() : read.epoch() == copies.stored().epoch() ? read.nanos() : 0;
+        long readNanos = !tells
+                ? sight.observer().heardNanos()
+                : read.epoch() == copies.stored().epoch() ? read.nanos() : 0;
         return sight.slot().unchangedMillis() >= LASTING_MILLIS && readNanos - nanos >= 1_000_000L * LASTING_MILLIS;
     }
 
@@ -127,7 +134,8 @@ public final class CopySearch {
             first.put(sight.observer().host(), sight.observer().host());
             first.put(sight.slot().host(), sight.slot().host());
         }
-        seeing.forEach(sight -> join(first, sight.observer().host(), sight.slot().host()));
+        seeing.forEach(
+                sight -> join(first, sight.observer().host(), sight.slot().host()));
         Map<Integer, HostId> mates = new TreeMap<>();
         before.members().forEach((host, member) -> {
             if (first.containsKey(host) && unchanged(host)) {
@@ -141,7 +149,8 @@ public final class CopySearch {
         TreeMap<HostId, Sides.Member> members = new TreeMap<>();
         first.forEach((host, its) -> members.put(host, new Sides.Member(sides.indexOf(its), generation(host))));
         List<HostId> steady = blind.stream()
-                .filter(sight -> sight.slot().generation() == generation(sight.slot().host()))
+                .filter(sight ->
+                        sight.slot().generation() == generation(sight.slot().host()))
                 .map(sight -> Objects.requireNonNull(first.get(sight.slot().host())))
                 .distinct()
                 .toList();
@@ -158,7 +167,9 @@ public final class CopySearch {
             return;
         }
         Predicate<HostId> joined = host -> kept.equals(first.get(host)) || gone.equals(first.get(host));
-        if (blind.stream().noneMatch(sight -> joined.test(sight.observer().host()) && joined.test(sight.slot().host()))) {
+        if (blind.stream()
+                .noneMatch(sight -> joined.test(sight.observer().host())
+                        && joined.test(sight.slot().host()))) {
             first.replaceAll((_, its) -> its.equals(gone) ? kept : its);
         }
     }

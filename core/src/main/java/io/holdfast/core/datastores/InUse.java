@@ -49,7 +49,11 @@ public final class InUse {
         for (Volume volume : turn.volumes().values()) {
             if (volume.stage() == Volume.Stage.CREATING && touches(volume, id)) {
                 return reject(
-                        Rejected.Code.NOT_NOW, "datastore", Refusal.REJECT_DATASTORE_BUSY, datastore.name(), volume.name());
+                        Rejected.Code.NOT_NOW,
+                        "datastore",
+                        Refusal.REJECT_DATASTORE_BUSY,
+                        datastore.name(),
+                        volume.name());
             }
         }
         return guests(turn, id);
@@ -69,12 +73,14 @@ public final class InUse {
     }
 
     private static Rejected notOff(StepView turn, DatastoreId id, VmId vm) {
-        return reject(Rejected.Code.CONFLICT, "datastore", Refusal.REJECT_DATASTORE_GUEST, turn.name(id), turn.name(vm));
+        return reject(
+                Rejected.Code.CONFLICT, "datastore", Refusal.REJECT_DATASTORE_GUEST, turn.name(id), turn.name(vm));
     }
 
     private static boolean touches(Volume volume, DatastoreId id) {
         return volume.datastore().equals(id)
-                || (volume.original() instanceof Volume.Source.Copy original && original.datastore().equals(id));
+                || (volume.original() instanceof Volume.Source.Copy original
+                        && original.datastore().equals(id));
     }
 
     /** A datastore that would be removed. */

@@ -22,7 +22,8 @@ record Sides(SortedMap<HostId, Member> members, int original) {
     record Member(int side, long generation) {}
 
     static Sides of(@Nullable Alarm alarm) {
-        String[] words = alarm == null ? new String[0] : alarm.arguments().getLast().split(" ", -1);
+        String[] words =
+                alarm == null ? new String[0] : alarm.arguments().getLast().split(" ", -1);
         if (words.length < 2) {
             return NONE;
         }
@@ -36,7 +37,8 @@ record Sides(SortedMap<HostId, Member> members, int original) {
 
     String asArgument() {
         StringBuilder text = new StringBuilder().append(original);
-        members.forEach((host, member) -> text.append(" " + host.value() + " " + member.side() + " " + member.generation()));
+        members.forEach(
+                (host, member) -> text.append(" " + host.value() + " " + member.side() + " " + member.generation()));
         return text.toString();
     }
 

@@ -18,6 +18,8 @@ public record Renewal(long generation, long sequence) {
     /** The slot lacks more than so many renewals up to this one. One that can't be read says nothing. */
     public boolean missedBy(LeaseObservation slot, long renewals) {
         return slot.generation() > 0
-                && (slot.generation() == generation ? sequence - slot.sequence() > renewals : slot.generation() < generation);
+                && (slot.generation() == generation
+                        ? sequence - slot.sequence() > renewals
+                        : slot.generation() < generation);
     }
 }

@@ -176,7 +176,11 @@ public final class DatastoreRoutes {
                 case Finding.Blank _ -> {}
                 case Finding.Foreign foreign -> throw StorageRefusals.foreign(datastore, foreign.what());
                 case Finding.Alive alive -> throw StorageRefusals.alive(datastore, alive.seen());
-                case Finding.Still still -> throw known(datastore, still.seen(), StorageRefusals.still(datastore, still.seen(), still.definitions()));
+                case Finding.Still still ->
+                    throw known(
+                            datastore,
+                            still.seen(),
+                            StorageRefusals.still(datastore, still.seen(), still.definitions()));
             }
         } catch (IOException unseen) {
             // The host that lays the area out looks for itself, and its refusal is the one to tell.
@@ -252,7 +256,9 @@ public final class DatastoreRoutes {
         Datastore.Location address = NewAddress.read(seen, fields, export);
         String version = address == null
                 ? NfsFields.version(export)
-                : address instanceof Datastore.Location.SharedPath(var _, Datastore.Nfs nfs) && nfs != null && !nfs.version().isEmpty()
+                : address instanceof Datastore.Location.SharedPath(var _, Datastore.Nfs nfs)
+                                && nfs != null
+                                && !nfs.version().isEmpty()
                         ? nfs.version()
                         : null;
         boolean acceptOlder = fields.flag("acceptOlder", false);
@@ -285,16 +291,21 @@ public final class DatastoreRoutes {
                                     inFlight == null ? old.inFlightMillis() : inFlight)));
                         },
                         state -> {
-                            Api.Datastore changed =
-                                    new Api.Datastore(view(state, state.datastores().getOrDefault(seen.id(), seen)));
-                            return new Answer(200, changed.copiedWhileRunning(ran.isEmpty() ? null : ran).toString());
+                            Api.Datastore changed = new Api.Datastore(
+                                    view(state, state.datastores().getOrDefault(seen.id(), seen)));
+                            return new Answer(
+                                    200,
+                                    changed.copiedWhileRunning(ran.isEmpty() ? null : ran)
+                                            .toString());
                         }));
     }
 
     /** Gives the VMs that still ran when the copy was made. */
     private List<String> triedAddress(ClusterLoop loop, Datastore moved, boolean acceptOlder) {
         State state = loop.state();
-        clusters.all().stream().filter(other -> other != loop).forEach(other -> refuseTaken(other.state(), moved, false));
+        clusters.all().stream()
+                .filter(other -> other != loop)
+                .forEach(other -> refuseTaken(other.state(), moved, false));
         if (RequestPreview.refusal(state, new Request.ChangeDatastore(moved)) instanceof Rejected rejected) {
             throw ProblemException.of(rejected);
         }
@@ -477,7 +488,9 @@ public final class DatastoreRoutes {
                             List<String> vms = lost.vms().stream().map(Vm::name).toList();
                             if (!confirmed) {
                                 throw StorageRefusals.notForgotten(
-                                        datastore, StorageRefusals.some(vms), lost.volumes().size());
+                                        datastore,
+                                        StorageRefusals.some(vms),
+                                        lost.volumes().size());
                             }
                             answer.vms(vms).volumes(lost.volumes());
                             return Stream.concat(lost.requests().stream(), removed(state, datastore.id()).stream())

@@ -51,10 +51,13 @@ record LostDatastore(State state, DatastoreId id) {
         if (hardware.disc() instanceof Hardware.Disc disc && disc.datastore().equals(id)) {
             hardware = hardware.with(null);
         }
-        if (hardware.devices().drivers() instanceof Hardware.Disc disc && disc.datastore().equals(id)) {
+        if (hardware.devices().drivers() instanceof Hardware.Disc disc
+                && disc.datastore().equals(id)) {
             hardware = hardware.withDrivers(null);
         }
         return vm.withHardware(hardware)
-                .withDisks(vm.disks().stream().filter(disk -> !disk.datastore().equals(id)).toList());
+                .withDisks(vm.disks().stream()
+                        .filter(disk -> !disk.datastore().equals(id))
+                        .toList());
     }
 }

@@ -63,8 +63,10 @@ record NewAddress(HostCalls calls) {
             return next;
         }
         // At a mount point of its own, because the mount of a dead server can't be taken off.
-        String point = datastore.id().value() + "-" + UUID.randomUUID().toString().substring(0, 8);
-        String version = datastore.location() instanceof Datastore.Location.SharedPath old && old.nfs() instanceof Datastore.Nfs was
+        String point =
+                datastore.id().value() + "-" + UUID.randomUUID().toString().substring(0, 8);
+        String version = datastore.location() instanceof Datastore.Location.SharedPath old
+                        && old.nfs() instanceof Datastore.Nfs was
                 ? was.version()
                 : "";
         return export == null ? null : NfsFields.read(new DatastoreId(point), export, version);
@@ -84,7 +86,8 @@ record NewAddress(HostCalls calls) {
             }
         }
         if (connected.isEmpty()) {
-            throw ProblemException.of(ProblemText.DATASTORE_NO_HOST, moved.name(), state.cluster().name());
+            throw ProblemException.of(
+                    ProblemText.DATASTORE_NO_HOST, moved.name(), state.cluster().name());
         }
         try {
             StorageRequests first = new StorageRequests(calls, state, connected.getFirst());
@@ -93,7 +96,11 @@ record NewAddress(HostCalls calls) {
                     || !Set.of("", state.cluster().id().value()).contains(seen.getClusterId())) {
                 throw StorageRefusals.notThere(
                         moved,
-                        Words.fill("other", "{0} does not find it there", "{0} 在该地址没有找到它", first.host().name()));
+                        Words.fill(
+                                "other",
+                                "{0} does not find it there",
+                                "{0} 在该地址没有找到它",
+                                first.host().name()));
             }
             List<String> lacking = new ArrayList<>(vms(state, moved, seen.getRunsMap(), (there, last) -> there < last));
             lacking.addAll(missingVolumes(first, moved));
@@ -130,7 +137,8 @@ record NewAddress(HostCalls calls) {
         if (volumes.isEmpty()) {
             return List.of();
         }
-        Set<String> files = Set.copyOf(host.volumes(datastore, volumes.stream().map(Volume::file).toList()));
+        Set<String> files = Set.copyOf(
+                host.volumes(datastore, volumes.stream().map(Volume::file).toList()));
         return volumes.stream()
                 .filter(volume -> !files.contains(volume.file()))
                 .map(Volume::name)

@@ -327,13 +327,18 @@ public final class Stakes {
         int before = directory.datastore(context.pathParam("datastore")).thing().inFlightMillis();
         int wanted = Fields.of(context.body()).integer("inFlightMillis", before);
         ObjectNode body = body(context);
-        boolean moves = body.has("sharedPath") || body.has("iscsi") || body.path("nfs").has("server");
-        return wanted < before || moves ? withBody(context, named(context, "holdfast datastore set {datastore}")) : null;
+        boolean moves =
+                body.has("sharedPath") || body.has("iscsi") || body.path("nfs").has("server");
+        return wanted < before || moves
+                ? withBody(context, named(context, "holdfast datastore set {datastore}"))
+                : null;
     }
 
     /** Without the name it only says what would go. */
     private @Nullable Stake lostDatastore(Context context) {
-        return body(context).has("confirm") ? typed(context, "datastore forget {datastore} --confirm {datastore}", "") : null;
+        return body(context).has("confirm")
+                ? typed(context, "datastore forget {datastore} --confirm {datastore}", "")
+                : null;
     }
 
     /** What is unfinished, or given up already, holds nobody's data. */

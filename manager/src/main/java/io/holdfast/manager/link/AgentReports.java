@@ -195,8 +195,8 @@ public final class AgentReports {
                         lease.getFull(),
                         lease.getUnboundedWrites(),
                         lease.getSeeksStrangers(),
- lease.getLeadsElsewhere(),
- lease.getFellBack()),
+                        lease.getLeadsElsewhere(),
+                        lease.getFellBack()),
                 new LeaderInstant(
                         lease.getReadAfter().getEpoch(), lease.getReadAfter().getNanos()),
                 lease.hasNfs() ? mount(lease.getNfs()) : null,

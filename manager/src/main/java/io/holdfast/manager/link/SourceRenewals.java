@@ -15,9 +15,13 @@ public final class SourceRenewals {
     /** The message with the source's last renewals on the VM's datastores. */
     public static ManagerMessage add(ManagerMessage message, Command.PrepareIncoming prepare, State state) {
         ManagerMessage.Builder result = message.toBuilder();
-        HostHealth source = state.health().get(new HostId(message.getCommand().getPrepareIncoming().getSourceHostId()));
+        HostHealth source = state.health()
+                .get(new HostId(message.getCommand().getPrepareIncoming().getSourceHostId()));
         for (DatastoreId datastore : prepare.vm().datastores()) {
-            Renewal made = source == null ? null : Renewal.of(source.lease(datastore), state.cluster().settings().lease());
+            Renewal made = source == null
+                    ? null
+                    : Renewal.of(
+                            source.lease(datastore), state.cluster().settings().lease());
             if (made != null) {
                 result.getCommandBuilder()
                         .getPrepareIncomingBuilder()

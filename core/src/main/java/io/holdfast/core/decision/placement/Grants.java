@@ -217,7 +217,9 @@ public final class Grants {
      */
     public static boolean expired(StepDraft turn, HostId host, LeaseView.Seen seen) {
         int expiryMillis = LeaseInForce.of(turn, host).expiryMillis();
-        if (seen.observation().unchangedMillis() < expiryMillis || HostCapacity.copies(turn).apart(seen.observer(), host, seen.observation().datastore())) {
+        if (seen.observation().unchangedMillis() < expiryMillis
+                || HostCapacity.copies(turn)
+                        .apart(seen.observer(), host, seen.observation().datastore())) {
             return false;
         }
         Report observer = turn.health(seen.observer()).report();

@@ -47,7 +47,8 @@ public final class LiveTargets {
         if (demand == null || demand.source().equals(target)) {
             return null; // Its QEMU may have been replaced under the guest.
         }
-        if (MachineVersions.lacks(turn.health(target), vm.hardware()) || HostCapacity.copies(turn).whyNot(vm, target) != null) {
+        if (MachineVersions.lacks(turn.health(target), vm.hardware())
+                || HostCapacity.copies(turn).whyNot(vm, target) != null) {
             return HostCapacity.whyTooOld(turn, vm, target);
         }
         HostCpu there = ClusterCpus.of(turn, target);

@@ -95,7 +95,8 @@ final class HostRequests {
         Host changed = SwitchRequests.keepPortGroups(turn, before, host)
                 .withLeaseSlot(before.leaseSlot())
                 .withQualification(before.qualification());
-        Rejected rejected = Rejected.first(Validation.host(turn, host), InUse.host(turn, before, changed, turn.liveOn(before.id())));
+        Rejected rejected = Rejected.first(
+                Validation.host(turn, host), InUse.host(turn, before, changed, turn.liveOn(before.id())));
         if (rejected != null) {
             return rejected;
         }

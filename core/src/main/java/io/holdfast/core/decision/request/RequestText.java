@@ -57,7 +57,8 @@ record RequestText(Phrase what, String subject, About about) {
                 new RequestText(Phrase.DID_CHANGE_DATASTORE, change.datastore().name());
             case Request.RemoveDatastore remove ->
                 new RequestText(Phrase.DID_REMOVE_DATASTORE, turn.name(remove.datastore()));
-            case Request.GiveUpDatastore lost -> new RequestText(Phrase.DID_GIVE_UP_DATASTORE, turn.name(lost.datastore()));
+            case Request.GiveUpDatastore lost ->
+                new RequestText(Phrase.DID_GIVE_UP_DATASTORE, turn.name(lost.datastore()));
             case Request.AddVolume add ->
                 new RequestText(Phrase.DID_ADD_VOLUME, add.volume().name());
             case Request.OpenOverlay open ->

@@ -209,7 +209,9 @@ public final class Requests {
         if (before == null) {
             return unknownDatastore(datastore.id());
         }
-        return InUse.move(turn, before, datastore.location()) instanceof Rejected used ? used : checkedDatastore(turn, datastore);
+        return InUse.move(turn, before, datastore.location()) instanceof Rejected used
+                ? used
+                : checkedDatastore(turn, datastore);
     }
 
     private static @Nullable Rejected giveUpDatastore(StepDraft turn, DatastoreId id) {
