@@ -1,8 +1,8 @@
 package io.holdfast.core;
 
-import io.holdfast.core.health.UnseenRenewals;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.renewals.UnseenRenewals;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 

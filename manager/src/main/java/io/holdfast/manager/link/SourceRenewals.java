@@ -3,9 +3,9 @@ package io.holdfast.manager.link;
 import io.holdfast.core.Command;
 import io.holdfast.core.State;
 import io.holdfast.core.health.HostHealth;
-import io.holdfast.core.health.Renewal;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.renewals.Renewal;
 import io.holdfast.protocol.agent.ManagerMessage;
 
 /** Tells the target of a live migration what the source has just written, so that it can tell a copy of a datastore. */

@@ -1,5 +1,7 @@
-package io.holdfast.core.health;
+package io.holdfast.core.renewals;
 
+import io.holdfast.core.health.LeaseObservation;
+import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.settings.LeaseProfile;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.holdfast.core.health;
+package io.holdfast.core.renewals;
 
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
