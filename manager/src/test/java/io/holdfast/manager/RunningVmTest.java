@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
+import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.GuestFacts;
 import io.holdfast.protocol.agent.Usage;
 import io.holdfast.protocol.agent.UsageSample;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,55 @@ class RunningVmTest {
         until(() -> manager.get("/vms/web/snapshots").items().isEmpty());
         assertThat(agents.snapshots).containsExactly("SNAPSHOT_CREATE of 2", "SNAPSHOT_DELETE of 2");
         assertThat(agents.starts()).hasSize(1);
+    }
+
+    @Test
+    void cloneIsDoneOnlyWhenItsSnapshotIsGone() {
+        agents.slow = command -> worksOnSnapshot(command, "SNAPSHOT_DELETE");
+        Answer clone = manager.post("/vms", "{\"name\": \"twin\", \"copyOf\": \"web\"}");
+        until(() -> !agents.slowAnswers.isEmpty());
+
+        JsonNode task =
+                manager.get("/tasks/" + clone.body().path("taskId").asText()).body();
+        assertThat(task.path("state").asText()).isEqualTo("running");
+        assertThat(task.toString()).contains("The snapshot of the original is deleted");
+
+        agents.finishSlowWork();
+        assertThat(ended(clone).path("state").asText()).isEqualTo("done");
+        assertThat(manager.get("/vms/web/snapshots").items()).isEmpty();
+    }
+
+    @Test
+    void cloneDoesNotWaitForASnapshotThatCannotBeDeleted() {
+        agents.refuses = command -> worksOnSnapshot(command, "SNAPSHOT_DELETE");
+
+        Answer clone = manager.post("/vms", "{\"name\": \"twin\", \"copyOf\": \"web\"}");
+
+        assertThat(ended(clone).path("state").asText()).isEqualTo("done");
+        assertThat(manager.get("/vms/web/snapshots").items())
+                .singleElement()
+                .matches(left -> left.hasNonNull("problem"));
+    }
+
+    @Test
+    void cloneThatIsRefusedAfterItsSnapshotLeavesNone() {
+        manager.post("/vms", """
+                {"name": "other", "cpuCores": 1, "memoryBytes": 67108864,
+                 "disks": [{"datastore": "shared", "sizeBytes": 1048576}]}""");
+        agents.slow = command -> worksOnSnapshot(command, "SNAPSHOT_CREATE");
+        CompletableFuture<Answer> clone =
+                CompletableFuture.supplyAsync(() -> manager.post("/vms", "{\"name\": \"twin\", \"copyOf\": \"web\"}"));
+        until(() -> !agents.slowAnswers.isEmpty());
+        manager.send("PATCH", "/vms/other", "{\"name\": \"twin\"}");
+
+        agents.finishSlowWork();
+
+        assertThat(clone.join().status()).isEqualTo(409);
+        assertThat(manager.get("/vms/web/snapshots").items()).isEmpty();
+    }
+
+    private static boolean worksOnSnapshot(Command command, String action) {
+        return command.getSnapshotRun().getWork().getAction().name().equals(action);
     }
 
     @Test

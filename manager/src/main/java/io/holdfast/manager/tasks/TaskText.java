@@ -16,6 +16,7 @@ public enum TaskText {
     RESUMING("The guest goes on at the target", "客户机正在目标主机上恢复运行"),
     ABORTING("The move is given up", "正在放弃迁移"),
     COPYING("The data are copied", "正在复制数据"),
+    DELETING_SNAPSHOT("The snapshot of the original is deleted", "正在删除原虚拟机的快照"),
     REVERTING("The disks go back to the snapshot", "正在将磁盘恢复到快照"),
     DRIVERS("Drivers are installed", "正在安装驱动程序"),
     SOURCE_STOPS("The original in vSphere is shut down", "正在关闭 vSphere 中的原虚拟机"),

@@ -13,6 +13,7 @@ import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.Workers;
@@ -30,8 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 final class CloneSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(CloneSnapshots.class);
-    private static final String OWN = "clone-";
-    private static final int NAME_LENGTH = OWN.length() + 8;
+    /** The name holds the first group of the clone's UUID. */
+    private static final int NAME_LENGTH = 14;
 
     private final Clusters clusters;
     private final SnapshotWorks works;
@@ -48,7 +49,7 @@ final class CloneSnapshots {
 
     /** What takes the snapshot for a clone. Null: the original is off, or has a disk that keeps no snapshots. */
     static Request.@Nullable AddSnapshot wanted(State state, Vm original, VmId clone) {
-        SnapshotId id = new SnapshotId(OWN + clone.value());
+        SnapshotId id = SnapshotWorks.ofClone(clone.value());
         var add = new Request.AddSnapshot(id, original.id(), id.value().substring(0, NAME_LENGTH));
         if (state.snapshots().containsKey(id)) {
             return add;
@@ -74,12 +75,18 @@ final class CloneSnapshots {
         return RequestPreview.after(RequestPreview.after(state, add), new Request.FinishSnapshot(add.id(), false));
     }
 
-    /** Takes it, and keeps it while the copies are stored. */
+    /** Takes it, and keeps it while the copies are stored. If they are refused, it goes before the answer does. */
     void with(ClusterLoop loop, SnapshotWorks.Store store, Request.AddSnapshot add, Runnable storeCopies) {
         held.add(add.id());
         try {
             boolean _ = works.take(loop, store, add.id(), add.vm(), add.name());
             storeCopies.run();
+        } catch (ProblemException refused) {
+            // After an unknown outcome the copies may still be stored.
+            if (refused.status() != ProblemText.OUTCOME_UNKNOWN.status() && isSpent(loop.state(), add.id())) {
+                delete(loop, add.id());
+            }
+            throw refused;
         } finally {
             held.remove(add.id());
         }
@@ -90,15 +97,18 @@ final class CloneSnapshots {
             State state = loop.state();
             for (Snapshot snapshot : state.leading() ? state.snapshots().values() : List.<Snapshot>of()) {
                 SnapshotId id = snapshot.id();
-                // The core refuses it while a copy reads it, and while its VM is moved or started.
-                if (id.value().startsWith(OWN)
-                        && snapshot.stage() == Snapshot.Stage.READY
-                        && !held.contains(id)
-                        && RequestPreview.refusal(state, new Request.DeleteSnapshot(id)) == null) {
+                if (SnapshotWorks.isOfClone(id) && !held.contains(id) && isSpent(state, id)) {
                     deletions.begin(id, () -> delete(loop, id));
                 }
             }
         }
+    }
+
+    /** The core refuses the deletion while a copy reads it, and while its VM is moved or started. */
+    private static boolean isSpent(State state, SnapshotId id) {
+        return state.snapshots().get(id) instanceof Snapshot snapshot
+                && snapshot.stage() == Snapshot.Stage.READY
+                && RequestPreview.refusal(state, new Request.DeleteSnapshot(id)) == null;
     }
 
     private void delete(ClusterLoop loop, SnapshotId id) {

@@ -41,12 +41,23 @@ public final class SnapshotWorks {
      */
     private static final Duration LIMIT = Duration.ofSeconds(110);
 
+    private static final String OF_CLONE = "clone-";
+
     private final HostCalls hosts;
     /** Being taken, or removed as a leftover. One excludes the other, or an acknowledged snapshot could be removed. */
     private final Set<SnapshotId> claimed = ConcurrentHashMap.newKeySet();
 
     public SnapshotWorks(HostCalls hosts) {
         this.hosts = hosts;
+    }
+
+    /** The snapshot from which this VM is copied, if its original runs. */
+    public static SnapshotId ofClone(String vm) {
+        return new SnapshotId(OF_CLONE + vm);
+    }
+
+    public static boolean isOfClone(SnapshotId id) {
+        return id.value().startsWith(OF_CLONE);
     }
 
     /** Stores a request in somebody's name, and returns when it is committed. */

@@ -2,8 +2,10 @@ package io.holdfast.manager.volumes;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.problem.ProblemException;
@@ -59,7 +61,24 @@ public record VolumeTask(VolumeMaker maker) implements Follower {
         if (volumes.stream().anyMatch(volume -> volume.stage() == Volume.Stage.DELETING)) {
             return Progress.running(TaskText.REMOVING.of());
         }
+        if (state.snapshots().get(SnapshotWorks.ofClone(task.subject().id())) instanceof Snapshot own
+                && task.kind() == TaskKind.COPY
+                && goesSoon(state, own)) {
+            return Progress.running(TaskText.DELETING_SNAPSHOT.of());
+        }
         return volumes.size() == task.references().size() ? Progress.DONE : task.takenBack(TaskText.VOLUME_GONE.of());
+    }
+
+    /**
+     * A clone's snapshot is in the way of the next work on its original, so the clone is not done before it is gone.
+     * But a whole clone does not wait for an original that is in trouble.
+     */
+    private static boolean goesSoon(State state, Snapshot snapshot) {
+        return snapshot.problem().isEmpty()
+                && state.vms().containsKey(snapshot.vm())
+                && (snapshot.stage() == Snapshot.Stage.DELETING
+                        || state.moves().containsKey(snapshot.vm())
+                        || RequestPreview.refusal(state, new Request.DeleteSnapshot(snapshot.id())) == null);
     }
 
     private static List<Volume> volumes(Task task, State state) {
