@@ -234,7 +234,7 @@ public final class Cluster {
         awaitRenewals();
     }
 
-    private void awaitRenewals() {
+    void awaitRenewals() {
         Set<String> before = renewals();
         Waiting.until(
                 () -> Collections.disjoint(before, renewals()),

@@ -44,6 +44,14 @@ final class Fabric {
                 "link set " + port + " up"));
     }
 
+    /** The same for a further card of the machine. It replaces a cable that is left from the machine's last boot. */
+    void plugCard(long pid, String port, Network network, String card) {
+        batchIgnoringErrors(List.of("link del " + port));
+        batch(List.of(
+                "link add " + port + " type veth peer name " + card + " netns " + pid,
+                "link set " + port + " master " + network.bridge() + " up"));
+    }
+
     /** The same for a VM, whose card is a tap. A pulled cable leaves the VM its carrier: the path falls silent. */
     void plugTap(String machine, Network network) {
         String port = network.port(machine);

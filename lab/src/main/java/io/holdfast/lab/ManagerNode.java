@@ -24,6 +24,7 @@ public final class ManagerNode implements Management {
     private final boolean guarded;
     private Optional<Machine> machine = Optional.empty();
     private Optional<Process> manager = Optional.empty();
+    private List<String> variables = List.of();
 
     ManagerNode(LabPaths paths, Fabric fabric, Programs programs, boolean guarded) {
         this.guarded = guarded;
@@ -66,6 +67,11 @@ public final class ManagerNode implements Management {
         return paths.manager().resolve("manager.log");
     }
 
+    /** From its next start on, the manager has these variables too, each as NAME=VALUE. */
+    synchronized void environment(String... more) {
+        variables = List.of(more);
+    }
+
     /** Switches the machine on and starts the manager. Does nothing when it runs. */
     @Override
     public synchronized void start() {
@@ -76,6 +82,7 @@ public final class ManagerNode implements Management {
         Path temporary = paths.manager().resolve("tmp");
         RootKey.give(paths.manager().resolve("state"));
         List<String> command = new ArrayList<>(programs.manager(made(temporary)));
+        command.addAll(1, variables);
         command.addAll(List.of("--state", paths.manager().resolve("state").toString()));
         command.addAll(List.of("--listen", "0.0.0.0:" + REST_PORT));
         command.addAll(List.of("--advertise", address() + ":" + AGENT_PORT));

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 
 /** Two {@link SanHost}s as the site of a walk, with a thin and a thick SAN. */
 final class SanWalkSite extends WalkSite {
-    private static final long PATIENCE_MILLIS = 240_000;
+    private static final long SLOW_PATIENCE_MILLIS = 240_000;
 
     /** A host ends with the thread that has switched it on. */
     private final ExecutorService powerButton = Executors.newSingleThreadExecutor();
@@ -25,7 +25,7 @@ final class SanWalkSite extends WalkSite {
     static SanWalkSite build(Progress progress) {
         SanTrials san = new SanTrials(Terminal.standard(), false);
         SanWalkSite site = new SanWalkSite(san.small());
-        Cluster.step(progress, "manager", _ -> site.cluster.startManager());
+        Cluster.step(progress, "manager", _ -> site.startManager());
         Cluster.step(progress, "hosts with multipath", _ -> san.addHosts());
         Cluster.step(progress, "datastores", _ -> {
             for (String host : site.hosts()) {
@@ -34,6 +34,7 @@ final class SanWalkSite extends WalkSite {
                                 "/hosts/" + host,
                                 Map.of("networks", List.of(Map.of("name", NETWORK, "bridge", "vmbr0"))));
             }
+            site.addNeighbour();
             san.addDatastore(DATASTORES.getFirst(), 1);
             return san.addDatastore(DATASTORES.getLast(), 2);
         });
@@ -43,6 +44,12 @@ final class SanWalkSite extends WalkSite {
     @Override
     public ManagerClient client() {
         return super.client().ofSlowHosts();
+    }
+
+    /** The bridges of these hosts lead nowhere, so each host is its guests' neighbour. */
+    @Override
+    void addNeighbour() {
+        hosts().forEach(host -> run(host, neighbourOn(Mistakes.BRIDGE)));
     }
 
     @Override
@@ -74,11 +81,12 @@ final class SanWalkSite extends WalkSite {
     public void powerOn(String host) {
         CompletableFuture.runAsync(small::boot, powerButton).join();
         awaitWell();
+        addNeighbour();
     }
 
     @Override
     public long patienceMillis() {
-        return PATIENCE_MILLIS;
+        return SLOW_PATIENCE_MILLIS;
     }
 
     private SanHost host(String name) {

@@ -93,6 +93,10 @@ final class WalkCommand implements Callable<Integer> {
         }
         Set<Kind> kinds = EnumSet.allOf(Kind.class);
         kinds.removeIf(kind -> without.contains(kind.toString()));
+        if (storage() == Site.Storage.SAN) {
+            // Its hosts have no directory, and no cable for their guests.
+            kinds.removeAll(EnumSet.of(Kind.REMOUNT, Kind.NETWORKING, Kind.FIREWALL));
+        }
         return kinds;
     }
 

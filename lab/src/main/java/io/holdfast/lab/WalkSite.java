@@ -10,26 +10,48 @@ import java.util.Map;
 
 /** The lab's own hosts as the site of a walk: on two directories, or on Ceph and a directory. */
 class WalkSite implements Site {
-    private static final long PATIENCE_MILLIS = 90_000;
+    static final long PATIENCE_MILLIS = 90_000;
 
     final Lab lab;
     final Cluster cluster;
     private final Storage storage;
+    private final WalkMistakes mistakes;
+    private final WalkSwitch vswitch;
+    private final Playbooks playbooks;
 
     WalkSite(Lab lab, Cluster cluster, Storage storage) {
         this.lab = lab;
         this.cluster = cluster;
         this.storage = storage;
+        Path folder = folder(lab);
+        mistakes = new WalkMistakes(lab, cluster, folder, this::awaitWell);
+        vswitch = new WalkSwitch(lab);
+        playbooks = new Playbooks(lab, folder.resolve("ansible"));
     }
 
     /** Builds a lab that has nothing but what the walk needs. */
     static WalkSite build(Storage storage, int hosts, Progress progress) {
         Session session = Session.bare(new LabOptions(hosts, 1, true, LabOptions.DEFAULT_PROFILE), Terminal.standard());
         WalkSite site = new WalkSite(session.lab(), session.cluster(), storage);
-        Cluster.step(progress, "manager", _ -> site.cluster.startManager());
+        Cluster.step(progress, "manager", _ -> site.startManager());
         Cluster.step(progress, "agents", site.cluster::addHosts);
         Cluster.step(progress, "datastores", site::addDatastores);
         return site;
+    }
+
+    /** With a clock that can leap. Gives its version. */
+    final String startManager() {
+        mistakes.prepareClock();
+        return cluster.startManager();
+    }
+
+    /** Puts the neighbour whom the guests ping on the switch of their network. */
+    void addNeighbour() {
+        Shell.run("sh", "-ec", neighbourOn(Network.BUSINESS.bridge()));
+    }
+
+    static String neighbourOn(String bridge) {
+        return "for address in " + OPEN + " " + GUARDED + "; do ip addr replace $address/14 dev " + bridge + "; done";
     }
 
     String addDatastores(Progress.Step step) {
@@ -45,6 +67,7 @@ class WalkSite implements Site {
                 client().post("/datastores", Map.of("name", name, "sharedPath", Map.of("path", path)));
             }
         }
+        addNeighbour();
         cluster.awaitLeases(step);
         return "every host holds its leases";
     }
@@ -105,7 +128,24 @@ class WalkSite implements Site {
     @Override
     public void powerOn(String host) {
         lab.host(host).powerOn();
+        vswitch.afterBoot(lab.host(host));
         awaitWell();
+        vswitch.awaitWell();
+    }
+
+    @Override
+    public Mistakes mistakes() {
+        return mistakes;
+    }
+
+    @Override
+    public void addSwitch() {
+        vswitch.add();
+    }
+
+    @Override
+    public void play(String tasks) {
+        playbooks.play(tasks);
     }
 
     final void awaitWell() {
@@ -115,6 +155,10 @@ class WalkSite implements Site {
 
     @Override
     public Path folder() {
+        return folder(lab);
+    }
+
+    private static Path folder(Lab lab) {
         return lab.paths().root().resolve("walk");
     }
 

@@ -19,8 +19,16 @@ class WalkTest {
     private static final int STEPS = 25;
 
     /** These take long, or would disturb the other VMs. */
-    private static final Set<Kind> KINDS =
-            EnumSet.complementOf(EnumSet.of(Kind.UEFI, Kind.BACKUP, Kind.MAINTENANCE, Kind.POWER_CUT));
+    private static final Set<Kind> KINDS = EnumSet.complementOf(EnumSet.of(
+            Kind.UEFI,
+            Kind.BACKUP,
+            Kind.MAINTENANCE,
+            Kind.POWER_CUT,
+            Kind.REMOUNT,
+            Kind.NETWORKING,
+            Kind.CLOCK,
+            Kind.FIREWALL,
+            Kind.PLAYBOOK));
 
     @Test
     void guestsSeeWhatTheModelSays() {

@@ -1,6 +1,7 @@
 package io.holdfast.lab.walk;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.holdfast.lab.LabException;
 import io.holdfast.lab.ManagerClient;
 import io.holdfast.lab.Waiting;
@@ -26,12 +27,14 @@ final class Acting {
     private final ManagerClient api;
     private final Ledger ledger;
     private final View view;
+    private final Slipping slipping;
 
-    Acting(Site site, Ledger ledger, View view) {
+    Acting(Site site, Ledger ledger, View view, Checking checking) {
         this.site = site;
         this.ledger = ledger;
         this.view = view;
         api = site.client();
+        slipping = new Slipping(site, ledger, view, checking, this::job);
     }
 
     /** @param model as it is before the step */
@@ -72,18 +75,25 @@ final class Acting {
             case Step.Revert revert ->
                 job.ask(() -> api.post(snapshot(vm, revert.snapshot()) + "/actions/revert", Map.of()))
                         .then(() -> view.awaitSnapshots(vm));
-            case Step.Clone clone ->
-                model.vm(vm).running() ? clone(clone).then(() -> view.awaitNoCloneSnapshot(vm)) : clone(clone);
+            case Step.Clone clone -> clone(clone);
             case Step.Template make ->
                 job.ask(() -> site.type("vm template " + ledger.id(vm) + " " + template(make.template())));
             case Step.Move move -> move(move);
             case Step.MoveDisk move -> moveDisk(move);
             case Step.Backup backup -> backup(model.vm(vm), backup.backup());
-            case Step.Restore restore -> restore(restore);
+            case Step.Restore restore -> restore(restore).then(view::awaitSwitches);
             case Step.RestoreDisk restore -> restoreDisk(model, restore);
             case Step.Delete _ -> delete(model.vm(vm));
             case Step.Maintenance _ -> maintenance(model, view.host(vm));
             case Step.PowerCut _ -> powerCut(model, view.host(vm));
+            case Step.Remount remount -> job.then(() -> slipping.remount(model, remount));
+            case Step.RestartNetworking _ ->
+                job.then(() -> site.mistakes().restartNetworking(view.host(vm), true, true));
+            case Step.BreakNetworking wrong -> job.then(() -> slipping.breakNetworking(model, wrong));
+            case Step.Leap leap -> job.then(() -> slipping.leap(leap));
+            case Step.Guard _ -> job.then(() -> slipping.guard(model.vm(vm)));
+            case Step.ChangeSwitch _ -> job.then(slipping::changeSwitch);
+            case Step.Playbook playbook -> job.then(() -> slipping.playbook(model.vm(vm), playbook));
             case Step.Forbidden forbidden -> job.then(() -> requireRefusal(job(model, forbidden.step())));
             case Step.Write _ -> throw new IllegalArgumentException("only a guest writes");
         };
@@ -132,7 +142,14 @@ final class Acting {
     }
 
     private Job add(int vm, Map<String, ?> body) {
-        return new Job().ask(() -> ledger.note(vm, id(api.post("/vms", body)))).then(() -> view.awaitVolumes(vm));
+        JsonNode[] answer = {MissingNode.getInstance()};
+        return new Job()
+                .ask(() -> {
+                    answer[0] = api.post("/vms", body);
+                    ledger.note(vm, id(answer[0]));
+                })
+                .then(() -> view.awaitTask(answer[0]))
+                .then(() -> view.awaitVolumes(vm));
     }
 
     private Job fromTemplate(Vm template, Step.FromTemplate create) {
@@ -190,8 +207,7 @@ final class Acting {
         String[] target = {""};
         return new Job()
                 .ask(() -> {
-                    List<String> hosts = site.hosts();
-                    target[0] = hosts.get((hosts.indexOf(view.host(vm)) + 1) % hosts.size());
+                    target[0] = view.nextHost(vm);
                     act(vm, "move", Map.of("host", target[0], "live", move.live()));
                     if (!move.live()) {
                         ledger.restarted.add(vm);
@@ -219,11 +235,7 @@ final class Acting {
                             + " --datastore " + datastore(move.datastore()));
                 })
                 // The first disk takes the firmware's volume along.
-                .ask(() -> view.volumes().stream()
-                        .filter(volume -> volume.path("vms").isEmpty()
-                                && before.stream()
-                                        .anyMatch(old -> old.path("file").equals(volume.path("file"))))
-                        .forEach(old -> api.delete("/volumes/" + id(old))));
+                .ask(() -> view.unused(before).forEach(old -> api.delete("/volumes/" + id(old))));
     }
 
     /** By the manual, a move that broke off leaves its copy for a person to delete. */

@@ -2,6 +2,7 @@ package io.holdfast.lab.walk;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.lab.LabException;
+import io.holdfast.lab.Waiting;
 import io.holdfast.lab.walk.Model.Vm;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,11 @@ import java.util.stream.Collectors;
 
 /** Compares the model with the manager's records, with the hosts' processes, and with what each running guest sees. */
 final class Checking implements AutoCloseable {
+    /** A guest's network must be back within 15 s; later where the hosts are emulated. */
+    private static final int NETWORK_WAITS_PER_PATIENCE = 6;
+
+    private static final long PING_EVERY_MILLIS = 100;
+
     private final Site site;
     private final Ledger ledger;
     private final View view;
@@ -52,9 +58,16 @@ final class Checking implements AutoCloseable {
         return found;
     }
 
-    private List<String> sight(Vm vm) {
+    /** What this running guest sees otherwise. */
+    List<String> sight(Vm vm) {
         try {
-            return comparison.differences(vm, guest(vm).look());
+            Sight sight = guest(vm).look();
+            long limit = System.nanoTime() + site.patienceMillis() / NETWORK_WAITS_PER_PATIENCE * 1_000_000;
+            while (comparison.awaitsNetwork(vm, sight) && System.nanoTime() < limit) {
+                Waiting.pause(PING_EVERY_MILLIS);
+                sight = guest(vm).look();
+            }
+            return comparison.differences(vm, sight);
         } catch (LabException silent) {
             return List.of(Words.of(vm) + ": " + silent.getMessage());
         }

@@ -1,5 +1,6 @@
 package io.holdfast.lab.walk;
 
+import io.holdfast.lab.walk.Model.Card;
 import io.holdfast.lab.walk.Model.Disk;
 import io.holdfast.lab.walk.Model.Vm;
 import java.util.ArrayList;
@@ -68,17 +69,44 @@ final class Comparison {
 
     private void cards(Vm vm, Sight sight, List<String> found) {
         Set<String> wanted = new TreeSet<>();
-        for (int card : vm.cards()) {
-            String mac = ledger.device(vm.key(), card);
+        for (Card card : vm.cards()) {
+            String mac = ledger.device(vm.key(), card.key());
             wanted.add(mac);
-            String address = sight.cards().get(mac);
-            if (address != null) {
-                address("card", card, address, found);
+            if (sight.cards().get(mac) instanceof Sight.Card seen) {
+                address("card", card.key(), seen.address(), found);
+                if (isGuarded(vm, card) && seen.guarded()) {
+                    found.add("reaches " + Site.GUARDED + " by card " + card.key() + ", which its firewall forbids");
+                } else if (!isConnected(vm, card, seen)) {
+                    found.add("gets no answer from " + (seen.open() ? Site.GUARDED : Site.OPEN) + " by card "
+                            + card.key());
+                }
             }
         }
         if (!wanted.equals(sight.cards().keySet())) {
             found.add("sees the cards " + sight.cards().keySet() + ", but must see " + wanted);
         }
+    }
+
+    /** Whether another look may help: a ping can be lost, but none may pass a firewall. */
+    boolean awaitsNetwork(Vm vm, Sight sight) {
+        boolean silent = false;
+        for (Card card : vm.cards()) {
+            if (sight.cards().get(ledger.device(vm.key(), card.key())) instanceof Sight.Card seen) {
+                if (isGuarded(vm, card) && seen.guarded()) {
+                    return false;
+                }
+                silent |= !isConnected(vm, card, seen);
+            }
+        }
+        return silent;
+    }
+
+    private static boolean isGuarded(Vm vm, Card card) {
+        return card.onPortGroup() && vm.firewall() != 0;
+    }
+
+    private static boolean isConnected(Vm vm, Card card, Sight.Card seen) {
+        return seen.open() && (seen.guarded() || isGuarded(vm, card));
     }
 
     private void address(String kind, int device, String address, List<String> found) {

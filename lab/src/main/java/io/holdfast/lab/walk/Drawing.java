@@ -27,10 +27,11 @@ final class Drawing {
     private static final int STEPS_OF_UEFI_BOOT = 25;
 
     /** Each step gives out keys from a range of its own. */
-    private static final int KEYS = 10;
+    static final int KEYS = 10;
 
     private final Random random;
     private final Rules rules;
+    private final Slips slips;
     private final Set<Kind> kinds;
     private final List<Kind> urn = new ArrayList<>();
 
@@ -51,6 +52,7 @@ final class Drawing {
         // The first numbers of neighbouring seeds would be alike.
         random = new Random(new Random(seed).nextLong());
         rules = new Rules(storage);
+        slips = new Slips(random, kinds, restored, (model, step) -> rules.fits(model, step) && affordable(model, step));
         this.kinds = kinds;
         for (Kind kind : Kind.values()) {
             urn.addAll(Collections.nCopies(kinds.contains(kind) ? kind.weight : 0, kind));
@@ -60,13 +62,19 @@ final class Drawing {
     /** @throws IllegalStateException no step fits, because too many kinds were left out */
     Turn next(Model model) {
         number++;
+        Turn turn = slips.next(model, number * KEYS)
+                .map(step -> new Turn(List.of(step), false))
+                .orElseGet(() -> everyday(model));
+        uefiBoots += turn.steps().stream().anyMatch(one -> bootsUefi(model, one)) ? 1 : 0;
+        turn.steps().stream().filter(Step.Restore.class::isInstance).forEach(one -> restored.add(one.vm()));
+        return turn;
+    }
+
+    private Turn everyday(Model model) {
         for (int tries = 0; tries < TRIES && !urn.isEmpty(); tries++) {
             Optional<Step> step = draw(model, any(model.vms().values()), number * KEYS);
             if (step.isPresent()) {
-                Turn turn = withSecond(model, step.get());
-                uefiBoots += turn.steps().stream().anyMatch(one -> bootsUefi(model, one)) ? 1 : 0;
-                turn.steps().stream().filter(Step.Restore.class::isInstance).forEach(one -> restored.add(one.vm()));
-                return turn;
+                return withSecond(model, step.get());
             }
         }
         throw new IllegalStateException("no kind of step that is left can be done");
@@ -189,7 +197,7 @@ final class Drawing {
                 Optional.of(heads ? new Step.PlugCard(it, key) : new Step.PlugDisk(it, key, random.nextInt(2, 8)));
             case UNPLUG ->
                 heads
-                        ? any(vm.cards()).map(card -> new Step.UnplugCard(it, card))
+                        ? any(vm.cards()).map(card -> new Step.UnplugCard(it, card.key()))
                         : Optional.of(new Step.UnplugDisk(it, disk.key()));
             case RESIZE -> Optional.of(new Step.Resize(it, disk.key(), disk.mebibytes() + random.nextInt(1, 3)));
             case SNAPSHOT -> Optional.of(new Step.Snapshot(it, key));

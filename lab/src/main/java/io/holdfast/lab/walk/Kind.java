@@ -30,7 +30,13 @@ public enum Kind {
     /** No step of its own: a second step beside another one. */
     TWO_AT_ONCE(0),
     /** No step of its own: VMs with that firmware. */
-    UEFI(0);
+    UEFI(0),
+    // An operator's slips. They take turns: see Slips.
+    REMOUNT(0),
+    NETWORKING(0),
+    CLOCK(0),
+    FIREWALL(0),
+    PLAYBOOK(0);
 
     /** How often it is tried. Dear ones are rare; those that seldom fit are tried more often. */
     final int weight;

@@ -63,8 +63,8 @@ final class Ledger {
             JsonNode listed = record.path("disks").path(sizes.indexOf(disk.bytes()));
             noteDevice(vm.key(), disk.key(), listed.path("id").asText());
         }
-        vm.cards().forEach(card -> macs.remove(devices.getOrDefault(List.of(vm.key(), card), "")));
-        vm.cards().forEach(card -> devices.computeIfAbsent(List.of(vm.key(), card), _ -> macs.removeFirst()));
+        vm.cards().forEach(card -> macs.remove(devices.getOrDefault(List.of(vm.key(), card.key()), "")));
+        vm.cards().forEach(card -> devices.computeIfAbsent(List.of(vm.key(), card.key()), _ -> macs.removeFirst()));
     }
 
     private static String known(@Nullable String id, int key) {

@@ -17,6 +17,7 @@ record Model(Map<Integer, Vm> vms, Map<Integer, Backup> backups, Map<Integer, Vm
     /**
      * @param variable the value of its variable of UEFI; 0: not set
      * @param disks the first one boots. No two have one size, so that a guest tells them apart.
+     * @param firewall the key of the step that gave its lineage a firewall rule; 0: it has none
      */
     record Vm(
             int key,
@@ -25,31 +26,44 @@ record Model(Map<Integer, Vm> vms, Map<Integer, Backup> backups, Map<Integer, Vm
             boolean running,
             int variable,
             List<Disk> disks,
-            List<Integer> cards,
-            Map<Integer, Snapshot> snapshots) {
+            List<Card> cards,
+            Map<Integer, Snapshot> snapshots,
+            int firewall) {
 
         Vm named(String other) {
-            return new Vm(key, other, hardware, running, variable, disks, cards, snapshots);
+            return new Vm(key, other, hardware, running, variable, disks, cards, snapshots, firewall);
         }
 
         Vm running(boolean now) {
-            return new Vm(key, name, hardware, now, variable, disks, cards, snapshots);
+            return new Vm(key, name, hardware, now, variable, disks, cards, snapshots, firewall);
         }
 
         Vm withVariable(int value) {
-            return new Vm(key, name, hardware, running, value, disks, cards, snapshots);
+            return new Vm(key, name, hardware, running, value, disks, cards, snapshots, firewall);
         }
 
         Vm withDisks(List<Disk> others) {
-            return new Vm(key, name, hardware, running, variable, others, cards, snapshots);
+            return new Vm(key, name, hardware, running, variable, others, cards, snapshots, firewall);
         }
 
-        Vm withCards(List<Integer> others) {
-            return new Vm(key, name, hardware, running, variable, disks, others, snapshots);
+        Vm withCards(List<Card> others) {
+            return new Vm(key, name, hardware, running, variable, disks, others, snapshots, firewall);
         }
 
         Vm withSnapshots(Map<Integer, Snapshot> others) {
-            return new Vm(key, name, hardware, running, variable, disks, cards, others);
+            return new Vm(key, name, hardware, running, variable, disks, cards, others, firewall);
+        }
+
+        Vm behind(int other) {
+            return new Vm(key, name, hardware, running, variable, disks, cards, snapshots, other);
+        }
+
+        boolean hasCard(int card) {
+            return cards.stream().anyMatch(one -> one.key() == card);
+        }
+
+        boolean onPortGroup() {
+            return cards.stream().anyMatch(Card::onPortGroup);
         }
 
         Vm changeDisk(int disk, UnaryOperator<Disk> change) {
@@ -58,10 +72,10 @@ record Model(Map<Integer, Vm> vms, Map<Integer, Backup> backups, Map<Integer, Vm
                     .toList());
         }
 
-        /** A stopped VM with the same contents on that datastore, without the snapshots. */
+        /** A stopped VM with the same contents on that datastore, without snapshots and firewall. */
         Vm copy(int newKey, String newName, int datastore) {
             List<Disk> copies = disks.stream().map(disk -> disk.on(datastore)).toList();
-            return new Vm(newKey, newName, hardware, false, variable, copies, cards, Map.of());
+            return new Vm(newKey, newName, hardware, false, variable, copies, cards, Map.of(), 0);
         }
 
         Disk disk(int disk) {
@@ -80,6 +94,9 @@ record Model(Map<Integer, Vm> vms, Map<Integer, Backup> backups, Map<Integer, Vm
             return snapshots.values().stream().anyMatch(one -> one.stamps().containsKey(disk));
         }
     }
+
+    /** @param onPortGroup it is on {@link Site#PORT_GROUP}, and not on the hosts' bridges */
+    record Card(int key, boolean onPortGroup) {}
 
     /** @param scsi its disks are on virtio-scsi, and not on virtio-blk */
     record Hardware(boolean uefi, boolean scsi) {

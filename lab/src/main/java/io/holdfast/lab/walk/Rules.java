@@ -28,11 +28,21 @@ final class Rules {
                             && model.backups().containsKey(restore.backup())
                             && (restore.asked().isEmpty() || means(model, restore.asked(), restore.backup()))
                             && (!restore.atOnce() || storage.isDirectory(restore.datastore()));
+                case Step.Leap _, Step.ChangeSwitch _ -> true;
                 default -> false;
             };
         }
         return switch (step) {
             case Step.Create _, Step.FromTemplate _, Step.Restore _, Step.Forbidden _ -> false;
+            case Step.Leap _, Step.ChangeSwitch _ -> false;
+            case Step.RestartNetworking _, Step.BreakNetworking _ ->
+                vm.running() && !vm.cards().stream().allMatch(Model.Card::onPortGroup);
+            case Step.Remount remount ->
+                vm.running()
+                        && vm.hasDisk(remount.write().disk())
+                        && storage.isDirectory(vm.disk(remount.write().disk()).datastore());
+            case Step.Guard _ -> vm.firewall() == 0;
+            case Step.Playbook playbook -> fits(model, playbook.byHand());
             case Step.PlugCard _, Step.Snapshot _, Step.Backup _ -> true;
             case Step.Start _, Step.Template _, Step.Delete _ -> !vm.running();
             case Step.Stop _, Step.Move _, Step.Maintenance _, Step.PowerCut _, Step.Write _ -> vm.running();
@@ -44,7 +54,7 @@ final class Rules {
                 vm.hasDisk(unplug.disk())
                         && vm.disks().getFirst().key() != unplug.disk()
                         && !vm.inSnapshot(unplug.disk());
-            case Step.UnplugCard unplug -> vm.cards().contains(unplug.card());
+            case Step.UnplugCard unplug -> vm.hasCard(unplug.card());
             case Step.Resize resize ->
                 vm.hasDisk(resize.disk())
                         && vm.disk(resize.disk()).mebibytes() < resize.mebibytes()
@@ -72,7 +82,7 @@ final class Rules {
         return disk.datastore() != target && vm.snapshots().isEmpty() && !discardsIntoFile;
     }
 
-    /** A name means the latest backup of the VM that has it. A free one: that of the one deleted VM that had it. */
+    /** A name means the latest backup of the VM that has it. A free one: that of the deleted VM that had it last. */
     private static boolean means(Model model, String name, int backup) {
         Vm saved = model.backup(backup).vm();
         Vm living = model.vms().get(saved.key());
@@ -82,16 +92,20 @@ final class Rules {
         if (living != null) {
             return living.name().equals(name);
         }
+        boolean newest = model.backups().keySet().stream().allMatch(other -> other <= backup);
         return model.isFree(name)
                 && saved.name().equals(name)
-                && model.backups().values().stream()
-                        .allMatch(other -> other.vm().key() == saved.key()
-                                || !other.vm().name().equals(name));
+                && (newest
+                        || model.backups().values().stream()
+                                .allMatch(other -> other.vm().key() == saved.key()
+                                        || !other.vm().name().equals(name)));
     }
 
     static Model after(Model model, Step step) {
         return switch (step) {
             case Step.Move _, Step.Maintenance _, Step.PowerCut _, Step.Forbidden _ -> model;
+            case Step.RestartNetworking _, Step.BreakNetworking _, Step.Leap _, Step.ChangeSwitch _ -> model;
+            case Step.Remount remount -> after(model, remount.write());
             case Step.Create create -> {
                 Disk disk = new Disk(create.vm() + 1, create.datastore(), create.mebibytes(), Map.of());
                 yield model.put(newVm(create.vm(), create.name(), create.hardware(), disk));
@@ -106,6 +120,7 @@ final class Rules {
                 model.put(model.backup(restore.backup())
                         .vm()
                         .copy(restore.vm(), restore.name(), restore.datastore())
+                        .behind(firewall(model, restore))
                         .running(restore.atOnce()));
             case Step.Clone clone ->
                 model.put(model.vm(clone.vm()).copy(clone.copy(), clone.name(), clone.datastore()));
@@ -121,13 +136,21 @@ final class Rules {
                         Model.with(model.templates(), template.template(), model.vm(template.vm())));
             case Step.Backup backup -> {
                 Vm vm = model.vm(backup.vm());
-                Model.Backup made = new Model.Backup(backup.backup(), vm.copy(vm.key(), vm.name(), 0));
+                Model.Backup made = new Model.Backup(
+                        backup.backup(), vm.copy(vm.key(), vm.name(), 0).behind(vm.firewall()));
                 yield new Model(model.vms(), Model.with(model.backups(), made.key(), made), model.templates());
             }
             case Step.Delete delete ->
                 new Model(Model.without(model.vms(), delete.vm()), model.backups(), model.templates());
             default -> model.put(changed(model, model.vm(step.vm()), step));
         };
+    }
+
+    /** A VM that is restored under its name after the original is gone gets its firewall. A copy gets none. */
+    private static int firewall(Model model, Step.Restore restore) {
+        Vm saved = model.backup(restore.backup()).vm();
+        boolean gone = model.vms().values().stream().noneMatch(vm -> vm.firewall() == saved.firewall());
+        return gone && saved.name().equals(restore.name()) ? saved.firewall() : 0;
     }
 
     private static Vm changed(Model model, Vm vm, Step step) {
@@ -140,8 +163,21 @@ final class Rules {
                 vm.withDisks(
                         Model.plus(vm.disks(), new Disk(plug.disk(), first.datastore(), plug.mebibytes(), Map.of())));
             case Step.UnplugDisk unplug -> vm.withDisks(Model.minus(vm.disks(), vm.disk(unplug.disk())));
-            case Step.PlugCard plug -> vm.withCards(Model.plus(vm.cards(), plug.card()));
-            case Step.UnplugCard unplug -> vm.withCards(Model.minus(vm.cards(), unplug.card()));
+            case Step.PlugCard plug -> vm.withCards(Model.plus(vm.cards(), new Model.Card(plug.card(), false)));
+            case Step.UnplugCard unplug ->
+                vm.withCards(vm.cards().stream()
+                        .filter(card -> card.key() != unplug.card())
+                        .toList());
+            case Step.Guard guard ->
+                (vm.onPortGroup() ? vm : vm.withCards(Model.plus(vm.cards(), new Model.Card(guard.key(), true))))
+                        .behind(guard.key());
+            case Step.Playbook playbook -> {
+                Vm then = changed(model, vm, playbook.byHand()).running(true);
+                yield then.hasDisk(playbook.disk())
+                        ? then
+                        : then.withDisks(Model.plus(
+                                then.disks(), vm.disk(playbook.disk()).as(playbook.plugged())));
+            }
             case Step.Resize resize -> vm.changeDisk(resize.disk(), disk -> disk.sized(resize.mebibytes()));
             case Step.MoveDisk move -> vm.changeDisk(move.disk(), disk -> disk.on(move.datastore()));
             case Step.Snapshot take -> {
@@ -174,7 +210,8 @@ final class Rules {
     }
 
     private static Vm newVm(int key, String name, Model.Hardware hardware, Disk disk) {
-        return new Vm(key, name, hardware, false, 0, List.of(disk), List.of(key + 2), Map.of());
+        return new Vm(
+                key, name, hardware, false, 0, List.of(disk), List.of(new Model.Card(key + 2, false)), Map.of(), 0);
     }
 
     static Disk systemDisk(Model model, Step.RestoreDisk restore) {

@@ -11,9 +11,9 @@ import java.util.TreeMap;
  *
  * @param boot differs from one boot to the next
  * @param variable its variable of UEFI; none under a BIOS
- * @param cards the address of each card, by its MAC address
+ * @param cards by their MAC addresses
  */
-record Sight(String boot, OptionalInt variable, List<Disk> disks, Map<String, String> cards) {
+record Sight(String boot, OptionalInt variable, List<Disk> disks, Map<String, Card> cards) {
 
     /**
      * @param address the PCI bus; for SCSI also unit and serial number
@@ -21,22 +21,34 @@ record Sight(String boot, OptionalInt variable, List<Disk> disks, Map<String, St
      */
     record Disk(long bytes, String address, Map<Integer, Integer> stamps) {}
 
+    /**
+     * @param address the PCI bus
+     * @param open {@link Site#OPEN} has answered a ping
+     * @param guarded so has {@link Site#GUARDED}
+     */
+    record Card(String address, boolean open, boolean guarded) {}
+
     static Sight of(List<String> lines) {
         String boot = "";
         OptionalInt variable = OptionalInt.empty();
         List<Disk> disks = new ArrayList<>();
-        Map<String, String> cards = new TreeMap<>();
+        Map<String, Card> cards = new TreeMap<>();
         for (String line : lines) {
             String[] words = line.split(" ", -1);
             switch (words[0]) {
                 case "boot" -> boot = words[1];
                 case "uefi" -> variable = OptionalInt.of(Integer.parseUnsignedInt(words[1], 16));
-                case "card" -> cards.put(words[1], words[2]);
+                case "card" -> cards.put(words[1], card(words));
                 case "disk" -> disks.add(disk(words));
                 default -> throw new IllegalArgumentException("the guest says '" + line + "'");
             }
         }
         return new Sight(boot, variable, disks, cards);
+    }
+
+    private static Card card(String[] words) {
+        int reached = Integer.parseInt(words[3], 16);
+        return new Card(words[2], (reached & 1) != 0, (reached & 2) != 0);
     }
 
     private static Disk disk(String[] words) {

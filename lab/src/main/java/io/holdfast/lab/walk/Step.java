@@ -5,7 +5,7 @@ sealed interface Step {
     /** The size of the disk that the walk's guest comes on. */
     int SYSTEM_MEBIBYTES = 4;
 
-    /** The key of the VM that it is about. */
+    /** The key of the VM that it is about; 0: none. */
     int vm();
 
     /** Its disk has the key {@code vm + 1}, and its card {@code vm + 2}. */
@@ -66,6 +66,64 @@ sealed interface Step {
 
     /** Of the VM's host. It gets power again when all VMs run elsewhere. */
     record PowerCut(int vm) implements Step {}
+
+    /**
+     * The datastore is copied, and the guest writes to it. The next host then mounts the copy in its place. The VM is
+     * told to move there, and is stopped and started. At last the copy is unmounted, and the move must succeed.
+     */
+    record Remount(Write write, boolean live) implements Step {
+        @Override
+        public int vm() {
+            return write.vm();
+        }
+    }
+
+    /** The bridge of the VM's host is deleted and made anew, as by {@code ifdown} and {@code ifup}. */
+    record RestartNetworking(int vm) implements Step {}
+
+    /**
+     * The same on the next host, with a wrong {@code interfaces} file. The VM is told to move there. At last the file
+     * is put right, and the move must succeed.
+     *
+     * @param bridge the bridge comes back, but without its uplink
+     */
+    record BreakNetworking(int vm, boolean bridge) implements Step {}
+
+    /**
+     * The manager's wall clock is wrong by so many days from now on.
+     *
+     * @param restart the manager starts anew, and so believes that time
+     */
+    record Leap(int days, boolean restart) implements Step {
+        @Override
+        public int vm() {
+            return 0;
+        }
+    }
+
+    /** The VM gets a firewall rule, and a card on the port group if it has none. Rule and card have that key. */
+    record Guard(int vm, int key) implements Step {}
+
+    /** A change that concerns no guest. The switch forgets the rules of deleted VMs with it. */
+    record ChangeSwitch() implements Step {
+        @Override
+        public int vm() {
+            return 0;
+        }
+    }
+
+    /**
+     * A playbook says that the VM runs, and has this disk where it lies now. It is run after a change by hand.
+     *
+     * @param byHand a {@link MoveDisk} or an {@link UnplugDisk}, whose former volume is still there
+     * @param plugged the key of a disk that the playbook plugs in again
+     */
+    record Playbook(Step byHand, int disk, int plugged) implements Step {
+        @Override
+        public int vm() {
+            return byHand.vm();
+        }
+    }
 
     /** The manual forbids this step now. It must be refused, and change nothing. */
     record Forbidden(Step step) implements Step {

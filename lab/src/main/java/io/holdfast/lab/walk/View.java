@@ -35,6 +35,12 @@ final class View {
         return vm(vm).at("/host/name").asText("");
     }
 
+    /** The host after the VM's own. */
+    String nextHost(int vm) {
+        List<String> hosts = site.hosts();
+        return hosts.get((hosts.indexOf(host(vm)) + 1) % hosts.size());
+    }
+
     /** How many QEMU processes of the VM are among these command lines. */
     long processes(int vm, List<String> qemus) {
         return qemus.stream()
@@ -53,6 +59,14 @@ final class View {
     List<JsonNode> volumesOf(int vm) {
         return volumes().stream()
                 .filter(volume -> volume.path("vms").findValuesAsText("id").contains(ledger.id(vm)))
+                .toList();
+    }
+
+    /** The volumes that have the files of these former ones, and belong to no VM now. */
+    List<JsonNode> unused(List<JsonNode> former) {
+        return volumes().stream()
+                .filter(volume -> volume.path("vms").isEmpty()
+                        && former.stream().anyMatch(old -> old.path("file").equals(volume.path("file"))))
                 .toList();
     }
 
@@ -107,11 +121,32 @@ final class View {
                 "work on a snapshot does not end");
     }
 
-    void awaitNoCloneSnapshot(int vm) {
+    /** Waits until the task that this answer has begun is done. */
+    void awaitTask(JsonNode begun) {
+        JsonNode task = await(
+                () -> api.get("/tasks/" + begun.path("taskId").asText()),
+                now -> now.hasNonNull("endedAt"),
+                "a task does not end");
+        if (!task.path("state").asText().equals("done")) {
+            throw new LabException("a task has not succeeded: " + task);
+        }
+    }
+
+    /** Waits until each host has every switch as it is defined now. */
+    void awaitSwitches() {
         await(
-                () -> api.items(path(vm) + "/snapshots"),
-                all -> all.stream().noneMatch(one -> one.path("id").asText().startsWith("clone-")),
-                "the snapshot of a clone stays");
+                () -> api.get(Site.SWITCHES),
+                all -> all.findValuesAsText("state").stream().allMatch("applied"::equals),
+                "a change of the switch does not reach the hosts");
+    }
+
+    /** The alarms that stand, each as its code and its text. */
+    List<String> alarms() {
+        return api.items("/alarms").stream()
+                .filter(alarm -> alarm.path("active").asBoolean())
+                .map(alarm -> alarm.path("code").asText() + ": "
+                        + alarm.at("/text/en").asText())
+                .toList();
     }
 
     /** @throws LabException with what was last seen, when the site's patience is over */
@@ -123,11 +158,8 @@ final class View {
                 return seen;
             }
             if (System.nanoTime() > limit) {
-                List<String> alarms = api.items("/alarms").stream()
-                        .map(alarm -> alarm.at("/text/en").asText())
-                        .toList();
                 throw new LabException(
-                        late + ". After " + site.patienceMillis() / 1000 + " s: " + seen + "; alarms: " + alarms);
+                        late + ". After " + site.patienceMillis() / 1000 + " s: " + seen + "; alarms: " + alarms());
             }
             Waiting.pause(pause);
         }

@@ -45,8 +45,8 @@ public final class Walk {
         Ledger ledger = new Ledger();
         view = new View(site, ledger);
         drawing = new Drawing(seed, site.storage(), kinds);
-        acting = new Acting(site, ledger, view);
         checking = new Checking(site, ledger, view);
+        acting = new Acting(site, ledger, view, checking);
     }
 
     /**

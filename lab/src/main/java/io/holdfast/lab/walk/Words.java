@@ -46,6 +46,22 @@ final class Words {
             case Step.Delete _ -> "delete " + vm;
             case Step.Maintenance _ -> "maintenance of the host of " + vm;
             case Step.PowerCut _ -> "power cut of the host of " + vm;
+            case Step.Remount it ->
+                "the next host mounts an old copy of "
+                        + Site.DATASTORES.get(
+                                model.vm(it.vm()).disk(it.write().disk()).datastore())
+                        + "; move " + vm + (it.live() ? " live" : " cold") + ", and restart it";
+            case Step.RestartNetworking _ -> "restart networking on the host of " + vm;
+            case Step.BreakNetworking it ->
+                "the next host loses " + (it.bridge() ? "the uplink of its bridge" : "its bridge") + "; move " + vm;
+            case Step.Leap it ->
+                (it.days() == 0
+                                ? "the manager's clock is right again"
+                                : "the manager's clock leaps by " + it.days() + " days")
+                        + (it.restart() ? ", and the manager restarts" : "");
+            case Step.Guard _ -> "give " + vm + " a firewall rule";
+            case Step.ChangeSwitch _ -> "change the switch";
+            case Step.Playbook it -> of(model, it.byHand()) + " by hand, and run its playbook";
             case Step.Forbidden it -> "must be refused: " + of(model, it.step());
             case Step.Write it -> vm + " writes to disk " + it.disk();
         };

@@ -2,7 +2,7 @@
 // twice, for a BIOS (real mode) and for UEFI. It finds its disks and cards on a Q35's PCI buses, lets go of a device that
 // is unplugged, and obeys the power button. On its serial port it takes lines of hexadecimal numbers:
 //
-//   TAG 1                       says what it sees
+//   TAG 1                       says what it sees, and whom each card reaches
 //   TAG 2 MEBIBYTES SPOT STAMP  fills a sector of the disk of that size with STAMP, and flushes it
 //   TAG 3 STAMP                 sets its variable of UEFI
 //
@@ -111,15 +111,31 @@ static int find(uint32_t bus) {
     return 1;
 }
 
-static struct { uint64_t address; uint32_t length; uint16_t flags, next; } descriptors[QUEUE] __attribute__((aligned(16)));
-static volatile struct { uint16_t flags, index, ring[QUEUE + 1]; } offered, used[3] __attribute__((aligned(4)));
+struct descriptor { uint64_t address; uint32_t length; uint16_t flags, next; } __attribute__((aligned(16)));
+struct offers { uint16_t flags, index, ring[QUEUE + 1]; };
+struct uses { uint16_t flags, index; struct { uint32_t descriptor, length; } ring[QUEUE + 1]; };
+
+static struct descriptor descriptors[QUEUE], inbox[QUEUE];
+static volatile struct offers offered, inbox_offered;
+static volatile struct uses used, inbox_used;
 static uint32_t sector[128];
 
-static uint32_t queue(void) { return device.kind == SCSI ? 2 : 0; }
+static uint32_t queue(void) { return device.kind == SCSI ? 2 : device.kind == NET; }
 
 static void reset(void) { set(COMMON, 20, 1, 0); }
 
-// All devices share one queue, so each is reset after its use.
+static void enable(uint32_t number, struct descriptor *table, volatile struct offers *offers, volatile struct uses *uses) {
+    offers->flags = 1;
+    offers->index = uses->index = 0;
+    set(COMMON, 22, 2, number);
+    set(COMMON, 24, 2, QUEUE);
+    set(COMMON, 32, 4, (uintptr_t)table);
+    set(COMMON, 40, 4, (uintptr_t)offers);
+    set(COMMON, 48, 4, (uintptr_t)uses);
+    set(COMMON, 28, 2, 1);
+}
+
+// All devices share one queue, so each is reset after its use. A card also has the inbox.
 static void open_queue(void) {
     configure(4, 0x406);
     reset();
@@ -127,14 +143,8 @@ static void open_queue(void) {
     set(COMMON, 8, 4, 1);
     set(COMMON, 12, 4, 1);
     set(COMMON, 20, 1, 11);
-    offered.flags = 1;
-    offered.index = used->index = 0;
-    set(COMMON, 22, 2, queue());
-    set(COMMON, 24, 2, QUEUE);
-    set(COMMON, 32, 4, (uintptr_t)descriptors);
-    set(COMMON, 40, 4, (uintptr_t)&offered);
-    set(COMMON, 48, 4, (uintptr_t)used);
-    set(COMMON, 28, 2, 1);
+    enable(queue(), descriptors, &offered, &used);
+    if (device.kind == NET) enable(0, inbox, &inbox_offered, &inbox_used);
     set(COMMON, 20, 1, 15);
 }
 
@@ -154,7 +164,7 @@ static void submit(void) {
     FENCE();
     offered.index++;
     set(NOTIFY, queue() * device.multiplier, 2, queue());
-    for (uint32_t spins = 0; used->index != offered.index; spins++)
+    for (uint32_t spins = 0; used.index != offered.index; spins++)
         if (spins > 300000) __asm__ volatile("hlt");
     FENCE();
 }
@@ -230,14 +240,114 @@ static void show_disk(uint32_t size) {
     put('\n');
 }
 
+// Where the parts of a frame lie, behind virtio's header: Ethernet, and then ARP (RFC 826) or an echo (RFC 791, 792).
+enum { TO = 12, FROM = 18, TYPE = 24, BODY = 26, ECHO = BODY + 20, END = ECHO + 8 };
+// The neighbour is 10.80.0.OPEN and 10.80.0.GUARDED. A card is 10.81 and the end of its MAC address.
+enum { OPEN = 1, GUARDED = 2 };
+#define TICKS_OF_ANSWER 10
+
+static uint8_t frame[END + 18], arrived[QUEUE][128], mac[6], neighbour[6];
+static uint16_t taken, echo;
+static uint32_t reached;
+
+static void copy(uint8_t *to, const void *from, int bytes) {
+    while (bytes--) ((volatile uint8_t *)to)[bytes] = ((const uint8_t *)from)[bytes];
+}
+
+static void offer(uint32_t slot) {
+    inbox[slot].address = (uintptr_t)arrived[slot];
+    inbox[slot].length = sizeof arrived[slot];
+    inbox[slot].flags = 2;
+    inbox_offered.ring[inbox_offered.index % QUEUE] = slot;
+    FENCE();
+    inbox_offered.index++;
+    set(NOTIFY, 0, 2, 0);
+}
+
+// 0: the neighbour's answer to ARP. Else the last number of the address that has answered this echo. -1: neither.
+static int sender(const uint8_t *in) {
+    if (in[TO + 4] != mac[4] || in[TO + 5] != mac[5] || in[TYPE] != 8) return -1;
+    if (in[TYPE + 1] == 6 && in[BODY + 7] == 2) {
+        copy(neighbour, in + FROM, 6);
+        return 0;
+    }
+    int answer = !in[TYPE + 1] && in[BODY + 9] == 1 && !in[ECHO] && (in[ECHO + 4] << 8 | in[ECHO + 5]) == echo;
+    return answer ? in[BODY + 15] : -1;
+}
+
+// Reads the inbox until that sender has answered. What the network has sent since the last look lies before it.
+static int hear(int wanted) {
+    for (int ticks = 0; ticks < TICKS_OF_ANSWER;) {
+        if (taken == inbox_used.index) {
+            __asm__ volatile("sti; hlt");
+            ticks += taken == inbox_used.index;
+            continue;
+        }
+        FENCE();
+        uint32_t slot = inbox_used.ring[taken++ % QUEUE].descriptor;
+        int from = sender(arrived[slot]);
+        offer(slot);
+        if (from > 0) reached |= from;
+        if (from == wanted) return 1;
+    }
+    return 0;
+}
+
+static void send(const void *to, uint8_t type) {
+    copy(frame + TO, to, 6);
+    copy(frame + FROM, mac, 6);
+    frame[TYPE] = 8;
+    frame[TYPE + 1] = type;
+    add(frame, sizeof frame, 0);
+    submit();
+}
+
+static void checksum(int from, int to, int at) {
+    uint32_t sum = 0;
+    for (int i = from; i < to; i += 2) sum += frame[i] << 8 | frame[i + 1];
+    while (sum >> 16) sum = (sum & 0xffff) + (sum >> 16);
+    frame[at] = ~sum >> 8;
+    frame[at + 1] = ~sum;
+}
+
+static void ask_for_neighbour(void) {
+    copy(frame + BODY, "\0\1\x08\0\6\4\0\1" "......" "\x0a\x51.." "\0\0\0\0\0\0" "\x0a\x50\0\1", END - BODY);
+    copy(frame + BODY + 8, mac, 6);
+    copy(frame + BODY + 16, mac + 4, 2);
+    send("\xff\xff\xff\xff\xff\xff", 6);
+}
+
+static void ping(uint8_t whom) {
+    copy(frame + BODY, "\x45\0\0\x1c\0\0\0\0\x40\1\0\0" "\x0a\x51.." "\x0a\x50\0." "\x08\0\0\0..\0\0", END - BODY);
+    copy(frame + BODY + 14, mac + 4, 2);
+    frame[BODY + 19] = whom;
+    frame[ECHO + 4] = echo >> 8;
+    frame[ECHO + 5] = echo;
+    checksum(BODY, ECHO, BODY + 10);
+    checksum(ECHO, END, ECHO + 2);
+    send(neighbour, 0);
+}
+
+// The guarded address is asked first. So it is silent if the open one has answered alone, and no wait is needed.
 static void show_card(void) {
     say("card ");
     for (int i = 0; i < 6; i++) {
-        hex(get(OWN, i, 1), 2);
+        hex(mac[i] = get(OWN, i, 1), 2);
         put(i < 5 ? ':' : ' ');
     }
     say("bus");
     hex(device.address >> 8, 2);
+    open_queue();
+    for (uint32_t slot = taken = reached = 0; slot < QUEUE; slot++) offer(slot);
+    echo++;
+    ask_for_neighbour();
+    if (hear(0)) {
+        ping(GUARDED);
+        ping(OPEN);
+        hear(OPEN);
+    }
+    reset();
+    field(reached);
     put('\n');
 }
 

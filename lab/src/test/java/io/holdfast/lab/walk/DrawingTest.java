@@ -55,6 +55,29 @@ class DrawingTest {
     }
 
     @Test
+    void theWalkOfTheStoryMeetsEachSlip() {
+        assertThat(walk(1).subList(0, 60))
+                .<Class<?>>map(turn -> turn.steps().getFirst().getClass())
+                .contains(
+                        Step.Remount.class,
+                        Step.RestartNetworking.class,
+                        Step.BreakNetworking.class,
+                        Step.Leap.class,
+                        Step.Guard.class,
+                        Step.Restore.class,
+                        Step.Playbook.class);
+    }
+
+    @Test
+    void theClockOfALongWalkLeapsBothWays() {
+        assertThat(walk(1).stream()
+                        .flatMap(turn -> turn.steps().stream())
+                        .filter(Step.Leap.class::isInstance)
+                        .map(leap -> Integer.signum(((Step.Leap) leap).days())))
+                .contains(-1, 0, 1);
+    }
+
+    @Test
     void whatIsLeftOutIsNotDrawn() {
         assertThat(walk(1, EnumSet.complementOf(EnumSet.of(Kind.TWO_AT_ONCE, Kind.UEFI, Kind.POWER_CUT))))
                 .allMatch(turn -> turn.steps().size() == 1)
