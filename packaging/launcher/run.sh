@@ -67,6 +67,7 @@ lab_packages() {
   case ${1:-} in fault | status | down) return ;; esac
   printf 'agent\nmanager\nlab\n'
   case ${1:-} in installation | soak) echo "$1" ;; esac
+  [ "${1:-}" != walk ] || printf 'planes\nansible\n'
   [ "${2:-}" != cloud-image ] || echo installation
   case ${2:-} in peers | daily-tasks) echo "$2" ;; esac
   case ${2:-} in
