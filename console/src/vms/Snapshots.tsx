@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { Alert, Button, Form, InputNumber, Space, Table, Tag } from "antd";
+import { Alert, Button, Checkbox, Form, InputNumber, Space, Table, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { refreshMillis } from "../api/vms";
@@ -35,7 +35,9 @@ export function Snapshots({ vm }: { vm: Vm }) {
       {words.t(deed === "edit" ? "vmPage.edit" : `vmSnapshot.${deed}`)}
     </Button>
   );
-  const dialog = { vm, things: open ? [open.snapshot] : [], onClose: () => setOpen(undefined) };
+  // The question must name a disk that is added while it is open.
+  const present = (opened: Snapshot) => snapshots.data?.find(({ id }) => id === opened.id) ?? opened;
+  const dialog = { vm, things: open ? [present(open.snapshot)] : [], onClose: () => setOpen(undefined) };
   return (
     <div className="stack">
       {snapshots.error ? <Alert type="error" showIcon title={snapshots.error.message} /> : null}
@@ -105,11 +107,11 @@ function Question({ vm, deed, ...props }: { vm: Vm; deed: Deed } & DialogProps<S
   // A guest is powered off only if the question has said so.
   const restart = deed === "revert" && vm.state !== "stopped";
   const time = formats.dateTime(Date.parse(props.things[0]?.takenAt ?? ""));
-  const send = async (snapshot: Snapshot) => {
+  const send = async (snapshot: Snapshot, { settings }: { settings?: boolean }) => {
     const path = { vm: vm.id, snapshot: snapshot.id };
     const requests = {
       revert: () =>
-        client.POST("/vms/{vm}/snapshots/{snapshot}/actions/revert", { params: { path, query: { restart } } }),
+        client.POST("/vms/{vm}/snapshots/{snapshot}/actions/revert", { params: { path, query: { restart, settings } } }),
       giveUp: () => client.POST("/vms/{vm}/snapshots/{snapshot}/actions/give-up-revert", { params: { path } }),
       delete: () => client.DELETE("/vms/{vm}/snapshots/{snapshot}", { params: { path } }),
     };
@@ -119,7 +121,27 @@ function Question({ vm, deed, ...props }: { vm: Vm; deed: Deed } & DialogProps<S
     <VmDialog {...props} label={words.t(`vmSnapshot.${deed}`)} isDanger send={send}>
       <p>{words.t(`vmSnapshot.${deed}Means`, { name: vm.displayName, time })}</p>
       {restart ? <Alert type="warning" showIcon title={words.t("vmSnapshot.restarts")} /> : null}
+      {deed === "revert" && props.things[0] ? <RevertFields snapshot={props.things[0]} /> : null}
     </VmDialog>
+  );
+}
+
+function RevertFields({ snapshot: { diskChanges = [], holdsSettings } }: { snapshot: Snapshot }) {
+  const words = useWords();
+  const formats = useFormats();
+  return (
+    <div className="stack revert-fields">
+      {diskChanges.map(({ text }) => (
+        <Alert key={text.en} type="warning" showIcon title={formats.text(text)} />
+      ))}
+      <Form.Item
+        name="settings"
+        valuePropName="checked"
+        extra={words.t(holdsSettings ? "vmSnapshot.settingsMeans" : "vmSnapshot.noSettings")}
+      >
+        <Checkbox disabled={!holdsSettings}>{words.t("vmSnapshot.settings")}</Checkbox>
+      </Form.Item>
+    </div>
   );
 }
 

@@ -283,8 +283,13 @@ export async function snapshots({ person, manager }) {
   await person.submit("SnapshotDialog PATCH /vms/{vm}/snapshots/{snapshot}");
   await person.sees("Kernel 6.1");
   await person.picture("snapshot");
-  await answered("vmSnapshot.revert", "Snapshots POST /vms/{vm}/snapshots/{snapshot}/actions/revert");
-  await manager.until("/vms/album", (vm) => vm.run > run && vm.state === "running");
+  await manager.post("/vms/album/disks", { datastore: "files", sizeBytes: 1024 * 1024 });
+  await person.button("vmSnapshot.revert", person.row("补丁前 12/26")).click();
+  await person.dialog().getByText("disk1").first().waitFor();
+  await person.dialog().getByRole("checkbox").check();
+  await person.picture("revert");
+  await person.submit("Snapshots POST /vms/{vm}/snapshots/{snapshot}/actions/revert");
+  await manager.until("/vms/album", (vm) => vm.run > run && vm.state === "running" && vm.disks.length === 1);
   await manager.powerOff("album");
   const [{ id }] = (await settled(1)).items;
 

@@ -2147,10 +2147,11 @@ paths:
       x-role: operator
       x-scope: group
       summary: Take the disks of a VM back to a snapshot; what they hold now is lost
-      description: A stopped VM stays stopped, and can be started when the snapshot is `ready` again. After a failure it stays `reverting`, and `problem` says whether anything was changed.
+      description: A stopped VM stays stopped, and can be started when the snapshot is `ready` again. After a failure it stays `reverting`, and `problem` says whether anything was changed. A disk that the snapshot lacks is detached when the revert is done, and its volume is kept; a detached disk that it holds is attached again. `warnings` names both.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {name: restart, in: query, required: false, description: 'A VM that runs is powered off, reverted and started, in one task. Without this it is refused.', schema: {type: boolean, default: false}}
+        - {name: settings, in: query, required: false, description: 'vCPUs, memory, hardware and network interfaces go back too, when the revert begins. Refused without `holdsSettings`.', schema: {type: boolean, default: false}}
       responses:
         '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/VmSnapshot'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -3679,6 +3680,9 @@ components:
         stage: {type: string, enum: [creating, ready, reverting, deleting], description: 'Only a `ready` one can be gone back to. While one is `reverting` the VM cannot start.'}
         frozen: {type: boolean, description: The guest's file systems were frozen for it}
         problem: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Text'}], description: Why the last work on it broke off}
+        holdsSettings: {type: boolean, description: A revert can take the VM's settings back too. Snapshots of older versions hold none}
+        diskChanges: {type: array, items: {$ref: '#/components/schemas/Text'}, description: Each disk that a revert to it would detach or attach now}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer to a revert: each disk that it detaches or attaches'}
         taskId: {type: string, description: Only in an answer that begins a task}
     NewVolume:
       type: object

@@ -197,8 +197,16 @@ public sealed interface Request {
     /** A snapshot of a deleted VM has been removed from this disk. */
     record ForgetLeftover(SnapshotId snapshot, Disk disk) implements Request {}
 
-    /** Takes the disks of a VM that is off back to this snapshot. What they hold now is lost. */
-    record RevertToSnapshot(SnapshotId snapshot) implements Request {}
+    /**
+     * Takes the disks of a VM that is off back to this snapshot. What they hold now is lost. Newer disks are detached.
+     *
+     * @param settings its size, its hardware and its network interfaces go back too
+     */
+    record RevertToSnapshot(SnapshotId snapshot, boolean settings) implements Request {
+        public RevertToSnapshot(SnapshotId snapshot) {
+            this(snapshot, false);
+        }
+    }
 
     /** A revert has broken off, and the disks stay as they are: some may have gone back, and others not. */
     record GiveUpRevert(SnapshotId snapshot) implements Request {}

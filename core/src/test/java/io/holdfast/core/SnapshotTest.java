@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.HaMode;
+import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Snapshot;
@@ -366,5 +367,97 @@ class SnapshotTest {
         world.until(10_000, () -> world.runningOn(World.vm(2)) != null);
         assertThat(ask(new Request.AddSnapshot(FIRST, World.vm(2), "first"))).isEqualTo(Refusal.REJECT_SNAPSHOT_DISK);
         assertThat(world.state.snapshots()).isEmpty();
+    }
+
+    private static final Disk NEWER = new Disk("d1", FakeHost.SECOND, "newer.qcow2", 1 << 20, false, DiskFormat.QCOW2);
+
+    private Vm vm() {
+        return Objects.requireNonNull(world.state.vms().get(VM));
+    }
+
+    private void newerDiskAfterFirst() {
+        taken(FIRST);
+        assertThat(ask(new Request.PlugDisk(VM, NEWER, false))).isNull();
+    }
+
+    private void reverted(SnapshotId id, boolean settings) {
+        assertThat(ask(new Request.RevertToSnapshot(id, settings))).isNull();
+        untilOff();
+        assertThat(snapshot(id).stage()).isEqualTo(Snapshot.Stage.READY);
+    }
+
+    @Test
+    void revertDetachesANewerDiskWhereverTheManagerDies() {
+        newerDiskAfterFirst();
+        for (int step = 0; step < 8; step++) {
+            world.stepsUntilCrash = step;
+            world.request(new Request.RevertToSnapshot(FIRST));
+            world.run(15_000);
+            world.stepsUntilCrash = -1;
+            assertThat(vm().disks())
+                    .as("killed after step " + step)
+                    .extracting(Disk::id)
+                    .containsExactly("d0");
+            assertThat(ask(new Request.PlugDisk(VM, NEWER, true))).isNull();
+        }
+        assertThat(world.trace).contains("SNAPSHOT_DISK_DETACHED");
+    }
+
+    @Test
+    void revertThatFailsOrIsGivenUpDetachesNothing() {
+        newerDiskAfterFirst();
+        revertFails(FIRST, DiskWork.UNTOUCHED + "web.qcow2 lacks the snapshot");
+        assertThat(vm().disks()).contains(NEWER);
+        revertFails(FIRST, "no space left");
+        assertThat(ask(new Request.GiveUpRevert(FIRST))).isNull();
+        assertThat(vm().disks()).contains(NEWER);
+    }
+
+    @Test
+    void laterSnapshotGetsItsDiskBackUnlessAnotherVmHasIt() {
+        newerDiskAfterFirst();
+        taken(SECOND);
+        reverted(FIRST, false);
+        assertThat(vm().disks()).doesNotContain(NEWER);
+        assertThat(ask(new Request.ChangeVm(vm().withName("renamed")))).isNull();
+
+        assertThat(ask(new Request.AddVm(
+                        machine(2, DiskFormat.QCOW2, NEWER.volume()).withRequested(RequestedState.STOPPED))))
+                .isNull();
+        assertThat(ask(new Request.RevertToSnapshot(SECOND))).isNotNull();
+        assertThat(ask(new Request.RemoveVm(World.vm(2)))).isNull();
+
+        revertFails(SECOND, DiskWork.UNTOUCHED + "web.qcow2 can't be read");
+        assertThat(ask(new Request.StartVm(VM)))
+                .as("it has disks of two instants")
+                .isEqualTo(Refusal.REJECT_SNAPSHOT_HALF);
+        reverted(SECOND, false);
+        assertThat(vm().disks()).contains(NEWER);
+        assertThat(world.sent(Command.StartVm.class).getLast().work().getFirst().disks())
+                .contains(NEWER);
+    }
+
+    @Test
+    void settingsGoBackOnlyWhenAskedAndOnlyIfTheSnapshotHoldsThem() {
+        Vm then = vm();
+        taken(FIRST);
+        assertThat(ask(new Request.ChangeVm(vm().withNics(List.of())
+                        .but()
+                        .memoryBytes(2 * then.memoryBytes())
+                        .notes("kept")
+                        .build())))
+                .isNull();
+        reverted(FIRST, false);
+        assertThat(vm().memoryBytes()).isEqualTo(2 * then.memoryBytes());
+        reverted(FIRST, true);
+        assertThat(vm().memoryBytes()).isEqualTo(then.memoryBytes());
+        assertThat(vm().nics()).isEqualTo(then.nics());
+        assertThat(vm().notes()).isEqualTo("kept");
+
+        Snapshot older =
+                new Snapshot(SECOND, VM, "old", then.disks(), 0, Snapshot.Stage.READY, false, false, "", "", "");
+        assertThat(new Revert(vm(), older).refusal(true))
+                .extracting(Rejected::message)
+                .isEqualTo(Refusal.REJECT_SNAPSHOT_NO_SETTINGS);
     }
 }

@@ -155,6 +155,43 @@ class RunningVmTest {
     }
 
     @Test
+    void revertNamesAndDetachesANewerDiskAndTakesTheSettingsBack() {
+        String revert = "/vms/web/snapshots/before/actions/revert?restart=true&settings=true";
+        manager.post("/vms/web/snapshots", "{\"name\": \"before\"}");
+        manager.post("/vms/web/disks", "{\"datastore\": \"shared\", \"sizeBytes\": 1048576}");
+        manager.post("/vms/web/snapshots", "{\"name\": \"later\"}");
+        manager.send("PATCH", "/vms/web", "{\"memoryBytes\": 134217728}");
+        String volume = web().at("/disks/1/volume").asText();
+        assertThat(manager.get("/vms/web/snapshots")
+                        .items()
+                        .at("/0/diskChanges/0/text/en")
+                        .asText())
+                .contains("disk1", "detaches", volume);
+
+        Answer begun = manager.post(revert, "");
+
+        assertThat(begun.body().at("/warnings/0/text/zh").asText()).contains("disk1", volume);
+        assertThat(ended(begun).path("state").asText()).isEqualTo("done");
+        assertThat(web().path("disks").size()).isOne();
+        assertThat(web().path("memoryBytes").asLong()).isEqualTo(67108864);
+        assertThat(manager.get("/events").body().toString()).contains("snapshot-disk-detached");
+        JsonNode kept = manager.get("/volumes")
+                .items()
+                .valueStream()
+                .filter(each -> each.path("file").asText().equals(volume))
+                .findFirst()
+                .orElseThrow();
+        String path = "/volumes/" + kept.path("id").asText();
+        assertThat(manager.send("DELETE", path, "").code()).isEqualTo("reject-snapshot-needs");
+
+        assertThat(ended(manager.post(revert.replace("before", "later"), ""))
+                        .path("state")
+                        .asText())
+                .isEqualTo("done");
+        assertThat(web().at("/disks/1/volume").asText()).isEqualTo(volume);
+    }
+
+    @Test
     void hostsThatFitComeFirstAndTheOthersSayWhy() {
         List<String> others = new ArrayList<>(List.of("host1", "host2", "host3"));
         others.remove(cluster.hostOf("web"));

@@ -108,7 +108,7 @@ final class VmTrials {
         trials.type("vm stop web --no-kill", "web");
         trials.type("vm stop web", "web");
         trials.awaitVm("web", "stopped");
-        trials.type("snapshot revert web before", "before");
+        trials.type("snapshot revert web before --settings --yes", "before");
         trials.then(typist -> typist.agents.findings.diskWorkFailure = "nothing was changed: no such snapshot");
         trials.type("snapshot revert web before", "no such snapshot").exits(1);
         trials.then(typist -> typist.agents.findings.diskWorkFailure = "");

@@ -11,8 +11,10 @@ import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
+import io.holdfast.cli.output.Dialogue;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.tasks.TaskCommands;
+import java.io.IOException;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.List;
@@ -108,19 +110,44 @@ public final class SnapshotCommands implements Runnable {
             @Option(names = "--give-up", description = "After one that broke off: leave the disks as they are now")
                     boolean giveUp,
             @Option(names = "--restart", description = "If the VM runs: power it off first, and start it afterwards")
-                    boolean restart) {
+                    boolean restart,
+            @Option(names = "--settings", description = "vCPUs, memory, hardware and network interfaces go back too")
+                    boolean settings,
+            @Option(names = "--yes", description = "Do not ask before a disk is detached or attached") boolean yes)
+            throws IOException {
         Session session = root.session();
         String actions = ApiClient.path("vms", vm, "snapshots", name) + "/actions/";
         if (giveUp) {
             return session.done(session.api().post(actions + "give-up-revert", null), "snapshot.givenUp", vm, name);
         }
+        Optional<Dialogue> person = yes || session.json() ? Optional.empty() : Dialogue.here(session.terminal());
+        if (settings || person.isPresent()) {
+            Optional<Api.VmSnapshot> snapshot = find(session, vm, name);
+            // An older manager would pass over the flag, and revert only the disks.
+            if (settings && snapshot.isPresent() && !snapshot.get().json().has("holdsSettings")) {
+                throw root.wrong("--settings needs a newer manager; leave it out, or upgrade");
+            }
+            if (person.isPresent() && snapshot.isPresent() && !agreed(session, person.get(), snapshot.get())) {
+                session.terminal().line(session.words().of("snapshot.declined"));
+                return ExitCode.FAILED;
+            }
+        }
         if (restart) {
-            String begun = session.api().post(actions + "revert?restart=true", null);
+            String begun =
+                    session.api().post(actions + "revert?restart=true" + (settings ? "&settings=true" : ""), null);
             return TaskCommands.follow(
                     session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
         }
-        String answer = session.api().post(actions + "revert", null);
+        String answer = session.api().post(actions + "revert" + (settings ? "?settings=true" : ""), null);
         return whenDone(session, answer, vm, "snapshot.reverted", name);
+    }
+
+    /** Asks only if the VM would lose or get a disk. */
+    static boolean agreed(Session session, Dialogue person, Api.VmSnapshot snapshot) throws IOException {
+        snapshot.diskChanges()
+                .forEach(change -> session.terminal().line(session.words().text(change)));
+        return snapshot.diskChanges().isEmpty()
+                || person.ask(session.words().of("snapshot.question"), "n").matches("(?i)y|yes|是");
     }
 
     @Command(name = "delete", description = "Deletes one, also an older one while the VM runs; the VM stays as it is")

@@ -137,6 +137,10 @@ public enum Message implements Wording {
     VM_STOPPED("{0} is stopped.", "{0} 已停止。"),
     SNAPSHOT_TAKEN("Snapshot {1} of {0} was taken.", "已为 {0} 创建快照 {1}。"),
     SNAPSHOT_REVERTED("{0} is back at snapshot {1}.", "{0} 已恢复到快照 {1}。"),
+    SNAPSHOT_DISK_DETACHED(
+            WARNING,
+            "Disk {2} of {0} is not in snapshot {1}, so the revert has detached it. Its volume {3} is kept.",
+            "{0} 的磁盘 {2} 不在快照 {1} 中，恢复时已将其分离。其卷 {3} 仍保留。"),
     SNAPSHOT_DELETED("Snapshot {1} of {0} was deleted.", "已删除 {0} 的快照 {1}。"),
     SNAPSHOT_BROKE_OFF(
             WARNING,

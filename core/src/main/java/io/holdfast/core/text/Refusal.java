@@ -238,6 +238,12 @@ public enum Refusal implements Text {
     REJECT_SNAPSHOT_READ(
             "Volume {0} is being copied from snapshot {1} of {2}. Wait for the copy, or cancel its task.",
             "正在从 {2} 的快照 {1} 复制卷 {0}。请等待复制完成，或取消该任务。"),
+    REJECT_SNAPSHOT_NO_SETTINGS(
+            "Snapshot {0} of {1} holds no settings: an older version took it, or it was found on the storage. Revert only the disks.",
+            "{1} 的快照 {0} 不含配置：它由旧版本创建，或是在存储上发现的。请只恢复磁盘。"),
+    REJECT_SNAPSHOT_NEEDS(
+            "Volume {0} holds a disk of snapshot {1} of {2}. Delete that snapshot first.",
+            "卷 {0} 保存着 {2} 的快照 {1} 中的一块磁盘。请先删除该快照。"),
     REJECT_SNAPSHOT_HOLDS(
             "Volume {0} of {1} holds its snapshot {2}. Delete the snapshots of {1} before you take the disk away or change its format.",
             "{1} 的卷 {0} 中保存着快照 {2}。请先删除 {1} 的快照，再移除该磁盘或更改其格式。"),

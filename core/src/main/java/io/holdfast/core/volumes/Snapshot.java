@@ -2,11 +2,14 @@ package io.holdfast.core.volumes;
 
 import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all writable disks of a VM held at one instant. It lies inside the disks' own QCOW2 files, under the name
@@ -20,6 +23,7 @@ import java.util.List;
  * @param problem why the last work on it broke off; empty: it did not
  * @param displayName its name as people write it; empty: it has only its name
  * @param rank orders the snapshots of a VM, also where a wrong clock has dated one; 0: its date does
+ * @param settings of its VM when it was taken; null: an older version took it, or it was found on the storage
  */
 public record Snapshot(
         SnapshotId id,
@@ -33,7 +37,8 @@ public record Snapshot(
         String problem,
         String displayName,
         String description,
-        long rank) {
+        long rank,
+        @Nullable Settings settings) {
     /** Its id follows this in its {@link #tag}. */
     public static final String TAG_PREFIX = "holdfast-";
 
@@ -45,7 +50,7 @@ public record Snapshot(
         disks = List.copyOf(disks);
     }
 
-    /** One without a rank. */
+    /** One without a rank and without settings. */
     public Snapshot(
             SnapshotId id,
             VmId vm,
@@ -58,7 +63,7 @@ public record Snapshot(
             String problem,
             String displayName,
             String description) {
-        this(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, 0);
+        this(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, 0, null);
     }
 
     private long rankOrDate() {
@@ -74,7 +79,45 @@ public record Snapshot(
                 .orElse(0);
         long next = WallDates.rankAfter(highest, takenWallMillis);
         return new Snapshot(
-                id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, next);
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                displayName,
+                description,
+                next,
+                settings);
+    }
+
+    /** This snapshot with the settings that its VM has now. */
+    public Snapshot withSettingsOf(Vm owner) {
+        Settings now = new Settings(owner.cpuCores(), owner.memoryBytes(), owner.hardware(), owner.nics());
+        return new Snapshot(
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                displayName,
+                description,
+                rank,
+                now);
+    }
+
+    /** The computer that the guest saw. */
+    public record Settings(int cpuCores, long memoryBytes, Hardware hardware, List<Nic> nics) {
+        public Settings {
+            nics = List.copyOf(nics);
+        }
     }
 
     /** How far it is. */
@@ -111,7 +154,9 @@ public record Snapshot(
     /** What is to be done for it now. Never to a disk that its VM has no more: that may be another VM's. */
     public Work work(Vm owner) {
         List<Disk> its = disks.stream()
-                .filter(disk -> owner.disks().stream().anyMatch(disk::sameVolume))
+                .filter(disk -> owner.disks().stream()
+                        .anyMatch(has -> disk.sameVolume(has)
+                                && !(has.readOnly() && owner.id().equals(vm))))
                 .toList();
         return new Work(stage, tag(), its);
     }
@@ -124,13 +169,37 @@ public record Snapshot(
     /** This snapshot with other words about it. */
     public Snapshot described(String otherName, String otherText) {
         return new Snapshot(
-                id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, otherName, otherText, rank);
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                otherName,
+                otherText,
+                rank,
+                settings);
     }
 
     /** Begins to be something else. */
     public Snapshot to(Stage next, boolean byRun) {
         return new Snapshot(
-                id, vm, name, disks, takenWallMillis, next, byRun, frozen, "", displayName, description, rank);
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                next,
+                byRun,
+                frozen,
+                "",
+                displayName,
+                description,
+                rank,
+                settings);
     }
 
     /** It can be gone back to. */
@@ -147,24 +216,61 @@ public record Snapshot(
                 "",
                 displayName,
                 description,
-                rank);
+                rank,
+                settings);
     }
 
     /** It lies in these disks alone. */
     public Snapshot onlyIn(List<Disk> left) {
         return new Snapshot(
-                id, vm, name, left, takenWallMillis, stage, inRun, frozen, problem, displayName, description, rank);
+                id,
+                vm,
+                name,
+                left,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                displayName,
+                description,
+                rank,
+                settings);
     }
 
     /** Says why the work on it fails. */
     public Snapshot because(String why) {
         return new Snapshot(
-                id, vm, name, disks, takenWallMillis, stage, inRun, frozen, why, displayName, description, rank);
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                why,
+                displayName,
+                description,
+                rank,
+                settings);
     }
 
     /** The work on it broke off. */
     public Snapshot brokenOff(String why) {
         return new Snapshot(
-                id, vm, name, disks, takenWallMillis, stage, false, frozen, why, displayName, description, rank);
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                false,
+                frozen,
+                why,
+                displayName,
+                description,
+                rank,
+                settings);
     }
 }

@@ -108,7 +108,7 @@ public final class Folders {
         return switch (request) {
             case Request.AddVm add -> !add.vm().folder().isEmpty();
             case Request.ChangeVm change -> !change.vm().folder().isEmpty();
-            case Request.ImportVm _, Request.GrowVm _, Request.PlugDisk _ -> true;
+            case Request.ImportVm _, Request.GrowVm _, Request.PlugDisk _, Request.RevertToSnapshot _ -> true;
             case Request.ResizeVolume resize -> !resize.grown();
             default -> false;
         };

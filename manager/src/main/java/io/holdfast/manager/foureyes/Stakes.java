@@ -111,6 +111,11 @@ public final class Stakes {
             return new Stake(
                     typed(context, words, " --disks").command(), body(context).put("disks", true));
         }
+        if (words != null && operation.endsWith("/actions/revert") && "true".equals(context.queryParam("settings"))) {
+            return new Stake(
+                    typed(context, words, " --settings").command(),
+                    body(context).put("settings", true));
+        }
         return words == null ? withBody(context, named(context, operation)) : typed(context, words, "");
     }
 

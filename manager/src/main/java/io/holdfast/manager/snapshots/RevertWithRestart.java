@@ -6,6 +6,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.core.volumes.Snapshot;
@@ -44,10 +45,18 @@ final class RevertWithRestart implements Follower {
     private final Workers workers;
     private final AdmissionControl admission;
     private final Snapshot snapshot;
+    private final Request.RevertToSnapshot revert;
     private final String actor;
     private volatile Progress progress = Progress.running(TaskText.STOPPING.of());
 
-    RevertWithRestart(ClusterLoop loop, Workers workers, AdmissionControl admission, Snapshot snapshot, String actor) {
+    RevertWithRestart(
+            ClusterLoop loop,
+            Workers workers,
+            AdmissionControl admission,
+            Snapshot snapshot,
+            Request.RevertToSnapshot revert,
+            String actor) {
+        this.revert = revert;
         this.admission = admission;
         this.loop = loop;
         this.workers = workers;
@@ -55,10 +64,26 @@ final class RevertWithRestart implements Follower {
         this.actor = actor;
     }
 
-    /** Before the guest is ended: it must not stay down because the reserve refuses its start. */
+    /**
+     * Before the guest is ended: it must not stay down because a quota refuses the revert, or the reserve its start.
+     */
     void requireRoom() {
         State state = loop.state();
-        admission.preview(RequestPreview.after(state, new Request.StopVm(snapshot.vm(), true, 0, true)), vm(state));
+        Request stop = new Request.StopVm(snapshot.vm(), true, 0, true);
+        State later = RequestPreview.after(state, stop);
+        if (revert.settings()) {
+            Vm then = new Revert(vm(later), snapshot).begun(state.volumes().values(), true);
+            // The devices of a VM that runs can't change, even in a preview. Its size can, for its next start.
+            Request resize = new Request.ChangeVm(vm(later)
+                    .but()
+                    .cpuCores(then.cpuCores())
+                    .memoryBytes(then.memoryBytes())
+                    .next(null)
+                    .build());
+            loop.previewLimits(List.of(stop, resize));
+            later = RequestPreview.after(later, resize);
+        }
+        admission.preview(later, vm(state));
     }
 
     /**
@@ -67,7 +92,7 @@ final class RevertWithRestart implements Follower {
      * @throws ProblemException something else does
      */
     List<Request> powerOff(State state) {
-        Rejected refusal = RequestPreview.refusal(state, new Request.RevertToSnapshot(snapshot.id()));
+        Rejected refusal = RequestPreview.refusal(state, revert);
         if (refusal != null && refusal.message() != Refusal.REJECT_VM_RUNS) {
             throw ProblemException.of(refusal);
         }
@@ -98,7 +123,7 @@ final class RevertWithRestart implements Follower {
                 if (highestRun(state) != highestRun(asked)) {
                     throw TaskText.OVERTAKEN.refusal();
                 }
-                return new Request.RevertToSnapshot(snapshot.id());
+                return revert;
             });
             await(
                     asked,

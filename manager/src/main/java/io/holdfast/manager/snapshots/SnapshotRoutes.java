@@ -3,8 +3,10 @@ package io.holdfast.manager.snapshots;
 import io.holdfast.api.Api;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
@@ -250,26 +252,33 @@ public final class SnapshotRoutes {
         Fields.of(context.body()).end();
         SnapshotId id = found.thing().id();
         boolean restart = Boolean.TRUE.equals(Page.flag(context, "restart"));
+        var revert = new Request.RevertToSnapshot(id, Boolean.TRUE.equals(Page.flag(context, "settings")));
+        State seen = found.loop().state();
+        List<Api.Text> warnings = seen.vms().get(found.thing().vm()) instanceof Vm vm
+                ? SnapshotView.diskChanges(seen, new Revert(vm, found.thing()))
+                : List.of();
+        Function<State, Answer> begun = state -> new Answer(
+                202,
+                SnapshotView.snapshot(state, state.snapshots().getOrDefault(id, found.thing()))
+                        .warnings(warnings.isEmpty() ? null : warnings)
+                        .toString());
         if (restart
                 && found.loop().state().placements().get(found.thing().vm()) instanceof Placement placement
                 && placement.live()) {
-            var work = new RevertWithRestart(found.loop(), workers, admission, found.thing(), Doorkeeper.name(context));
+            var work = new RevertWithRestart(
+                    found.loop(), workers, admission, found.thing(), revert, Doorkeeper.name(context));
             work.requireRoom();
             String task = Writes.id(context);
             writes.submit(
                     context,
                     found.loop(),
-                    WriteRequest.of("StopVm", work::powerOff, state -> rendered(state, id, 202))
-                            .begins(state -> work.task(task, state)));
+                    WriteRequest.of("StopVm", work::powerOff, begun).begins(state -> work.task(task, state)));
             return;
         }
         writes.submit(
                 context,
                 found.loop(),
-                WriteRequest.of(
-                                "RevertToSnapshot",
-                                state -> List.of(new Request.RevertToSnapshot(id)),
-                                state -> rendered(state, id, 202))
+                WriteRequest.of("RevertToSnapshot", _ -> List.of(revert), begun)
                         .begins(state -> SnapshotTask.of(TaskKind.REVERT, state, found.thing())));
     }
 

@@ -2,13 +2,19 @@ package io.holdfast.manager.snapshots;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotPlan;
+import io.holdfast.manager.problem.HardwareProblem;
 import io.holdfast.manager.problem.Texts;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Snapshots as the interface shows them. */
 public final class SnapshotView {
@@ -28,7 +34,8 @@ public final class SnapshotView {
     }
 
     public static Api.VmSnapshot snapshot(State state, Snapshot snapshot) {
-        String vm = Objects.requireNonNull(state.vms().get(snapshot.vm())).name();
+        Vm owner = Objects.requireNonNull(state.vms().get(snapshot.vm()));
+        String vm = owner.name();
         // Programs take "ready" after a revert for its success, and any problem for its end.
         boolean failedRevert =
                 snapshot.stage() == Snapshot.Stage.READY && !snapshot.problem().isEmpty();
@@ -43,6 +50,26 @@ public final class SnapshotView {
                 .takenAt(Texts.instant(snapshot.takenWallMillis()))
                 .stage(Texts.code(failedRevert ? Snapshot.Stage.REVERTING : snapshot.stage()))
                 .frozen(snapshot.frozen())
+                .holdsSettings(snapshot.settings() != null)
+                .diskChanges(diskChanges(state, new Revert(owner, snapshot)))
                 .problem(problem);
+    }
+
+    /** Which disks would go and come, a sentence for each. */
+    static List<Api.Text> diskChanges(State state, Revert revert) {
+        return Stream.concat(
+                        revert.detaches().stream()
+                                .map(disk -> said(state, revert, disk, HardwareProblem.REVERT_DETACHES)),
+                        revert.attaches().stream()
+                                .map(disk -> said(state, revert, disk, HardwareProblem.REVERT_ATTACHES)))
+                .toList();
+    }
+
+    private static Api.Text said(State state, Revert revert, Disk disk, HardwareProblem what) {
+        String datastore = state.datastores().get(disk.datastore()) instanceof Datastore found
+                ? found.name()
+                : disk.datastore().value();
+        return what.words(revert.vm().name(), revert.snapshot().name(), disk.id(), datastore + ":" + disk.volume())
+                .text();
     }
 }

@@ -57,6 +57,7 @@ final class AddedFields {
             Field.of(Snapshot.class, "displayName", "\"\""),
             Field.of(Snapshot.class, "description", "\"\""),
             Field.of(Snapshot.class, "rank", "0"),
+            Field.of(Snapshot.class, "settings", "null"),
             Field.of(Hardware.class, "machineVersion", "\"\""),
             Field.of(Hardware.class, "bootDisks", "[]"),
             Field.of(

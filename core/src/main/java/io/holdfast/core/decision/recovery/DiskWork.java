@@ -3,10 +3,13 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.About;
 import io.holdfast.core.Change;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.volumes.Snapshot;
@@ -90,14 +93,29 @@ public final class DiskWork {
             mayBeHalfDone(turn, vm.id());
             return false;
         }
+        Vm off = vm.requested() == RequestedState.STARTED ? vm.withRequested(RequestedState.STOPPED) : vm;
         if (cause == EndCause.DISKS_DONE) {
-            unfinished(turn, vm.id()).forEach(snapshot -> done(turn, vm, snapshot));
+            for (Snapshot snapshot : unfinished(turn, vm.id())) {
+                done(turn, vm, snapshot);
+                off = snapshot.stage() == Snapshot.Stage.REVERTING ? withoutNewerDisks(turn, off, snapshot) : off;
+            }
         }
-        if (vm.requested() == RequestedState.STARTED) {
-            turn.put(vm.withRequested(RequestedState.STOPPED));
+        if (!off.equals(vm)) {
+            turn.put(off);
+            SharedVolumes.changed(turn);
         }
         RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_STOPPED.asArgument());
         return true;
+    }
+
+    /** In the step that lets the VM start again, so that no guest sees disks of two instants. */
+    private static Vm withoutNewerDisks(StepDraft turn, Vm vm, Snapshot snapshot) {
+        Revert revert = new Revert(vm, snapshot);
+        for (Disk disk : revert.detaches()) {
+            String volume = turn.name(disk.datastore()) + ":" + disk.volume();
+            turn.tell(Message.SNAPSHOT_DISK_DETACHED, About.of(vm.id()), vm.name(), snapshot.name(), disk.id(), volume);
+        }
+        return revert.detaches().isEmpty() ? vm : revert.done();
     }
 
     private static void done(StepDraft turn, Vm vm, Snapshot snapshot) {

@@ -17,6 +17,7 @@ import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +126,7 @@ final class DeviceRequests {
             return busy(present);
         }
         Vm changed = Slots.fixed(present).withDisks(left);
-        Rejected kept = Rejected.first(SnapshotRequests.keeps(turn, changed), DiskMirrors.underWay(turn, present.id()));
+        Rejected kept = Rejected.first(SnapshotHolds.keeps(turn, changed), DiskMirrors.underWay(turn, present.id()));
         if (kept == null) {
             turn.put(changed);
             SharedVolumes.changed(turn);

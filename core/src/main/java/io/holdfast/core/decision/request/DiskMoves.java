@@ -8,6 +8,7 @@ import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
@@ -60,7 +61,7 @@ final class DiskMoves {
             }
         }
         Vm moved = moved(vm, volume, move);
-        return Rejected.first(SnapshotRequests.keeps(turn, moved), DiskValidation.hardware(turn, moved));
+        return Rejected.first(SnapshotHolds.keeps(turn, moved), DiskValidation.hardware(turn, moved));
     }
 
     /** The disk that moves; null: the VM does not have it. */

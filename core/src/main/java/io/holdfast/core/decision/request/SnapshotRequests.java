@@ -15,12 +15,13 @@ import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.Revert;
+import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
-import io.holdfast.core.volumes.Volume;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,7 @@ final class SnapshotRequests {
                 "",
                 add.displayName(),
                 add.description());
-        begin(turn, vm, taken.after(turn.snapshots().values()), Snapshot.Stage.CREATING);
+        begin(turn, vm, taken.withSettingsOf(vm).after(turn.snapshots().values()), Snapshot.Stage.CREATING);
         return null;
     }
 
@@ -114,7 +115,7 @@ final class SnapshotRequests {
         if (snapshot == null || vm == null) {
             return unknown(id);
         }
-        Rejected wrong = Rejected.first(busy(turn, vm), start(turn, vm), copied(turn, snapshot));
+        Rejected wrong = Rejected.first(busy(turn, vm), start(turn, vm), SnapshotHolds.copied(turn, snapshot));
         if (wrong == null) {
             begin(turn, vm, snapshot, Snapshot.Stage.DELETING);
         }
@@ -137,32 +138,6 @@ final class SnapshotRequests {
                         turn.name(snapshot.vm()));
     }
 
-    /** A copy that loses its snapshot would go on with whatever is written in its place. */
-    private static @Nullable Rejected copied(StepDraft turn, Snapshot snapshot) {
-        for (Volume volume : turn.volumes().values()) {
-            if (snapshot.id().equals(volume.snapshotRead())) {
-                return reject(
-                        Rejected.Code.NOT_NOW,
-                        "snapshot",
-                        Refusal.REJECT_SNAPSHOT_READ,
-                        volume.name(),
-                        snapshot.name(),
-                        turn.name(snapshot.vm()));
-            }
-        }
-        return null;
-    }
-
-    /** The same for all snapshots of a VM, which go with it. */
-    static @Nullable Rejected copied(StepDraft turn, VmId vm) {
-        for (Snapshot snapshot : turn.snapshots().values()) {
-            if (snapshot.vm().equals(vm) && copied(turn, snapshot) instanceof Rejected read) {
-                return read;
-            }
-        }
-        return null;
-    }
-
     static @Nullable Rejected forget(StepDraft turn, SnapshotId id) {
         Snapshot snapshot = turn.snapshots().get(id);
         if (snapshot == null) {
@@ -175,14 +150,22 @@ final class SnapshotRequests {
     }
 
     /** Takes the disks of a VM that is off back to what they were. */
-    static @Nullable Rejected revert(StepDraft turn, SnapshotId id) {
+    static @Nullable Rejected revert(StepDraft turn, SnapshotId id, boolean settings) {
         Snapshot snapshot = turn.snapshots().get(id);
         Vm vm = snapshot == null ? null : turn.vms().get(snapshot.vm());
         if (snapshot == null || vm == null) {
             return unknown(id);
         }
         Placement live = turn.live(vm.id());
-        Rejected wrong = Rejected.first(Unverified.refusal(turn.stored(), vm.id()), busy(turn, vm));
+        Revert revert = new Revert(vm, snapshot);
+        Vm begun = revert.begun(turn.volumes().values(), settings);
+        boolean changes = !begun.equals(vm);
+        // Before the refusal of a VM that runs: a revert with a restart ends the guest if that is the only one.
+        Rejected wrong = Rejected.first(
+                Unverified.refusal(turn.stored(), vm.id()),
+                busy(turn, vm),
+                revert.refusal(settings),
+                changes ? Rejected.first(CpuRequests.cores(begun, vm), Validation.vm(turn, begun, vm)) : null);
         if (wrong != null) {
             return wrong;
         }
@@ -193,14 +176,17 @@ final class SnapshotRequests {
             return reject(
                     Rejected.Code.NOT_NOW, "snapshot", Refusal.REJECT_SNAPSHOT_BROKEN, snapshot.name(), vm.name());
         }
-        boolean half = false;
+        if (changes && VmRequests.change(turn, begun) instanceof Rejected refused) {
+            return refused;
+        }
+        boolean half = changes;
         for (Snapshot other : turn.snapshots().values()) {
             if (other.vm().equals(vm.id()) && other.stage() == Snapshot.Stage.REVERTING) {
                 half = true;
                 turn.change(new Change.PutSnapshot(other.ready(other.frozen()))); // This one is wanted now.
             }
         }
-        begin(turn, vm, snapshot, Snapshot.Stage.REVERTING);
+        begin(turn, Objects.requireNonNull(turn.vms().get(vm.id())), snapshot, Snapshot.Stage.REVERTING);
         if (half) {
             DiskWork.mayBeHalfDone(turn, vm.id());
         }
@@ -319,28 +305,6 @@ final class SnapshotRequests {
 
     private static List<Disk> written(Vm vm) {
         return vm.disks().stream().filter(disk -> !disk.readOnly()).toList();
-    }
-
-    /** A disk stays with the VM whose snapshots it holds. */
-    static @Nullable Rejected keeps(StepDraft turn, Vm vm) {
-        for (Snapshot snapshot : turn.snapshots().values()) {
-            for (Disk disk : snapshot.vm().equals(vm.id()) ? snapshot.disks() : List.<Disk>of()) {
-                if (vm.disks().stream()
-                        .noneMatch(its -> its.datastore().equals(disk.datastore())
-                                && its.volume().equals(disk.volume())
-                                && its.format() == disk.format()
-                                && !its.readOnly())) {
-                    return reject(
-                            Rejected.Code.CONFLICT,
-                            "disks",
-                            Refusal.REJECT_SNAPSHOT_HOLDS,
-                            disk.volume(),
-                            vm.name(),
-                            snapshot.name());
-                }
-            }
-        }
-        return null;
     }
 
     static @Nullable Rejected plan(StepDraft turn, SnapshotPlan plan) {

@@ -182,8 +182,8 @@ final class Verification {
                 continue;
             }
             List<Disk> holding = holding(found, snapshot.tag());
-            boolean whole =
-                    snapshot.disks().stream().allMatch(disk -> holding.stream().anyMatch(disk::sameVolume));
+            boolean whole = snapshot.work(vm).disks().stream()
+                    .allMatch(disk -> holding.stream().anyMatch(disk::sameVolume));
             if (holding.isEmpty() || (!whole && snapshot.stage() == Snapshot.Stage.READY)) {
                 turn.change(
                         holding.isEmpty()

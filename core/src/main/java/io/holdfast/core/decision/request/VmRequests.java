@@ -24,6 +24,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
+import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
@@ -96,7 +97,7 @@ final class VmRequests {
         }
         boolean starts = vm.requested() == RequestedState.STARTED && before.requested() != RequestedState.STARTED;
         Rejected rejected = Rejected.first(
-                SnapshotRequests.keeps(turn, vm),
+                SnapshotHolds.keeps(turn, vm),
                 vm.hardware().equals(before.atNextStart().hardware()) ? null : DiskMirrors.underWay(turn, vm.id()),
                 PowerSchedules.check(vm),
                 CpuRequests.cores(vm, before),
@@ -125,7 +126,7 @@ final class VmRequests {
         if (vm == null) {
             return Rejected.unknown(id);
         }
-        if (Rejected.first(ServiceRequests.names(turn, vm), SnapshotRequests.copied(turn, id)) instanceof Rejected no) {
+        if (Rejected.first(ServiceRequests.names(turn, vm), SnapshotHolds.copied(turn, id)) instanceof Rejected no) {
             return no;
         }
         for (Rule rule : turn.rules().values()) {

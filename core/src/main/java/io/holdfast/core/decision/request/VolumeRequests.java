@@ -15,6 +15,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
@@ -259,7 +260,7 @@ final class VolumeRequests {
         if (volume.source() instanceof Volume.Source.Mirror mirror && DiskMirrors.runs(turn, mirror)) {
             return DiskMirrors.cancel(turn, volume, mirror);
         }
-        Rejected kept = FirmwareRules.ofTemplate(turn, volume);
+        Rejected kept = Rejected.first(FirmwareRules.ofTemplate(turn, volume), SnapshotHolds.needs(turn, volume));
         if (kept == null) {
             turn.change(new Change.PutVolume(volume.deleting()));
             FirmwareRules.removed(turn, volume);

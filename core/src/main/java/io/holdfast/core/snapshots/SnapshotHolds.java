@@ -1,0 +1,86 @@
+package io.holdfast.core.snapshots;
+
+import static io.holdfast.core.Rejected.reject;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.StepView;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.Volume;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Snapshots need their disks, and copies need their snapshots. */
+public final class SnapshotHolds {
+    private SnapshotHolds() {}
+
+    /** A disk stays with the VM whose snapshots it holds. Only a revert detaches it. */
+    public static @Nullable Rejected keeps(StepView turn, Vm changed) {
+        Vm present = turn.vms().getOrDefault(changed.id(), changed);
+        for (Snapshot snapshot : turn.snapshots().values()) {
+            for (Disk disk : snapshot.vm().equals(changed.id()) ? snapshot.disks() : List.<Disk>of()) {
+                if (writesTo(present, disk) && !writesTo(changed, disk)) {
+                    return reject(
+                            Rejected.Code.CONFLICT,
+                            "disks",
+                            Refusal.REJECT_SNAPSHOT_HOLDS,
+                            disk.volume(),
+                            changed.name(),
+                            snapshot.name());
+                }
+            }
+        }
+        return null;
+    }
+
+    /** A volume that a revert has detached stays while a later snapshot needs it. */
+    public static @Nullable Rejected needs(StepView turn, Volume volume) {
+        for (Snapshot snapshot : turn.snapshots().values()) {
+            if (snapshot.stage() != Snapshot.Stage.DELETING
+                    && snapshot.disks().stream().anyMatch(volume::is)) {
+                return reject(
+                        Rejected.Code.CONFLICT,
+                        "volume",
+                        Refusal.REJECT_SNAPSHOT_NEEDS,
+                        volume.name(),
+                        snapshot.name(),
+                        turn.name(snapshot.vm()));
+            }
+        }
+        return null;
+    }
+
+    /** A copy that loses its snapshot would go on with whatever is written in its place. */
+    public static @Nullable Rejected copied(StepView turn, Snapshot snapshot) {
+        for (Volume volume : turn.volumes().values()) {
+            if (snapshot.id().equals(volume.snapshotRead())) {
+                return reject(
+                        Rejected.Code.NOT_NOW,
+                        "snapshot",
+                        Refusal.REJECT_SNAPSHOT_READ,
+                        volume.name(),
+                        snapshot.name(),
+                        turn.name(snapshot.vm()));
+            }
+        }
+        return null;
+    }
+
+    /** The same for all snapshots of a VM, which go with it. */
+    public static @Nullable Rejected copied(StepView turn, VmId vm) {
+        for (Snapshot snapshot : turn.snapshots().values()) {
+            if (snapshot.vm().equals(vm) && copied(turn, snapshot) instanceof Rejected read) {
+                return read;
+            }
+        }
+        return null;
+    }
+
+    static boolean writesTo(Vm vm, Disk disk) {
+        return vm.disks().stream()
+                .anyMatch(its -> its.sameVolume(disk) && its.format() == disk.format() && !its.readOnly());
+    }
+}
