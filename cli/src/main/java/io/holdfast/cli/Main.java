@@ -111,6 +111,7 @@ public final class Main {
         Holdfast root = new Holdfast(terminal, environment);
         CommandLine commandLine = commandLine(root, arguments);
         Failures failures = new Failures(root, err);
+        root.reportBy(failures::failed);
         return commandLine
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))

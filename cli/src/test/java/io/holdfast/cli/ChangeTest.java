@@ -59,6 +59,28 @@ class ChangeTest {
     }
 
     @Test
+    void listOfVmsGoesOnAfterARefusalAndEndsWithTheFirstExitCode() {
+        for (String verb : new String[] {"start", "stop"}) {
+            server.on("POST /vms/first/actions/" + verb, 202, "vm");
+            server.text("POST /vms/held/actions/" + verb, 409, "{\"title\":\"Held down\",\"status\":409}");
+            server.on("POST /vms/last/actions/" + verb, 202, "vm");
+
+            Run run = Run.of(server, "vm " + verb + " first absent held last");
+
+            assertThat(run.exitCode()).isEqualTo(3);
+            assertThat(run.out()).contains("first", "last");
+            assertThat(run.err()).containsSubsequence("for absent", "Not found", "for held", "Held down");
+        }
+    }
+
+    @Test
+    void listOfVmsNamesTheRestWhenNobodyIsSignedIn() {
+        server.text("POST /vms/first/actions/start", 401, "{\"title\":\"Sign in\",\"status\":401}");
+
+        assertThat(Run.of(server, "vm start first second third").err()).contains("Not tried: second third");
+    }
+
+    @Test
     void movesVmLiveUnlessAskedOtherwise() {
         server.on("POST /vms/web1/actions/move", 202, "vm");
 

@@ -2,6 +2,7 @@ package io.holdfast.cli.command;
 
 import io.holdfast.api.ApiObject;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Credentials;
 import io.holdfast.cli.client.Environment;
 import io.holdfast.cli.output.Terminal;
@@ -14,6 +15,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -50,6 +52,7 @@ public final class Holdfast implements Runnable {
 
     private final Terminal terminal;
     private final Environment environment;
+    private Consumer<ApiException> reporter = failure -> warn(failure.problem().title());
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -168,6 +171,15 @@ public final class Holdfast implements Runnable {
     /** The same for a program: one line of JSON, beside the answer on standard output. */
     public void warnProgram(ApiObject what) {
         commandLine().getErr().println(what);
+    }
+
+    /** Tells of a failure as at the end of a command, for one that goes on. */
+    public void report(ApiException failure) {
+        reporter.accept(failure);
+    }
+
+    public void reportBy(Consumer<ApiException> other) {
+        reporter = other;
     }
 
     private CommandLine commandLine() {

@@ -302,10 +302,11 @@ public final class VmCommands implements Runnable {
     @Command(name = "start", description = "Asks for VMs to run; Holdfast chooses the hosts")
     int start(@Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names) {
         Session session = root.session();
-        for (String name : names) {
-            session.done(VmStart.ask(session, ApiClient.path("vms", name)), "vm.started", name);
-        }
-        return ExitCode.OK;
+        return EachVm.of(
+                root,
+                session,
+                names,
+                name -> session.done(VmStart.ask(session, ApiClient.path("vms", name)), "vm.started", name));
     }
 
     @Command(name = "stop", description = "Asks the guests to shut down, and kills them after the grace time")
@@ -323,11 +324,10 @@ public final class VmCommands implements Runnable {
         Api.StopVmRequest body =
                 new Api.StopVmRequest().force(force).kill(noKill ? false : null).graceMillis(graceMillis);
         Session session = root.session();
-        for (String name : names) {
+        return EachVm.of(root, session, names, name -> {
             String answer = session.api().post(ApiClient.path("vms", name) + "/actions/stop", body.json());
             session.done(answer, "vm.stopped", name);
-        }
-        return ExitCode.OK;
+        });
     }
 
     @Command(
