@@ -3445,6 +3445,7 @@ components:
       type: object
       required: [name, repository, tag, start, timeZone, everyHours, windowHours, keepLast, keepDaily, keepWeekly, keepMonthly, keepYearly, bytesPerSecond, testEveryDays]
       properties:
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: Only in the answer to a change that leaves VMs without any policy}
         name: {type: string}
         repository: {type: string}
         tag: {type: string}
@@ -5336,7 +5337,7 @@ components:
         folder: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/FolderReference'}], description: 'Null: it lies in none'}
         cluster: {$ref: '#/components/schemas/Reference'}
         reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a start or a growth that leaves the reserve unproven}
-        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore. Or in the answer that plugs a disk in beside a free place, or that moves it to a smaller MTU'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore. Or in the answer that plugs a disk in beside a free place, or that moves it to a smaller MTU, or that takes it out of its last backup policy'}
         tuningWarning: {$ref: '#/components/schemas/Text', description: 'Only in the answer to a change: why the running guest does not have the new size or limits yet'}
         withoutHugePages: {type: boolean, description: 'Only while it runs without the huge pages that it should have'}
         cpuCores: {type: integer}
@@ -5895,7 +5896,9 @@ components:
         name: {type: string}
         displayName: {$ref: '#/components/schemas/DisplayName'}
         folder: {type: [string, 'null'], description: 'Id or path; `/` or null: none. The role must hold there, too.'}
-        tags: {type: array, items: {type: string}, description: Words by which you group virtual machines}
+        tags: {type: array, items: {type: string}, description: Words by which you group virtual machines. They replace all that it has}
+        addTags: {type: array, items: {type: string}, description: Added to its tags}
+        removeTags: {type: array, items: {type: string}, description: Taken from its tags. One that it lacks is passed over}
         notes: {type: string, maxLength: 4000}
         contact: {type: string, maxLength: 200, description: Whom to ask about it}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}

@@ -112,7 +112,11 @@ record Features(
                 BackupsFeature.add(frame, backupRecords, repositories, volumes.maker(), readiness, settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);
         SnapshotsFeature.add(frame, volumes, admission);
-        ScreenRoutes screens = VmsFeature.add(frame, volumes, admission);
+        ScreenRoutes screens = VmsFeature.add(
+                frame,
+                volumes,
+                admission,
+                () -> backupRecords.all(BackupRecords.POLICY).values());
         FolderRoutes.add(frame);
         SearchFeature.add(frame);
         MoveTask.add(frame);

@@ -381,4 +381,27 @@ class VmBackupRoutesTest extends BackupRoutesRig {
         assertThat(job(shop + "/actions/recover", "{'confirm': 'shop'}", "failed"))
                 .contains("web is left from an earlier recovery");
     }
+
+    @Test
+    void onlyTheChangeThatTakesAVmOutOfItsLastPolicyWarns() {
+        send(200, "PUT", "/backup-policies/databases", "{'repository': 'nas', 'tag': 'db'}");
+        send(200, "PUT", "/backup-policies/gold", "{'repository': 'nas', 'tag': 'gold'}");
+        send(200, "PATCH", "/vms/web", "{'tags': ['db', 'gold']}");
+        send(422, "PATCH", "/vms/web", "{'addTags': ['db'], 'removeTags': ['db']}");
+
+        var covered = send(200, "PATCH", "/vms/web", "{'addTags': ['tier1'], 'removeTags': ['gold', 'absent']}");
+        assertThat(covered.path("tags").toString()).isEqualTo("[\"db\",\"tier1\"]");
+        assertThat(covered.has("warnings")).isFalse();
+
+        assertThat(send(200, "PATCH", "/vms/web", "{'tags': ['tier1']}")
+                        .at("/warnings/0/text/en")
+                        .asText())
+                .contains("databases", "no longer backed up", "tag db");
+        assertThat(send(200, "PATCH", "/vms/web", "{'tags': ['gold']}").has("warnings"))
+                .isFalse();
+        assertThat(send(200, "PUT", "/backup-policies/gold", "{'repository': 'nas', 'tag': 'silver'}")
+                        .at("/warnings/0/text/en")
+                        .asText())
+                .contains("no longer backed up: 1", "web");
+    }
 }

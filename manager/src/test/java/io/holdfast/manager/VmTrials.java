@@ -104,6 +104,9 @@ final class VmTrials {
         trials.type("snapshot plan web --off", "web");
         trials.type("vm set web --shutdown-grace-millis 900000 --may-power-off true --patience-millis 7000", "web");
         trials.type("vm show web", "900000", "7000 ms");
+        trials.type("vm set web --add-tag tier1 --add-tag tier2", "web");
+        trials.type("vm show web", "tier1 tier2");
+        trials.type("vm set web --remove-tag tier1 --remove-tag tier2", "web");
         trials.type("vm set web --patience-millis 15001", "15000").exits(4);
         trials.type("vm stop web --no-kill", "web");
         trials.type("vm stop web", "web");

@@ -13,6 +13,14 @@ final class VmDescription {
     @Nullable
     List<String> tags;
 
+    @Option(names = "--add-tag", paramLabel = "WORD", description = "Its other tags stay; may be repeated")
+    @Nullable
+    List<String> addedTags;
+
+    @Option(names = "--remove-tag", paramLabel = "WORD", description = "Its other tags stay; may be repeated")
+    @Nullable
+    List<String> removedTags;
+
     @Option(names = "--notes", paramLabel = "TEXT")
     @Nullable
     String notes;
@@ -37,6 +45,8 @@ final class VmDescription {
                         tags == null
                                 ? null
                                 : tags.stream().filter(tag -> !tag.isEmpty()).toList())
+                .addTags(addedTags)
+                .removeTags(removedTags)
                 .notes(notes)
                 .contact(contact);
     }

@@ -15,6 +15,7 @@ import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.References;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Repositories and policies for the backups of VMs. */
 public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler, SecretBox box) {
@@ -134,8 +136,27 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
 
     private synchronized void putPolicy(Context context) {
         BackupPolicy policy = policy(context);
+        List<Vm> covered =
+                scheduler.coverage().stream().map(each -> each.vm()).distinct().toList();
         records().put(BackupRecords.POLICY, policy.name(), policy);
-        Answers.json(context, view(policy));
+        Answers.json(context, view(policy).warnings(leftOut(covered)));
+    }
+
+    /** Null: each of these VMs still has a policy. */
+    private @Nullable List<Api.Text> leftOut(List<Vm> covered) {
+        var policies = records().all(BackupRecords.POLICY).values();
+        List<Vm> bare = covered.stream()
+                .filter(vm -> policies.stream().noneMatch(policy -> policy.covers(vm)))
+                .toList();
+        return bare.isEmpty()
+                ? null
+                : List.of(Words.fill(
+                                "vms-left-last-backup-policy",
+                                "VMs that have left their last backup policy, and are no longer backed up: {0}. One of them is {1}.",
+                                "有 {0} 台虚拟机已退出其最后一个备份策略，不再被备份，其中包括 {1}。",
+                                String.valueOf(bare.size()),
+                                bare.getFirst().name())
+                        .text());
     }
 
     /** The one that this request would store. */

@@ -200,6 +200,7 @@ public enum ProblemText implements ProblemKind {
             409,
             "Repository {0} is append-only. See \"holdfast help vm-backup\".",
             "备份仓库 {0} 只允许追加。详见 \"holdfast help vm-backup\"。"),
+    TAG_BOTH_WAYS(422, "The tag {0} is to be added and removed. Name it only once.", "标签 {0} 既要添加又要移除。请只指定一次。"),
     VM_PATIENCE(
             422,
             "The patience of a VM can only be shorter than its cluster's, and {0} ms is out of range. Give {1} to {2}, or 0 for the cluster's. To wait longer, raise the cluster's patienceMillis.",

@@ -13,6 +13,7 @@ import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
 import java.time.DayOfWeek;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +36,25 @@ public final class VmSettings {
                 .priority(priority(fields, vm.priority()))
                 .ha(ha(fields, vm.ha()))
                 .next(null)
-                .tags(fields.has("tags") ? fields.texts("tags") : vm.tags())
+                .tags(tags(fields, vm.tags()))
                 .notes(fields.text("notes", vm.notes()))
                 .contact(fields.text("contact", vm.contact()))
                 .nestedVirtualization(fields.flag("nestedVirtualization", vm.nestedVirtualization()))
                 .schedule(schedule(fields.object("schedule"), vm.schedule()))
                 .build();
+    }
+
+    private static List<String> tags(Fields fields, List<String> present) {
+        List<String> added = fields.has("addTags") ? fields.texts("addTags") : List.of();
+        List<String> removed = fields.has("removeTags") ? fields.texts("removeTags") : List.of();
+        for (String tag : removed) {
+            if (added.contains(tag)) {
+                throw ProblemException.about("removeTags", ProblemText.TAG_BOTH_WAYS, tag);
+            }
+        }
+        return Stream.concat((fields.has("tags") ? fields.texts("tags") : present).stream(), added.stream())
+                .filter(tag -> !removed.contains(tag))
+                .toList();
     }
 
     /** A schedule without a time is none. */

@@ -63,6 +63,7 @@ public final class VmRoutes {
     private final RunChanges runs;
     private final CloneSnapshots clones;
     private final AdmissionControl admission;
+    private final LastPolicy lastPolicy;
 
     VmRoutes(
             Clusters clusters,
@@ -70,6 +71,7 @@ public final class VmRoutes {
             Writes writes,
             VmView view,
             DiskLook look,
+            LastPolicy lastPolicy,
             VolumeWorks works,
             AdmissionControl admission,
             RunChanges runs,
@@ -83,6 +85,7 @@ public final class VmRoutes {
         this.writes = writes;
         this.view = view;
         this.look = look;
+        this.lastPolicy = lastPolicy;
     }
 
     /** Its operations. */
@@ -248,13 +251,21 @@ public final class VmRoutes {
             return List.of(new Request.ChangeVm(
                     folder == null ? next : next.but().folder(folder).build()));
         };
+        Function<State, Api.Vm> result = state -> new Api.Vm(view.vm(state, present(state, id)))
+                .warnings(lastPolicy.warnings(found.thing(), present(state, id)));
         if (!LiveTuning.concerns(fields, found.thing())) {
-            writes.submit(context, found.loop(), WriteRequest.of("ChangeVm", change, state -> answer(state, id, 200)));
+            writes.submit(
+                    context,
+                    found.loop(),
+                    WriteRequest.of(
+                            "ChangeVm",
+                            change,
+                            state -> new Answer(200, result.apply(state).toString())));
         } else if (!writes.replayed(context)) {
             Api.Vm warnings = new LiveTuning(context, found.loop(), writes, runs, admission)
                     .carryOut(fields, found.thing(), change);
             writes.submit(context, found.loop(), WriteRequest.of("VmTuned", _ -> List.of(), state -> {
-                Api.Vm vm = new Api.Vm(view.vm(state, present(state, id)));
+                Api.Vm vm = result.apply(state);
                 vm.setAll(warnings);
                 return new Answer(200, vm.toString());
             }));

@@ -1,17 +1,24 @@
 package io.holdfast.manager.vms;
 
+import io.holdfast.core.backup.BackupPolicy;
 import io.holdfast.manager.engine.PowerScheduleTimer;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.volumes.VolumesFeature;
+import java.util.Collection;
+import java.util.function.Supplier;
 
 /** Virtual machines, their devices and their screens. */
 public final class VmsFeature {
     private VmsFeature() {}
 
-    public static ScreenRoutes add(Frame frame, VolumesFeature volumes, AdmissionControl admission) {
+    public static ScreenRoutes add(
+            Frame frame,
+            VolumesFeature volumes,
+            AdmissionControl admission,
+            Supplier<Collection<BackupPolicy>> policies) {
         DiskLook look = new DiskLook(frame.calls());
         VmView view = frame.views().vms();
         frame.tasks().follow(TaskKind.START, new StartTask());
@@ -24,6 +31,7 @@ public final class VmsFeature {
                         frame.writes(),
                         view,
                         look,
+                        new LastPolicy(policies),
                         volumes.works(),
                         admission,
                         volumes.runs(),

@@ -1,0 +1,34 @@
+package io.holdfast.manager.vms;
+
+import io.holdfast.api.Api;
+import io.holdfast.core.backup.BackupPolicy;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.manager.problem.Words;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Warns when a change of its tags ends a VM's backups. */
+record LastPolicy(Supplier<Collection<BackupPolicy>> policies) {
+    /** Null: a policy still covers it, or none did. */
+    @Nullable
+    List<Api.Text> warnings(Vm before, Vm after) {
+        Collection<BackupPolicy> all = policies.get();
+        if (all.stream().anyMatch(policy -> policy.covers(after))) {
+            return null;
+        }
+        return all.stream()
+                .filter(policy -> policy.covers(before))
+                .findFirst()
+                .map(left -> List.of(Words.fill(
+                                "left-last-backup-policy",
+                                "{0} has left its last backup policy, {1}, and is no longer backed up. To undo that, add the tag {2} again.",
+                                "{0} 已退出其最后一个备份策略 {1}，不再被备份。如需撤销，请重新添加标签 {2}。",
+                                after.name(),
+                                left.name(),
+                                left.tag())
+                        .text()))
+                .orElse(null);
+    }
+}
