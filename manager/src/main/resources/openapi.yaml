@@ -5411,7 +5411,9 @@ components:
           required: [cpuCores, memoryBytes]
           properties:
             cpuCores: {type: number}
-            memoryBytes: {type: integer, format: int64}
+            memoryBytes: {type: integer, format: int64, description: 'What its QEMU holds on the host, with the caches of the guest'}
+            guestMemoryUsedBytes: {type: integer, format: int64, description: 'By the last word of the guest, without its caches. Only with a balloon and its driver'}
+            guestMemoryTotalBytes: {type: integer, format: int64, description: What the guest sees}
         weakProof: {type: boolean, description: On a host without watchdog whose lease counts all the same (acceptWithoutWatchdog)}
         unverified: {$ref: '#/components/schemas/Text', description: 'Only while its record, from a backup of the manager, is not known to fit the storage: what differs, and how to go on'}
         taskId: {type: string, description: Only in an answer that begins a task}

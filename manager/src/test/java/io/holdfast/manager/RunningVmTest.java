@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.GuestFacts;
+import io.holdfast.protocol.agent.GuestMemory;
 import io.holdfast.protocol.agent.Usage;
 import io.holdfast.protocol.agent.UsageSample;
 import java.nio.file.Path;
@@ -218,10 +219,18 @@ class RunningVmTest {
         agents.sample(
                 cluster.host(cluster.hostOf("web")),
                 UsageSample.newBuilder()
-                        .putVms(id, Usage.newBuilder().setCpuCores(0.25).build())
+                        .putVms(
+                                id,
+                                Usage.newBuilder()
+                                        .setCpuCores(0.25)
+                                        .setGuestMemory(GuestMemory.newBuilder()
+                                                .setTotalBytes(218)
+                                                .setUsedBytes(21))
+                                        .build())
                         .putGuests(id, guest)
                         .build());
         until(() -> web().at("/use/cpuCores").asDouble() == 0.25);
+        assertThat(web().at("/use/guestMemoryUsedBytes").asLong()).isEqualTo(21);
         assertThat(web().at("/addresses/0").asText()).isEqualTo("192.0.2.9");
         assertThat(web().path("system").asText()).isEqualTo("Debian 13");
         assertThat(manager.get("/search?q=192.0.2.9").body().at("/items/0/id").asText())

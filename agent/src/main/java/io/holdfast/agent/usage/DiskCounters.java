@@ -2,6 +2,7 @@ package io.holdfast.agent.usage;
 
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.DiskUsage;
+import io.holdfast.protocol.agent.GuestMemory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the disk counters of guests. A virsh of its own asks, because a call into libvirt can hang for ever and a
- * process can be killed. It uses domblkstat, which QEMU answers from memory; domstats would touch the storage.
+ * process can be killed. It uses domblkstat, which QEMU answers from memory; domstats would touch the storage. The same
+ * virsh brings the figures of the balloons along.
  */
 final class DiskCounters {
     private static final Logger LOG = LoggerFactory.getLogger(DiskCounters.class);
@@ -24,6 +26,8 @@ final class DiskCounters {
     private final List<String> virsh;
     /** Guests at which a reading got stuck. They are asked last, so that the others keep their figures. */
     private final Set<String> stuck = new HashSet<>();
+
+    private final Map<String, GuestMemory> memory = new HashMap<>();
 
     /** All disks of one guest together, since its QEMU started. */
     record Totals(long readBytes, long writtenBytes, long operations, long waitNanos) {
@@ -52,6 +56,7 @@ final class DiskCounters {
     /** By UUID. A guest that has not answered is missing. */
     Map<String, Totals> read(List<String> uuids) {
         stuck.retainAll(uuids);
+        memory.clear();
         if (uuids.isEmpty()) {
             return Map.of();
         }
@@ -60,7 +65,7 @@ final class DiskCounters {
                 ";",
                 uuids.stream()
                         .sorted(Comparator.comparing(stuck::contains))
-                        .map(uuid -> "echo guest " + uuid + ";domblkstat " + uuid)
+                        .map(uuid -> "echo guest " + uuid + ";dommemstat " + uuid + ";domblkstat " + uuid)
                         .toList()));
         try {
             return parse(Program.of(command).dropErrors().run().said());
@@ -70,10 +75,17 @@ final class DiskCounters {
         }
     }
 
+    /** Of the last reading. */
+    Optional<GuestMemory> memory(String uuid) {
+        return Optional.ofNullable(memory.get(uuid));
+    }
+
     private Map<String, Totals> parse(String printed) {
         Map<String, Totals> totals = new HashMap<>();
         for (String guest : printed.split("guest ")) {
             List<String> words = List.of(guest.strip().split("\\s+"));
+            BalloonFigures.of(words, System.currentTimeMillis() / 1000)
+                    .ifPresent(figures -> memory.put(words.getFirst(), figures));
             if (words.contains("flush_total_times")) {
                 stuck.remove(words.getFirst());
                 totals.put(

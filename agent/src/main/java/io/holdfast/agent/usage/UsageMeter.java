@@ -31,7 +31,7 @@ public final class UsageMeter {
     private Map<String, Reading> lastOfVms = Map.of();
     private double seconds;
 
-    private record Reading(long run, KernelCounters kernel, DiskCounters.@Nullable Totals disk) {}
+    private record Reading(long run, String uuid, KernelCounters kernel, DiskCounters.@Nullable Totals disk) {}
 
     public UsageMeter(LocalRuns runs, String libvirtUri) {
         this.runs = runs;
@@ -87,7 +87,7 @@ public final class UsageMeter {
         for (LocalRun run : started) {
             KernelCounters counters = kernel.get(run.vmId());
             if (counters != null) {
-                readings.put(run.vmId(), new Reading(run.run(), counters, totals.get(run.uuid())));
+                readings.put(run.vmId(), new Reading(run.run(), run.uuid(), counters, totals.get(run.uuid())));
             }
         }
         return readings;
@@ -104,6 +104,7 @@ public final class UsageMeter {
                             .since(before.disk(), now.kernel().secondsSince(before.kernel()))
                             .ifPresent(usage::setDisk);
                 }
+                disks.memory(now.uuid()).ifPresent(usage::setGuestMemory);
                 vms.put(vm, usage.build());
             }
         });

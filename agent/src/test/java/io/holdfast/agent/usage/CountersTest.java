@@ -15,6 +15,10 @@ class CountersTest {
               echo rd_req 1 rd_bytes 512 wr_req 2 wr_bytes 1024 flush_operations 3
               echo rd_total_times 10 wr_total_times 20 flush_total_times 30
             }
+            dommemstat() {
+              echo actual 262144 unused 100000 available 223000 usable 201000 rss 228000
+              [ $1 = old ] && echo last_update 1000 || echo last_update $(date +%s)
+            }
             eval "$0"
             """;
 
@@ -48,5 +52,15 @@ class CountersTest {
                         .setReceivedBytesPerSecond(10)
                         .setSentBytesPerSecond(20)
                         .build());
+    }
+
+    @Test
+    void aGuestsMemoryCountsNoCachesAndOnlyWhileItsFiguresAreFresh() {
+        DiskCounters counters = new DiskCounters(List.of("sh", "-c", VIRSH));
+        assertThat(counters.read(List.of("a", "old"))).hasSize(2);
+        assertThat(counters.memory("a").orElseThrow().getUsedBytes()).isEqualTo(22_000 * 1024);
+        assertThat(counters.memory("old")).isEmpty();
+        assertThat(BalloonFigures.of(List.of("available", "5", "usable", "9", "last_update", "7"), 7))
+                .isEmpty();
     }
 }

@@ -100,7 +100,7 @@ class TuningTest {
 
         String given = defined(xml(false, false));
 
-        assertThat(given).contains("<driver queues='4'/>", "freePageReporting='on'");
+        assertThat(given).contains("<driver queues='4'/>", "freePageReporting='on'", "<stats period='10'/>");
         assertThat(given)
                 .containsPattern("virtio-scsi'>\\s*<driver queues='4'")
                 .containsPattern("sockets='1'.* cores='4'");

@@ -127,6 +127,12 @@ final class VmDetails {
                 .add("tuning", VmTuning.shown(session, vm.hardware().tuning()))
                 .add("limits", VmLimits.shown(session, vm.limits()))
                 .add("nextStart", nextStart(session, vm.next()))
+                .add(
+                        "memoryInGuest",
+                        vm.use().hasGuestMemoryUsedBytes()
+                                ? Bytes.text(vm.use().guestMemoryUsedBytes().orElse(0))
+                                : "")
+                .add("memoryOnHost", vm.hasUse() ? Bytes.text(vm.use().memoryBytes()) : "")
                 .add("powerSchedule", VmSchedule.shown(session, vm));
         VmDescription.show(details, vm).print();
         if (vm.hasUnverified()) {

@@ -62,9 +62,14 @@ public final class LastSamples {
         }
         view.addresses(addresses(state, vm)).system(sample.guest().getSystem());
         if (sample.usage() instanceof Usage usage && Double.isFinite(usage.getCpuCores())) {
-            view.use(new Api.Vm.Use()
+            Api.Vm.Use use = new Api.Vm.Use()
                     .cpuCores(Math.rint(usage.getCpuCores() * 100) / 100)
-                    .memoryBytes((long) usage.getMemoryBytes()));
+                    .memoryBytes((long) usage.getMemoryBytes());
+            if (usage.getGuestMemory().getTotalBytes() > 0) {
+                use.guestMemoryUsedBytes(usage.getGuestMemory().getUsedBytes())
+                        .guestMemoryTotalBytes(usage.getGuestMemory().getTotalBytes());
+            }
+            view.use(use);
         }
     }
 }

@@ -13,6 +13,9 @@ import org.w3c.dom.Element;
 
 /** The cores and the memory of a domain at its start, with its nodes and its room to grow. */
 public final class Shape {
+    /** So often QEMU asks the guest for its memory figures. */
+    private static final int STATS_SECONDS = 10;
+
     /** Each is a region of memory to vhost, which takes 64 of them. */
     static final int MEMORY_SLOTS = 32;
 
@@ -146,7 +149,8 @@ public final class Shape {
     public Xml balloon() {
         return element("memballoon")
                 .with("model", tuning.getFast() ? "virtio" : "none")
-                .withIf(tuning.getFast() && !tuning.getHugePages(), "freePageReporting", "on");
+                .withIf(tuning.getFast() && !tuning.getHugePages(), "freePageReporting", "on")
+                .add(element("stats").with("period", STATS_SECONDS).onlyIf(tuning.getFast()));
     }
 
     /** Gives a guest that moves the pages that its target has for it. The guest sees no difference. */
