@@ -1,8 +1,8 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { identityIs } from "../access/identity";
 import { adaptVm } from "../api/adapt";
-import { ApiError } from "../api/client";
+import { ApiError, client } from "../api/client";
 import type { Vm } from "../model/types";
 import { show } from "../testing/render";
 import { apiVm } from "../testing/samples";
@@ -43,7 +43,9 @@ describe("actions", () => {
   });
 
   it("do nothing before the question is answered, and tell of no answer in the person's language", async () => {
-    const run = vi.fn(async () => Promise.reject(new TypeError("Failed to fetch")));
+    vi.stubGlobal("fetch", async () => Promise.reject(new TypeError("Failed to fetch")));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const run = vi.fn(() => client.POST("/vms/{vm}/actions/reset", { params: { path: { vm: "a" } } }));
     const ask = () => ({ title: "Sure?", consequences: "All is lost." });
     await show(<ActionBar actions={[action("Erase", { ask, run })]} things={[vm("a")]} />, "zh");
     fireEvent.click(screen.getByText("Erase"));

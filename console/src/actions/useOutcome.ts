@@ -1,6 +1,6 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
-import { ApiError, alertType } from "../api/client";
+import { alertType } from "../api/client";
 import { nameOf, type Thing } from "./action";
 import { tell } from "./notices";
 
@@ -12,19 +12,13 @@ export const goesOn = Symbol();
 
 const isBegun = (answer: unknown) =>
   answer === goesOn || (typeof answer === "object" && answer !== null && "taskId" in answer);
+const why = (error: unknown) => (error instanceof Error ? error.message : String(error));
 const kindOf = (error: unknown) => (alertType(error) === "info" ? "info" : "failed");
 
 /** Tells the person how an action has ended. A success also loads anew what the page shows. */
 export function useOutcome() {
   const { t } = useTranslation();
   const queries = useQueryClient();
-
-  function why(error: unknown): string {
-    if (error instanceof ApiError) return error.message;
-    // The browser's own words for these are English, and hide that the request may have arrived.
-    if (error instanceof DOMException || error instanceof TypeError) return t("actions.noAnswer");
-    return error instanceof Error ? error.message : String(error);
-  }
 
   function done(text: string): void {
     tell("done", text);

@@ -1,7 +1,9 @@
 import createClient from "openapi-fetch";
 import { preferences } from "../app/preferences";
+import { i18next } from "../i18n";
 import { connection } from "./connection";
 import type { ExactClient } from "./exact";
+import { once } from "./once";
 import type { components, paths } from "./schema";
 import { tellWarnings } from "./warnings";
 
@@ -19,6 +21,30 @@ const writeMillis = 20_000;
 const probing = /\/(hosts(\/[^/]+)?|datastores|waves\/[^/]+(\/preview|\/actions\/(test|cut-over))?)$/;
 const probeMillis = 300_000;
 
+/** The browser's own words for this are English, and hide that a write may have arrived. */
+export class NoAnswer extends Error {
+  constructor(isWrite: boolean) {
+    super(i18next.t(isWrite ? "actions.noAnswer" : "actions.noAnswerToRead"));
+    this.name = "NoAnswer";
+  }
+}
+
+/** With all of its body, which can break off too. */
+async function wholeAnswer(request: Request, signal: AbortSignal): Promise<Response> {
+  try {
+    const response = await fetch(new Request(request, { signal }));
+    const body = await response.arrayBuffer();
+    return new Response(body.byteLength ? body : null, { status: response.status, headers: response.headers });
+  } catch (failure) {
+    const isCancelled = request.signal.aborted && request.signal.reason?.name !== "TimeoutError";
+    throw isCancelled ? failure : new NoAnswer(request.method !== "GET");
+  }
+}
+
+/** Every request of the console but an upload passes here. */
+export const ask = (request: Request) =>
+  request.method === "GET" ? fetchWithLimit(request) : once(request, fetchWithLimit);
+
 async function fetchWithLimit(request: Request): Promise<Response> {
   const isWrite = request.method !== "GET";
   const usual = isWrite ? writeMillis : answerMillis;
@@ -26,7 +52,7 @@ async function fetchWithLimit(request: Request): Promise<Response> {
   const signal = AbortSignal.any([request.signal, AbortSignal.timeout(limit)]);
   // The person's choice counts, not the browser's language.
   request.headers.set("Accept-Language", preferences().locale);
-  const response = await fetch(new Request(request, { signal }));
+  const response = await wholeAnswer(request, signal);
   // An error of the manager is contact too; a gateway's is not.
   if (response.status < 502) connection.contact();
   if (response.status === 401 && !request.url.endsWith("/session")) refused();
@@ -49,7 +75,7 @@ export const apiBase = "/api/v1";
 
 export const client = createClient<paths>({
   baseUrl: typeof location === "undefined" ? apiBase : `${location.origin}${apiBase}`,
-  fetch: fetchWithLimit,
+  fetch: ask,
 }) as ExactClient;
 
 /** What a request failed with, as the manager explains it. */

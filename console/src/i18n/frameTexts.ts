@@ -45,6 +45,7 @@ export const frameEn = {
     waits: "{{label}} · {{name}}: waits",
     failed: "{{label}} · {{name}}: failed",
     noAnswer: "The manager did not answer. The request may still have arrived: look before you repeat it.",
+    noAnswerToRead: "The manager did not answer.",
     dismiss: "Close",
   },
 };
@@ -93,6 +94,7 @@ export const frameZh: typeof frameEn = {
     waits: "{{label}} · {{name}}：等待中",
     failed: "{{label}} · {{name}}：失败",
     noAnswer: "管理节点未应答。请求可能已送达，重试前请先查看结果。",
+    noAnswerToRead: "管理节点未应答。",
     dismiss: "关闭",
   },
 };

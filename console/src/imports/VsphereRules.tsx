@@ -1,8 +1,7 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Flex, Form, Input, Popconfirm, Select, Space, Table } from "antd";
 import { useState } from "react";
-import { apiBase, client, type Schemas, unwrap } from "../api/client";
-import { preferences } from "../app/preferences";
+import { apiBase, ask, client, type Schemas, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import type { Login } from "./LoginFields";
 
@@ -12,11 +11,13 @@ async function refusalOf({
   path,
   body,
 }: NonNullable<Schemas["VsphereSetting"]["request"]>): Promise<string | null> {
-  const answer = await fetch(apiBase + path, {
-    method,
-    headers: { "Content-Type": "application/json", "Accept-Language": preferences().locale },
-    body: JSON.stringify(body),
-  });
+  const answer = await ask(
+    new Request(location.origin + apiBase + path, {
+      method,
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify(body),
+    }),
+  );
   return answer.ok ? null : String((await answer.json()).detail);
 }
 

@@ -1,4 +1,4 @@
-import { ApiError, apiBase, client, type Schemas, unwrap } from "../api/client";
+import { ApiError, apiBase, client, NoAnswer, type Schemas, unwrap } from "../api/client";
 import { tellWarnings } from "../api/warnings";
 import { preferences } from "../app/preferences";
 import { i18next } from "../i18n";
@@ -19,7 +19,7 @@ interface Watcher {
 const codeOf = (problem: unknown) => (problem instanceof ApiError ? problem.problem?.code : undefined);
 
 function mayPass(problem: unknown): boolean {
-  if (!(problem instanceof ApiError)) return problem instanceof TypeError || problem instanceof DOMException;
+  if (!(problem instanceof ApiError)) return problem instanceof NoAnswer;
   // After a reset, Chromium may send the request again by itself, and the host is further by then.
   if (problem.problem?.field === "offset") return true;
   return (
