@@ -5,6 +5,7 @@ import { useState } from "react";
 import { placeOf, useMay } from "../access/identity";
 import { ActionBar, nameOf, useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
+import { emptyText } from "../common/emptyText";
 import { VmLink } from "../common/links";
 import { Lines, Lit, Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
@@ -89,7 +90,7 @@ function Priorities({ cluster }: { cluster: Cluster }) {
         size="small"
         dataSource={vms.data?.items}
         loading={vms.isPending}
-        locale={{ emptyText: words.t(search ? "table.noMatch" : "table.empty") }}
+        locale={{ emptyText: emptyText(vms, words.t(search ? "table.noMatch" : "table.empty")) }}
         pagination={{
           hideOnSinglePage: number === 1,
           pageSize,

@@ -5,6 +5,7 @@ import { vmTone } from "../app/palette";
 import { vmInAddress } from "../common/addresses";
 import { HostLink } from "../common/links";
 import { VmGlyph } from "../common/StatusGlyph";
+import { Twin } from "../common/Twin";
 import { useTip } from "../common/useTip";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -36,7 +37,10 @@ const VmTile = memo(function VmTile({ vm, place }: VmTileProps) {
         {...owner}
       >
         <VmGlyph state={vm.state} />
-        <span className="tile-name">{vm.displayName}</span>{" "}
+        <span className="tile-name">
+          {vm.displayName}
+          <Twin vm={vm} />
+        </span>{" "}
         <span className={vm.state === "running" ? "visually-hidden" : "tile-state"}>{state}</span>
         {tip}
       </Link>

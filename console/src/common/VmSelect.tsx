@@ -4,6 +4,7 @@ import { useState } from "react";
 import { nameOf } from "../actions";
 import { client, unwrap } from "../api/client";
 import { useVm } from "../api/vms";
+import { isTwin } from "./Twin";
 
 /** The manager searches, so that this works with any number of VMs. */
 export function VmSelect({ cluster, ...props }: SelectProps & { cluster: string }) {
@@ -17,7 +18,10 @@ export function VmSelect({ cluster, ...props }: SelectProps & { cluster: string 
   return (
     <Select
       {...props}
-      options={data?.map((vm) => ({ value: vm.id, label: nameOf(vm) }))}
+      options={data?.map((vm) => ({
+        value: vm.id,
+        label: isTwin(vm, data) ? `${nameOf(vm)} (${vm.name})` : nameOf(vm),
+      }))}
       labelRender={({ value }) => <VmName id={String(value)} />}
       showSearch={{ filterOption: false, onSearch: setSearch }}
       onOpenChange={(isOpen) => isOpen || setSearch("")}

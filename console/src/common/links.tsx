@@ -1,6 +1,7 @@
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { vmInAddress } from "./addresses";
+import { Twin } from "./Twin";
 
 interface Named {
   id?: string;
@@ -18,6 +19,7 @@ export function VmLink({ vm, tab, children }: { vm: Named } & Extra) {
   return (
     <Link to="/vms/$vmName" params={{ vmName: vmInAddress(vm) }} search={{ tab }}>
       {children ?? (vm.displayName || vm.name)}
+      <Twin vm={vm} />
     </Link>
   );
 }

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Table, type TableColumnsType } from "antd";
+import { emptyText } from "../common/emptyText";
 import "./failover.css";
 import { adaptFailover } from "../api/adaptFailover";
 import { client, unwrap } from "../api/client";
@@ -41,11 +42,12 @@ export function FailoversPage() {
         pagination={{ hideOnSinglePage: true, pageSize: 50, showSizeChanger: false }}
         scroll={{ x: true }}
         locale={{
-          emptyText: (
+          emptyText: emptyText(
+            stored,
             <div className="empty-state">
               <h2>{words.t("failover.none")}</h2>
               <p>{words.t("failover.noneHint")}</p>
-            </div>
+            </div>,
           ),
         }}
       />

@@ -1,3 +1,4 @@
+import { emptyText } from "../common/emptyText";
 import { Alert, Input, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
 import { useHostPage } from "../api/hosts";
@@ -27,6 +28,7 @@ export function HostTable({ cluster }: { cluster?: string }) {
   // A search, or hosts that go, can leave fewer pages.
   const lastNumber = Math.max(1, Math.ceil(total / pageSize));
   if (number > lastNumber) setNumber(lastNumber);
+  const isLoading = !live.isKnown || (live.areHostsLeftOut && !page && !error);
   const actions = useRowActions(hostActions, rows);
   // The manager orders its pages by name, and by nothing else.
   const columns = useColumns(!cluster && live.clusters.length > 1).map((column) =>
@@ -50,7 +52,7 @@ export function HostTable({ cluster }: { cluster?: string }) {
         size="middle"
         columns={[...columns, actions.column]}
         dataSource={rows}
-        loading={!live.isKnown || (live.areHostsLeftOut && !page && !error)}
+        loading={isLoading}
         pagination={{
           hideOnSinglePage: true,
           pageSize,
@@ -60,7 +62,7 @@ export function HostTable({ cluster }: { cluster?: string }) {
           onChange: setNumber,
         }}
         className="wide-table"
-        locale={{ emptyText: words.t(text ? "table.noMatch" : "cluster.noHosts") }}
+        locale={{ emptyText: emptyText({ error, isPending: isLoading }, words.t(text ? "table.noMatch" : "cluster.noHosts")) }}
       />
     </>
   );

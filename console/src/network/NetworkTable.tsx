@@ -3,6 +3,7 @@ import { Table } from "antd";
 import { useContextMenu } from "../actions";
 import { client, unwrap } from "../api/client";
 import { useLive } from "../api/store";
+import { emptyText } from "../common/emptyText";
 import { NetworkLink } from "../common/links";
 import { useWords, type Words } from "../common/Words";
 import { networkActions } from "./networkActions";
@@ -34,7 +35,7 @@ export function VmCount({ network: { name, clusterId, group } }: { network: Know
 export function NetworkTable({ cluster }: { cluster: string }) {
   const words = useWords();
   const menu = useContextMenu(networkActions);
-  const { networks, isPending } = useNetworksOf(useLive().clusters.filter(({ id }) => id === cluster));
+  const { networks, isPending, failed } = useNetworksOf(useLive().clusters.filter(({ id }) => id === cluster));
   return (
     <Table
       rowKey="id"
@@ -43,7 +44,7 @@ export function NetworkTable({ cluster }: { cluster: string }) {
       loading={isPending}
       onRow={(network) => menu([network])}
       pagination={{ hideOnSinglePage: true, pageSize: 20, showSizeChanger: false }}
-      locale={{ emptyText: words.t("networkPage.none") }}
+      locale={{ emptyText: emptyText({ error: failed?.error, isPending }, words.t("networkPage.none")) }}
       columns={[
         {
           title: words.t("table.name"),

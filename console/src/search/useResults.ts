@@ -4,6 +4,7 @@ import { useIdentity } from "../access/identity";
 import { client, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { entriesFor } from "../app/entries";
+import { isTwin } from "../common/Twin";
 import { useWords } from "../common/Words";
 import { addressOfHit, type Hit } from "./hits";
 
@@ -40,7 +41,12 @@ export function useResults(typed: string) {
   const things = hits.map((hit): Result => {
     const match = hit.matched === "name" ? hit.match : `${t(`search.${hit.matched}`)} ${hit.match}`;
     const isPlain = hit.matched === "name" && hit.displayName.includes(hit.match);
-    const note = [isPlain ? "" : match, t(`kind.${hit.kind}`), hasClusters ? hit.cluster.name : ""];
+    const note = [
+      isTwin(hit, hits) && hit.match !== hit.name ? hit.name : "",
+      isPlain ? "" : match,
+      t(`kind.${hit.kind}`),
+      hasClusters ? hit.cluster.name : "",
+    ];
     const key = `${hit.kind} ${hit.cluster.id} ${hit.id}`;
     const address = addressOfHit(hit);
     return { key, kind: hit.kind, title: hit.displayName, note: note.filter(Boolean).join(" · "), address, hit };

@@ -6,6 +6,7 @@ import { vmTone } from "../app/palette";
 import { addressOf } from "../common/addresses";
 import { KindIcon } from "../common/KindIcon";
 import { StatusGlyph, VmGlyph } from "../common/StatusGlyph";
+import { Twin } from "../common/Twin";
 import { useWords, type Words } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { hostWord, worst } from "../model/cluster";
@@ -73,7 +74,10 @@ export function TreeRow({ row, index, ...rest }: Props) {
       ) : row.kind === "group" || row.kind === "loading" ? null : (
         <KindIcon kind={row.kind} />
       )}
-      <span className="one-line">{title}</span>
+      <span className="one-line">
+        {title}
+        {row.kind === "vm" ? <Twin vm={row.thing} /> : null}
+      </span>
       {state.word ? <span className="visually-hidden">{state.word}</span> : null}
       {state.light ? <StatusGlyph light={state.light} size={12} /> : null}
       <span className="tree-count">

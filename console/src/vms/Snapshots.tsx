@@ -1,3 +1,4 @@
+import { emptyText } from "../common/emptyText";
 import { useQuery } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Form, InputNumber, Space, Table, Tag } from "antd";
 import { useState } from "react";
@@ -48,7 +49,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
           dataSource={snapshots.data?.toReversed() ?? []}
           loading={snapshots.isPending}
           pagination={false}
-          locale={{ emptyText: words.t("snapshot.none") }}
+          locale={{ emptyText: emptyText(snapshots, words.t("snapshot.none")) }}
           columns={[
             {
               title: words.t("table.name"),

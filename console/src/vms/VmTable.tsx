@@ -3,6 +3,7 @@ import { useState } from "react";
 import { useIdentity } from "../access/identity";
 import { ActionBar, ActionMenu, useContextMenu } from "../actions";
 import { useLive } from "../api/store";
+import { emptyText } from "../common/emptyText";
 import { FolderLink, HostLink, VmLink } from "../common/links";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -37,7 +38,7 @@ function Listed({ filter }: { filter: VmFilter }) {
   const menuFor = useContextMenu(vmActions);
   // Of thousands of VMs some always change. Only the rows of those are drawn anew; the key covers what all rows share.
   const look = `${useFormats().locale} ${useIdentity()?.roles}`;
-  const columns = useColumns(filter).map((column) => ({
+  const columns = useColumns(filter, isPaged).map((column) => ({
     ...column,
     // The manager orders its pages by name, and by nothing else.
     ...(isPaged ? { sorter: false, defaultSortOrder: undefined } : {}),
@@ -118,7 +119,9 @@ function Listed({ filter }: { filter: VmFilter }) {
           current: page,
           onChange: setPage,
         }}
-        locale={{ emptyText: words.t(isFiltered ? "table.noMatch" : "table.empty") }}
+        locale={{
+          emptyText: emptyText({ error, isPending: isLoading }, words.t(isFiltered ? "table.noMatch" : "table.empty")),
+        }}
       />
     </>
   );
@@ -127,7 +130,7 @@ function Listed({ filter }: { filter: VmFilter }) {
 const byText = (text: (row: Row) => string | null | undefined) => (one: Row, other: Row) =>
   compareNames(text(one) ?? "", text(other) ?? "");
 
-function useColumns(filter: VmFilter): TableColumnsType<Row> {
+function useColumns(filter: VmFilter, isPaged: boolean): TableColumnsType<Row> {
   const words = useWords();
   const none = words.t("table.none");
   return [
@@ -140,6 +143,8 @@ function useColumns(filter: VmFilter): TableColumnsType<Row> {
       render: (_, { vm }) => (
         <VmLink vm={vm}>
           <strong>{vm.displayName}</strong>
+          {/* One of the same name may be on any other page. */}
+          {isPaged && vm.name !== vm.displayName ? <span className="muted"> ({vm.name})</span> : null}
         </VmLink>
       ),
     },

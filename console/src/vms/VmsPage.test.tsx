@@ -1,7 +1,9 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { act, fireEvent, screen } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { store } from "../api/store";
 import { ClusterPage } from "../cluster/ClusterPage";
+import { managerAnswers } from "../testing/manager";
 import { show } from "../testing/render";
 import { apiSnapshot, apiVm } from "../testing/samples";
 import { VmsPage } from "./VmsPage";
@@ -37,4 +39,27 @@ it("the cluster's page then draws the VMs that are away, and counts the others",
   await screen.findByText("lost");
   await screen.findByText("4,999");
   expect(document.querySelectorAll("[data-vm]")).toHaveLength(1);
+});
+
+it("a list that has failed is not called empty", async () => {
+  vi.stubGlobal("fetch", async () => Promise.reject(new TypeError("Failed to fetch")));
+  const once = new QueryClient({ defaultOptions: { queries: { retry: false } } });
+  await show(
+    <QueryClientProvider client={once}>
+      <VmsPage />
+    </QueryClientProvider>,
+  );
+  await screen.findByText("The manager did not answer.");
+  expect(screen.queryByText("Nothing here yet.")).toBeNull();
+});
+
+it("equal names get their identifiers, and others do not", async () => {
+  const vms = ["bank", "bank-2", "mail"].map((name) =>
+    apiVm(name, "host1", { displayName: name === "mail" ? "Mail" : "网银 测试" }),
+  );
+  managerAnswers({ "GET /vms": { items: vms } });
+  act(() => store.apply({ id: "2", kind: "snapshot", data: apiSnapshot({ vms }) }));
+  await show(<VmsPage />);
+  expect((await screen.findByText("(bank-2)")).closest("a")?.textContent).toBe("网银 测试 (bank-2)");
+  expect(screen.queryByText("(mail)")).toBeNull();
 });
