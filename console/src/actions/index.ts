@@ -2,4 +2,4 @@ export { ActionBar, ActionMenu } from "./ActionBar";
 export { type Action, nameOf, type Thing } from "./action";
 export { showDialog } from "./opened";
 export { useContextMenu } from "./useContextMenu";
-export { goesOn, useOutcome } from "./useOutcome";
+export { useOutcome } from "./useOutcome";

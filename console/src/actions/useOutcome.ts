@@ -1,17 +1,12 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useTranslation } from "react-i18next";
-import { alertType } from "../api/client";
+import { alertType, isBegun } from "../api/client";
 import { nameOf, type Thing } from "./action";
 import { tell } from "./notices";
 
 /** A browser has six connections to the manager, and the stream and the polls need theirs. */
 const atOnce = 3;
 
-/** What `run` returns when the manager has only begun the work, and names no task for it. */
-export const goesOn = Symbol();
-
-const isBegun = (answer: unknown) =>
-  answer === goesOn || (typeof answer === "object" && answer !== null && "taskId" in answer);
 const why = (error: unknown) => (error instanceof Error ? error.message : String(error));
 const kindOf = (error: unknown) => (alertType(error) === "info" ? "info" : "failed");
 

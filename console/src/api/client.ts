@@ -95,13 +95,25 @@ export function alertType(error: unknown): "error" | "info" {
   return error instanceof ApiError && error.problem?.code === "second-person" ? "info" : "error";
 }
 
+/** Stands for an answer without data, to work that the manager has only begun. */
+const goesOn = {};
+const begun = new WeakSet<object>([goesOn]);
+
+const isAccepted = ({ status, headers }: Response) => status === 202 || headers.has("Holdfast-Task");
+
+/** Whether this result of `unwrap` or `succeed` is of work that has not ended. */
+export const isBegun = (result: unknown) =>
+  typeof result === "object" && result !== null && (begun.has(result) || "taskId" in result);
+
 /** The data of an openapi-fetch answer, or an ApiError. */
 export function unwrap<T>(what: string, answer: { data?: T; error?: unknown; response: Response }): T {
+  if (answer.data instanceof Object && isAccepted(answer.response)) begun.add(answer.data);
   if (answer.data !== undefined && answer.response.ok) return answer.data;
   throw new ApiError(answer.response.status, (answer.error as Schemas["Problem"] | undefined) ?? null, what);
 }
 
-/** The same for an answer without data. */
-export function succeed(what: string, answer: { error?: unknown; response: Response }): void {
+/** The same for an answer without data. An action returns the result, so that its notice is true. */
+export function succeed(what: string, answer: { error?: unknown; response: Response }): unknown {
   unwrap(what, { ...answer, data: true });
+  return isAccepted(answer.response) ? goesOn : undefined;
 }

@@ -1,9 +1,9 @@
-import { emptyText } from "../common/emptyText";
 import { useQuery } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Form, InputNumber, Space, Table, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { refreshMillis } from "../api/vms";
+import { emptyText } from "../common/emptyText";
 import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -112,11 +112,13 @@ function Question({ vm, deed, ...props }: { vm: Vm; deed: Deed } & DialogProps<S
     const path = { vm: vm.id, snapshot: snapshot.id };
     const requests = {
       revert: () =>
-        client.POST("/vms/{vm}/snapshots/{snapshot}/actions/revert", { params: { path, query: { restart, settings } } }),
+        client.POST("/vms/{vm}/snapshots/{snapshot}/actions/revert", {
+          params: { path, query: { restart, settings } },
+        }),
       giveUp: () => client.POST("/vms/{vm}/snapshots/{snapshot}/actions/give-up-revert", { params: { path } }),
       delete: () => client.DELETE("/vms/{vm}/snapshots/{snapshot}", { params: { path } }),
     };
-    succeed("snapshot", await requests[deed]());
+    return succeed("snapshot", await requests[deed]());
   };
   return (
     <VmDialog {...props} label={words.t(`vmSnapshot.${deed}`)} isDanger send={send}>

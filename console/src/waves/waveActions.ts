@@ -1,4 +1,4 @@
-import { type Action, goesOn } from "../actions";
+import type { Action } from "../actions";
 import { client, succeed } from "../api/client";
 import type { Words } from "../common/Words";
 import { CheckDialog } from "./CheckDialog";
@@ -23,11 +23,6 @@ const asks =
     consequences: words.t(`waves.${key}Means`),
   });
 
-function begun(answer: { error?: unknown; response: Response }) {
-  succeed("wave", answer);
-  return goesOn;
-}
-
 export const edit: Action<Wave> = { ...during("edit", "planned"), Dialog: PlanDialog };
 
 export const waveActions: Action<Wave>[] = [
@@ -36,25 +31,25 @@ export const waveActions: Action<Wave>[] = [
   {
     ...during("test", "planned"),
     ask: asks("test"),
-    run: async (wave) => begun(await client.POST("/waves/{wave}/actions/test", { params: pathOf(wave) })),
+    run: async (wave) => succeed("wave", await client.POST("/waves/{wave}/actions/test", { params: pathOf(wave) })),
   },
   {
     ...during("endTest", "test-copying", "test-starting", "testing"),
     isDanger: true,
     ask: asks("endTest"),
-    run: async (wave) => begun(await client.POST("/waves/{wave}/actions/end-test", { params: pathOf(wave) })),
+    run: async (wave) => succeed("wave", await client.POST("/waves/{wave}/actions/end-test", { params: pathOf(wave) })),
   },
   {
     ...during("cutOver", "planned"),
     isDanger: true,
     ask: asks("cutOver"),
-    run: async (wave) => begun(await client.POST("/waves/{wave}/actions/cut-over", { params: pathOf(wave) })),
+    run: async (wave) => succeed("wave", await client.POST("/waves/{wave}/actions/cut-over", { params: pathOf(wave) })),
   },
   {
     ...during("cancel", "shutting-down", "copying"),
     isDanger: true,
     ask: asks("cancel"),
-    run: async (wave) => begun(await client.POST("/waves/{wave}/actions/cancel", { params: pathOf(wave) })),
+    run: async (wave) => succeed("wave", await client.POST("/waves/{wave}/actions/cancel", { params: pathOf(wave) })),
   },
   {
     ...during("delete", "planned", "done"),
