@@ -9,29 +9,32 @@ interface CapacityBarProps {
   show: (value: number) => string;
 }
 
-/** Allocated share as a filled bar, measured use as a notch on it. */
+/** Measured use as a filled bar, and allocation as a notch on it. Both figures have their names. */
 export function CapacityBar({ label, capacity, show }: CapacityBarProps) {
   const { t } = useTranslation();
   const formats = useFormats();
-  const share = (value: number) => (capacity.total > 0 ? Math.min(1, value / capacity.total) : 0);
-  const allocated = share(capacity.allocated);
-  const lines = [t("host.allocated", { allocated: show(capacity.allocated), total: show(capacity.total) })];
-  if (capacity.used !== null) lines.push(t("host.used", { used: show(capacity.used) }));
+  const { allocated, used, total } = capacity;
+  const share = (value: number | null) => (total > 0 ? Math.min(1, (value ?? 0) / total) : 0);
+  const lines = [t("host.allocated", { allocated: show(allocated), total: show(total) })];
+  if (used !== null) lines.unshift(t("host.used", { used: show(used) }));
   const sentence = `${label}: ${lines.join(", ")}`;
   const { owner, tip } = useTip(lines.map((line) => <div key={line}>{line}</div>));
   return (
     <div className="capacity" role="img" aria-label={sentence} {...owner}>
       <span className="capacity-label">{label}</span>
+      <span className="capacity-value">
+        {used === null || total <= 0 ? "–" : t("host.used", { used: formats.percent(share(used)) })}
+      </span>
       <span className="capacity-track">
         <span
-          className={`capacity-fill ${allocated > 0.9 ? "capacity-full" : ""}`}
-          style={{ width: `${allocated * 100}%` }}
+          className={`capacity-fill ${share(used) > 0.9 ? "capacity-full" : ""}`}
+          style={{ width: `${share(used) * 100}%` }}
         />
-        {capacity.used === null ? null : (
-          <span className="capacity-used" style={{ left: `calc(${share(capacity.used) * 100}% - 1px)` }} />
-        )}
+        <span className="capacity-allocated" style={{ left: `calc(${share(allocated) * 100}% - 1px)` }} />
       </span>
-      <span className="capacity-value">{capacity.total > 0 ? formats.percent(allocated) : "–"}</span>
+      <span className="capacity-note">
+        {total > 0 ? t("host.allocatedShare", { share: formats.percent(allocated / total) }) : "–"}
+      </span>
       {tip}
     </div>
   );

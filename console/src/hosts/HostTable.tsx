@@ -1,8 +1,8 @@
-import { emptyText } from "../common/emptyText";
 import { Alert, Input, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
 import { useHostPage } from "../api/hosts";
 import { useLive } from "../api/store";
+import { emptyText } from "../common/emptyText";
 import { ClusterLink, HostLink } from "../common/links";
 import { Lit } from "../common/Panel";
 import { useRowActions } from "../common/useRowActions";
@@ -62,7 +62,9 @@ export function HostTable({ cluster }: { cluster?: string }) {
           onChange: setNumber,
         }}
         className="wide-table"
-        locale={{ emptyText: emptyText({ error, isPending: isLoading }, words.t(text ? "table.noMatch" : "cluster.noHosts")) }}
+        locale={{
+          emptyText: emptyText({ error, isPending: isLoading }, words.t(text ? "table.noMatch" : "cluster.noHosts")),
+        }}
       />
     </>
   );
@@ -80,6 +82,14 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
       host.watchdog.light === "degraded" ? `${words.fact("watchdog")}: ${words.fact(host.watchdog.word)}` : "",
       host.accelerator === "tcg" ? words.t("hostPage.emulated") : "",
     ].filter(Boolean);
+  const figures = ({ used, allocated, total }: Host["cpu"], show: (value: number) => string) => (
+    <div className="cell-figures">
+      {used === null || total <= 0
+        ? words.t("table.none")
+        : words.t("host.used", { used: formats.percent(Math.min(1, used / total)) })}
+      <span className="cell-note">{words.t("host.allocated", { allocated: show(allocated), total: show(total) })}</span>
+    </div>
+  );
   const columns: TableColumnsType<Host> = [
     {
       title: words.t("table.name"),
@@ -129,14 +139,14 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
       key: "cpu",
       align: "right",
       className: "num",
-      render: (_, host) => `${formats.decimal(host.cpu.allocated)} / ${formats.integer(host.cpu.total)}`,
+      render: (_, host) => figures(host.cpu, formats.decimal),
     },
     {
       title: words.t("table.memory"),
       key: "memory",
       align: "right",
       className: "num",
-      render: (_, host) => `${formats.bytes(host.memory.allocated)} / ${formats.bytes(host.memory.total)}`,
+      render: (_, host) => figures(host.memory, formats.bytes),
     },
     {
       title: words.t("table.vms"),

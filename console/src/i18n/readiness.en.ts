@@ -53,11 +53,12 @@ export const readinessEn = {
     points: "{{points}} points",
     cost: "Memory to copy",
     apply: "Apply",
-    memory: "Memory assigned",
-    cpu: "vCPUs assigned",
+    memory: "Memory allocated, of the limit",
+    cpu: "vCPUs allocated, of the limit",
     busy: "CPU busy",
     load: "Load now → after all moves",
-    explained: "The load of a host is the highest of its three figures.",
+    explained:
+      "The load of a host is the highest of its three figures. A limit is the host's size times the allowed overcommit.",
   },
   forecast: {
     title: "Forecast for a year",

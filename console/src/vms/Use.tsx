@@ -4,8 +4,14 @@ import type { VmDetail } from "./useVmDetail";
 
 type Props = { vm: VmDetail; of: "cpuCores" | "memoryBytes" };
 
-/** From 0 to 1; undefined while nothing is measured. The host counts QEMU's own needs too, so it may report more. */
-export const shareOf = ({ vm, of }: Props) => (vm.use ? Math.min(1, vm.use[of] / vm[of]) : undefined);
+/**
+ * From 0 to 1; undefined while nothing is measured. Only the guest knows its use of memory: the host also counts each
+ * page that it has once touched. Of the CPU, the host counts QEMU's own needs too, so it may report more than all.
+ */
+export function shareOf({ vm: { use, cpuCores }, of }: Props): number | undefined {
+  if (of === "cpuCores") return use && Math.min(1, use.cpuCores / cpuCores);
+  return use?.guestMemoryTotalBytes ? (use.guestMemoryUsedBytes ?? 0) / use.guestMemoryTotalBytes : undefined;
+}
 
 /** What a VM has of CPU or memory, and how much of it is in use. */
 export function Use({ vm, of, isShort }: Props & { isShort?: boolean }) {
@@ -13,12 +19,16 @@ export function Use({ vm, of, isShort }: Props & { isShort?: boolean }) {
   const formats = useFormats();
   const share = shareOf({ vm, of });
   const size = of === "cpuCores" ? words.t("vmPage.cpus", { number: vm.cpuCores }) : formats.bytes(vm.memoryBytes);
+  const onHost =
+    of === "memoryBytes" && vm.use && words.t("host.usedOnHost", { used: formats.bytes(vm.use.memoryBytes) });
+  const inUse =
+    share === undefined ? null : words.t(onHost ? "host.usedInGuest" : "host.used", { used: formats.percent(share) });
   if (isShort) {
     return (
-      <>
-        {share === undefined ? words.t("table.none") : formats.percent(share)}
-        <span className="cell-note">{size}</span>
-      </>
+      <div className="cell-figures">
+        {share === undefined ? onHost || words.t("table.none") : words.t("host.used", { used: formats.percent(share) })}
+        <span className="cell-note">{words.t("host.allocatedShare", { share: size })}</span>
+      </div>
     );
   }
   return (
@@ -29,9 +39,12 @@ export function Use({ vm, of, isShort }: Props & { isShort?: boolean }) {
           <span className="vm-use-track" aria-hidden="true">
             <span style={{ width: `${share * 100}%` }} />
           </span>
-          <span className="muted">{words.t("host.used", { used: formats.percent(share) })}</span>
+          <span className="muted">{inUse}</span>
         </>
       )}
+      {onHost ? (
+        <span className="muted">{inUse ? onHost : `${onHost} · ${words.t("host.noGuestFigures")}`}</span>
+      ) : null}
     </span>
   );
 }
