@@ -72,9 +72,12 @@ final class Acting {
             case Step.Snapshot take -> takeSnapshot(vm, take.snapshot());
             case Step.DeleteSnapshot delete ->
                 job.ask(() -> api.delete(snapshot(vm, delete.snapshot()))).then(() -> view.awaitSnapshots(vm));
-            case Step.Revert revert ->
-                job.ask(() -> api.post(snapshot(vm, revert.snapshot()) + "/actions/revert", Map.of()))
-                        .then(() -> view.awaitSnapshots(vm));
+            case Step.Revert revert -> {
+                List<JsonNode> before = view.volumesOf(vm);
+                yield job.ask(() -> api.post(snapshot(vm, revert.snapshot()) + "/actions/revert", Map.of()))
+                        .then(() -> view.awaitSnapshots(vm))
+                        .ask(() -> view.unused(before).forEach(detached -> api.delete("/volumes/" + id(detached))));
+            }
             case Step.Clone clone -> clone(clone);
             case Step.Template make ->
                 job.ask(() -> site.type("vm template " + ledger.id(vm) + " " + template(make.template())));

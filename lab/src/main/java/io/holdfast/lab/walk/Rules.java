@@ -60,7 +60,13 @@ final class Rules {
                         && vm.disk(resize.disk()).mebibytes() < resize.mebibytes()
                         && !vm.hasSize(resize.mebibytes());
             case Step.DeleteSnapshot delete -> vm.snapshots().containsKey(delete.snapshot());
-            case Step.Revert revert -> !vm.running() && vm.snapshots().containsKey(revert.snapshot());
+            case Step.Revert revert ->
+                !vm.running()
+                        && vm.snapshots().get(revert.snapshot()) instanceof Model.Snapshot snapshot
+                        // The walk deletes a detached volume, which a later snapshot would forbid.
+                        && vm.disks().stream()
+                                .allMatch(disk ->
+                                        snapshot.stamps().containsKey(disk.key()) || !vm.inSnapshot(disk.key()));
             case Step.Clone clone -> model.isFree(clone.name());
             case Step.MoveDisk move -> vm.hasDisk(move.disk()) && canMove(vm, vm.disk(move.disk()), move.datastore());
             case Step.RestoreDisk restore ->
@@ -201,10 +207,11 @@ final class Rules {
         };
     }
 
-    /** A disk never shrinks, and one that was plugged later is left alone. */
+    /** A disk never shrinks, and one that was plugged later is detached. */
     private static Vm reverted(Vm vm, Model.Snapshot snapshot) {
         return vm.withVariable(snapshot.variable())
                 .withDisks(vm.disks().stream()
+                        .filter(disk -> snapshot.stamps().containsKey(disk.key()))
                         .map(disk -> disk.holding(snapshot.stamps().getOrDefault(disk.key(), disk.stamps())))
                         .toList());
     }

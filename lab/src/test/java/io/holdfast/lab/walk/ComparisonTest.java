@@ -79,6 +79,13 @@ class ComparisonTest {
     }
 
     @Test
+    void aRevertDetachesANewerDisk() {
+        walk(new Step.Snapshot(10, 20), new Step.PlugDisk(10, 21, 5), new Step.Revert(10, 20));
+
+        assertThat(differences(10, SAID)).isEmpty();
+    }
+
+    @Test
     void aRestoreMustHaveTheAddressesOfItsOriginal() {
         walk(new Step.Backup(10, 20), new Step.Write(10, 11, 1, 8), new Step.Restore(30, "mail", 20, "", 0, false));
 
