@@ -17,14 +17,8 @@ final class ProcessTableTest {
     void processThatIsKilledInTheFreezerStaysFrozenWhileItEnds() throws Exception {
         Path pidFile = folder.resolve("pid");
         // The parent never reaps, so the child stays as the kernel leaves a process near its end: without a root.
-        Process host = Shell.start(
-                folder.resolve("log"),
-                List.of(
-                        "unshare",
-                        "--mount",
-                        "sh",
-                        "-ec",
-                        """
+        Process host =
+                Shell.start(folder.resolve("log"), List.of("unshare", "--mount", "sh", "-ec", """
                         mount -t cgroup2 none /sys/fs/cgroup
                         mkdir /sys/fs/cgroup/holdfast-frozen-$$
                         sleep 60 &
@@ -32,8 +26,7 @@ final class ProcessTableTest {
                         echo $! > "$0.new"
                         mv "$0.new" "$0"
                         exec sleep 60
-                        """,
-                        pidFile.toString()));
+                        """, pidFile.toString()));
         Path group = Path.of("/proc/" + host.pid() + "/root/sys/fs/cgroup/holdfast-frozen-" + host.pid());
         try {
             Waiting.until(() -> Files.exists(pidFile), 10, 10_000, () -> "the process has not started");
