@@ -64,9 +64,7 @@ public final class DatastoreCommands {
             if (welcome.get().getDatastoresList().stream()
                     .noneMatch(known -> known.getDatastoreId()
                                     .equals(probe.getDatastore().getDatastoreId())
-                            && known.getSharedPath()
-                                    .getPath()
-                                    .equals(probe.getDatastore().getSharedPath().getPath()))) {
+                            && Drivers.of(known).directory().equals(driver.directory()))) {
                 driver.requireFit();
             }
             if (probe.getInitialise()) {
