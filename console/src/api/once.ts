@@ -31,9 +31,12 @@ const isKnown = ({ status, headers }: Response) =>
   status < 500 || (status === 502 && headers.get("Content-Type")?.includes("json"));
 
 /** Sends a write with an idempotency key. The second click of a double click gets the answer to the first. */
-export async function once(request: Request, send: Send): Promise<Response> {
+export async function once(asked: Request, send: Send): Promise<Response> {
   const keys = keysOfOpenDialog();
-  const content = `${request.method} ${request.url} ${await request.clone().text()}`;
+  const body = await asked.text();
+  // A clone would send its body as a stream, which the browser's tools can't show.
+  const request = new Request(asked, { body: asked.bodyUsed ? body : null });
+  const content = `${request.method} ${request.url} ${body}`;
   const { pathname } = new URL(request.url);
   if (repeatable.test(pathname)) return send(request);
   const first = underWay.get(pathname);
