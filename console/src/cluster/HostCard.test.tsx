@@ -49,7 +49,7 @@ describe("a host's card", () => {
 
   it("tells capacity in words", async () => {
     await show(<HostCard host={adaptHost(apiHost("host1"))} vms={[]} />);
-    expect(screen.getByRole("img", { name: "CPU: 2 cores of 8 cores allocated, 1.5 cores in use" })).toBeTruthy();
+    expect(screen.getByRole("img", { name: "CPU: 1.5 cores in use, 2 cores of 8 cores allocated" })).toBeTruthy();
   });
 });
 

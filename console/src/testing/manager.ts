@@ -7,7 +7,8 @@ export function managerAnswers(answers: Record<string, object>): [call: string, 
   vi.stubGlobal("fetch", async (request: Request) => {
     const call = `${request.method} ${new URL(request.url).pathname.replace("/api/v1", "")}`;
     if (request.method !== "GET") writes.push([call, JSON.parse((await request.text()) || "null")]);
-    return Response.json(answers[call] ?? { items: [] });
+    const answer = answers[call] ?? { items: [] };
+    return answer instanceof Response ? answer.clone() : Response.json(answer);
   });
   onTestFinished(() => void vi.unstubAllGlobals());
   return writes;

@@ -55,7 +55,8 @@ it.each([
   ["Cut over", "planned", /originals are shut down/, "cut-over"],
   ["Cancel cut-over", "copying", /powered on again/, "cancel"],
 ] as const)("%s names its consequences first, and is then begun, not done", async (button, stage, means, action) => {
-  const writes = await showWave({ stage });
+  const accepted = Response.json({}, { status: 202 });
+  const writes = await showWave({ stage }, { [`POST /waves/shop/actions/${action}`]: accepted });
   await press(button);
   await screen.findByText(means);
   expect(writes).toEqual([]);
