@@ -62,9 +62,9 @@ public final class DatastoreCommands {
             driver.reach();
             // A datastore in use gets an alarm instead, and its settings can still be changed.
             if (welcome.get().getDatastoresList().stream()
-                    .noneMatch(known -> known.getDatastoreId()
-                                    .equals(probe.getDatastore().getDatastoreId())
-                            && Drivers.of(known).directory().equals(driver.directory()))) {
+                    .noneMatch(known ->
+                            known.getDatastoreId().equals(probe.getDatastore().getDatastoreId())
+                                    && Drivers.of(known).directory().equals(driver.directory()))) {
                 driver.requireFit();
             }
             if (probe.getInitialise()) {
