@@ -23,8 +23,8 @@ class HelpTest {
 
     @ParameterizedTest
     @CsvSource({
-        "vMotion, At most two live moves",
-        "迁移, At most two live moves",
+        "vMotion, At most two live migrations",
+        "迁移, At most two live migrations",
         "affinity, Rules are strict",
         "亲和, Rules are strict",
         "快照, holdfast snapshot create",

@@ -1,6 +1,6 @@
 package io.holdfast.cli.client;
 
-/** Exit codes of every command, for scripts (docs/guides/daily-work.md). */
+/** Exit codes of every command, for scripts (docs/guides/api.md). */
 public final class ExitCode {
 
     public static final int OK = 0;
