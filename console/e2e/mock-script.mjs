@@ -137,7 +137,7 @@ export function failoverScript(cluster, host, text) {
       "error",
       "host-verdict",
       `Host ${host.name} is dead: no sign on any plane`,
-      `主机 ${host.name} 已宕机：所有平面均无迹象`,
+      `主机 ${host.name} 已宕机：所有通道均无迹象`,
       { host: host.id, failover: id },
     );
     cluster.alarm(`host-dead-${host.id}`, "error", `Host ${host.name} is dead`, `主机 ${host.name} 已宕机`);

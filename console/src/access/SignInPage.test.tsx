@@ -27,8 +27,8 @@ afterEach(() => vi.unstubAllGlobals());
 
 describe("the sign-in page", () => {
   it.each([
-    ["en", "Name", "Password"],
-    ["zh", "名称", "密码"],
+    ["en", "User name", "Password"],
+    ["zh", "用户名", "密码"],
   ] as const)("lets in with name and password (%s)", async (locale, name, password) => {
     const sent = answer(200, session);
     identityIs(null);
@@ -47,7 +47,7 @@ describe("the sign-in page", () => {
     answer(401, { type: "", title: "Not signed in", status: 401, detail: "Nobody was let in.", code: "x" });
     identityIs(null);
     await show(<SignInPage />);
-    fireEvent.change(screen.getByLabelText("Name"), { target: { value: "li.na" } });
+    fireEvent.change(screen.getByLabelText("User name"), { target: { value: "li.na" } });
     fireEvent.change(screen.getByLabelText("Password"), { target: { value: "wrong" } });
     fireEvent.click(screen.getByRole("button", { name: "Sign in" }));
     expect((await screen.findByRole("alert")).textContent).toBe("Nobody was let in.");

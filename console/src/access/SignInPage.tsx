@@ -81,7 +81,7 @@ export function SignInPage() {
           </Button>
         </div>
         <label htmlFor="sign-in-1">
-          {t("access.name")}
+          {t("access.userName")}
           <Input
             id="sign-in-1"
             name="username"

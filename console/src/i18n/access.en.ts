@@ -4,6 +4,7 @@ export const accessTexts = {
     signIn: "Sign in",
     signOut: "Sign out",
     name: "Name",
+    userName: "User name",
     password: "Password",
     help: "No account, or no password? A security officer makes you a link. Root on a management node: holdfast account link NAME",
     choosePassword: "Choose a password",
@@ -80,7 +81,7 @@ export const accessTexts = {
         "The browser gave no passkey: the request was cancelled, or the browser does not trust this site's certificate.",
     },
     factor: {
-      title: "Second factor",
+      title: "Second factor (MFA)",
       hint: "An authenticator app on your phone shows a code, which you type besides the password.",
       begin: "Set up",
       scan: "Scan this with the app, or type the text into it. Then type the code that it shows.",
@@ -88,7 +89,7 @@ export const accessTexts = {
       recovery:
         "The second factor counts from now on. Keep these codes for a lost phone, each for once. They are shown only now:",
       on: "This account has a second factor. When the phone is lost, a security officer resets it.",
-      reset: "Reset second factor",
+      reset: "Reset MFA",
       resetAsk: "Remove the second factor and all passkeys of this person? The person's sessions end.",
     },
     toOpenId: "Sign in with the company's account",

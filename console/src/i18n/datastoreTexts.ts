@@ -17,8 +17,8 @@ export const datastoresEn = {
   otherVolumes: "These lie there too, and a virtual machine can get them as disks: {{names}}",
   change: "Change",
   save: "Save",
-  move: "Move",
-  moveTitle: "Move {{disk}} to another datastore",
+  move: "Migrate",
+  moveTitle: "Migrate {{disk}} to another datastore",
   moveHelp:
     "A running guest goes on, with one short pause. The list of volumes shows the progress; delete the new volume there to cancel. The copy then takes the name of the volume, and the old copy stays.",
   kind: "Kind",
@@ -66,7 +66,7 @@ export const datastoresEn = {
   chapUsername: "CHAP user",
   chapPassword: "CHAP password",
   chapKept:
-    "Leave empty to keep the login. Running virtual machines use the old one until you move them, or stop and start them.",
+    "Leave empty to keep the login. Running virtual machines use the old one until you migrate them, or stop and start them.",
   profile: "Lease profile",
   profiles: { standard: "Standard", fast: "Fast", array: "Array", custom: "Custom" },
   survives: "Tolerates a pause of {{time}}",

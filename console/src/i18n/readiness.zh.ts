@@ -17,7 +17,7 @@ export const readinessZh = {
     vms: "{{total}} 台虚拟机中有 {{protected}} 台受到保护。",
     topic: {
       ha: "高可用",
-      reserve: "故障切换预留",
+      reserve: "准入控制",
       management: "管理节点",
       arbiter: "仲裁服务",
       backup: "备份",
@@ -36,7 +36,7 @@ export const readinessZh = {
       room: "其他主机余量",
       clock: "时钟",
       hardware: "硬件",
-      service: "恢复时间",
+      service: "恢复时间目标（RTO）",
       version: "版本",
     },
   },
@@ -184,7 +184,7 @@ export const readinessZh = {
     services: "同时为管理节点和 Ceph 保留内存",
   },
   reserve: {
-    set: "设置故障切换预留",
+    set: "设置准入控制",
     hosts: "允许同时故障的主机数",
     rack: "为任意一个机架故障预留资源",
     admission: "启动虚拟机会占用预留资源时",

@@ -3,7 +3,7 @@ export const shutdownEn = {
   kills: "The guest was asked to shut down. Its power is cut after {{seconds}} s.",
   grace: "Time to shut down (s)",
   mayPowerOff: "Work on its host may shut it down, and cut its power after that time",
-  copying: "Moving to {{host}}: {{rest}} of {{total}} left to copy",
+  copying: "Migrating to {{host}}: {{rest}} of {{total}} left to copy",
 };
 
 export const shutdownZh: typeof shutdownEn = {

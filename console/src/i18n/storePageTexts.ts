@@ -18,7 +18,7 @@ export const storePageEn = {
     forget: "Forget as lost",
     forgetAsk: "Is the datastore {{name}} lost for good?",
     forgetEffect:
-      "Its volumes leave the inventory, and so does every virtual machine that writes there. Others lose their discs and read-only disks there. Nothing is erased on any storage: “Import datastore” takes it back.",
+      "Its volumes leave the inventory, and so does every virtual machine that writes there. Others lose their ISOs and read-only disks there. Nothing is erased on any storage: “Import datastore” takes it back.",
     forgetVms: "Virtual machines with a disk there: {{names}}.",
     forgetName: "Type the datastore's name",
     forgotten: "The datastore {{name}} is forgotten.",
@@ -28,7 +28,7 @@ export const storePageEn = {
     download: "Download",
     rename: "Rename",
     deleteEffect: "Its contents and snapshots are erased from the datastore. This cannot be undone.",
-    inUse: "A virtual machine has it.",
+    inUse: "A virtual machine uses it.",
     url: "An address begins with http:// or https://.",
     fetching: "{{name}} is being fetched.",
   },
@@ -68,7 +68,7 @@ export const storePageZh: typeof storePageEn = {
     forget: "按丢失放弃",
     forgetAsk: "数据存储 {{name}} 已永久丢失？",
     forgetEffect:
-      "其上的卷，以及所有向其写入的虚拟机，都将从清单中删除。其他虚拟机会失去位于其上的光盘和只读磁盘。任何存储上的数据都不会被擦除，可通过“导入数据存储”恢复。",
+      "其上的卷，以及所有向其写入的虚拟机，都将从清单中删除。其他虚拟机会失去位于其上的 ISO 和只读磁盘。任何存储上的数据都不会被擦除，可通过“导入数据存储”恢复。",
     forgetVms: "在其上有磁盘的虚拟机：{{names}}。",
     forgetName: "请输入数据存储的名称",
     forgotten: "已放弃数据存储 {{name}}。",

@@ -31,7 +31,7 @@ export const wavesEn = {
   datastore: "Default datastore",
   folder: "Folder",
   testNetwork: "Test network",
-  testNetworkHint: "It must lead nowhere. Without one, the copies of a test get no network cards.",
+  testNetworkHint: "It must lead nowhere. Without one, the copies of a test get no network adapters.",
   pause: "Pause between groups, in seconds",
   fullCopy: "Copy in full before the first start",
   fullCopyHint: "The VMs are down for the whole copy. On a SAN and on Ceph that is always so.",
@@ -47,7 +47,7 @@ export const wavesEn = {
   test: "Test boot",
   testAsk: "Boot copies of the VMs of {{name}}?",
   testMeans:
-    "The copies start in the test network, or without network cards if the plan has none. An original that runs goes on running. It gets a snapshot in vSphere, until its copy is whole or the test is ended.",
+    "The copies start in the test network, or without network adapters if the plan has none. An original that runs goes on running. It gets a snapshot in vSphere, until its copy is whole or the test is ended.",
   endTest: "End test",
   endTestAsk: "End the test of {{name}}?",
   endTestMeans: "The copies are powered off and deleted, with all that was written in them. The originals stay.",

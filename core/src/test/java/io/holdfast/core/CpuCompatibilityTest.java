@@ -165,7 +165,7 @@ class CpuCompatibilityTest {
     void eachVendorHasItsOwnBaselineAndOnlyRestartsCross() {
         hosts(ZEN_12, ICE_LAKE, ICE_LAKE);
         assertThat(startOn(1, auto(1))).isEqualTo("EPYC-Rome,+avx2,+xsaves");
-        assertThat(refusal(live(2))).contains("a CPU of AMD", "one of Intel", "holdfast vm move vm1 host2 --cold");
+        assertThat(refusal(live(2))).contains("a CPU of AMD", "one of Intel", "holdfast vm migrate vm1 host2 --cold");
         assertThat(check()).anyMatch(line -> line.startsWith("WARNING CPU_VENDORS [AMD, Intel]"));
         assertThat(check()).anyMatch(line -> line.startsWith("WARNING CPU_RESTARTS [vm1"));
 

@@ -81,7 +81,7 @@ class ReserveTest {
         assertThat(details())
                 .contains(
                         "After a failure of host1, vm1 would stay down",
-                        "move vm2 to host3",
+                        "migrate vm2 to host3",
                         "add 2 GiB",
                         "1 would do");
         ask(new Request.MoveVm(World.vm(2), World.host(3), true));

@@ -422,7 +422,7 @@ class RestoredInventoryTest {
     void diskThatMovedAfterTheBackupIsFollowedUnlessTheOldOneWasUsedAgain() {
         stoppedVmOnAVolume();
         compare(9, disk -> replaced(disk, 6));
-        assertThat(mark(9)).contains("data.qcow2 has moved to fast.qcow2");
+        assertThat(mark(9)).contains("data.qcow2 has migrated to fast.qcow2");
         compare(9, disk -> replaced(disk, 5));
         assertThat(record(9).disks().getFirst().volume()).isEqualTo("fast.qcow2");
         assertThat(mark(9)).contains("no host has compared");

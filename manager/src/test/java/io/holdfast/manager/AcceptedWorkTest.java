@@ -60,7 +60,7 @@ class AcceptedWorkTest extends BackupRoutesRig {
         send(202, "POST", "/vms/web/actions/start", "");
         ended(job, "failed");
 
-        String english = "the VM was started, moved or changed during the backup";
+        String english = "the VM was started, migrated or changed during the backup";
         String chinese = "备份期间虚拟机被启动、迁移或修改";
         assertThat(manager.get("/backup-jobs/" + job).body().path("failure").asText())
                 .isEqualTo(english);

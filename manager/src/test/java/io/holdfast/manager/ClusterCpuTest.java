@@ -114,7 +114,7 @@ class ClusterCpuTest {
         assertThat(manager.get(CPU).body().at("/restarts/0/tied").asBoolean()).isTrue();
         RestClient.Answer move = manager.post("/vms/vm1/actions/move", "{\"host\": \"" + there + "\", \"live\": true}");
         assertThat(move.code()).isEqualTo("reject-move");
-        assertThat(move.body().toString()).contains("holdfast vm move vm1 " + there + " --cold");
+        assertThat(move.body().toString()).contains("holdfast vm migrate vm1 " + there + " --cold");
         assertThat(manager.get("/vms/vm1/move-targets")
                         .body()
                         .at("/items/0/reason")

@@ -235,9 +235,9 @@ class IncompleteFilesTest {
         Said more = type("import @a.ova --name more --nic business --nic business --nic business --new-macs");
 
         assertThat(macs("fewer")).as("%s", fewer).containsExactly("00:50:56:00:00:01");
-        assertThat(fewer.err()).contains("Cards in the file: 2", "--new-macs");
+        assertThat(fewer.err()).contains("Network adapters in the file: 2", "--new-macs");
         assertThat(macs("more")).as("%s", more).hasSize(3);
-        assertThat(more.err()).contains("Cards in the file: 2").doesNotContain("--new-macs");
+        assertThat(more.err()).contains("Network adapters in the file: 2").doesNotContain("--new-macs");
     }
 
     @Test

@@ -130,7 +130,7 @@ public final class AccountCommands implements Runnable {
 
     @Command(
             name = "reset-second-factor",
-            description = "Removes the second factor and the passkeys of a person who has lost the phone")
+            description = "Resets MFA: removes the second factor and the passkeys of a person who has lost the phone")
     int resetSecondFactor(@Parameters(paramLabel = "NAME") String name) {
         Session session = root.session();
         session.api().delete(ApiClient.path("accounts", name) + "/second-factor");

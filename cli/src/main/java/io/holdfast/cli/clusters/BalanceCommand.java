@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code holdfast balance}: shows the recommendations of load balancing, and applies them. */
 @Command(
         name = "balance",
-        description = "Recommends live moves that even out the load of the hosts",
+        description = "Load balancing (DRS): recommends live migrations that even out the load",
         footer = {"", "Exit code 6: with --apply, balancing is held up or a VM has not arrived."})
 public final class BalanceCommand implements Callable<Integer> {
 
@@ -31,7 +31,7 @@ public final class BalanceCommand implements Callable<Integer> {
     @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster, if not default")
     private String cluster = "default";
 
-    @Option(names = "--apply", description = "Make the moves, one after the other")
+    @Option(names = "--apply", description = "Make the migrations, one after the other")
     private boolean apply;
 
     public BalanceCommand(Holdfast root) {

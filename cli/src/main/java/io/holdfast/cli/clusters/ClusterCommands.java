@@ -231,7 +231,7 @@ public final class ClusterCommands implements Runnable {
         @Option(
                 names = "--degraded-action",
                 paramLabel = "alarm|evacuate",
-                description = "What happens when a plane of a host works badly; evacuate moves its VMs away live")
+                description = "What happens when a plane of a host works badly; evacuate migrates its VMs away live")
         @Nullable
         String degradedAction;
 
@@ -245,11 +245,11 @@ public final class ClusterCommands implements Runnable {
         @Option(
                 names = "--move-network",
                 paramLabel = "CIDR",
-                description = "For live moves, such as 10.0.9.0/24; \"\": the management network")
+                description = "For live migrations, such as 10.0.9.0/24; \"\": the management network")
         @Nullable
         String moveNetwork;
 
-        @Option(names = "--move-streams", paramLabel = "N", description = "Connections of one live move (default 4)")
+        @Option(names = "--move-streams", paramLabel = "N", description = "Connections of one live migration (default 4)")
         @Nullable
         Integer moveStreams;
 
@@ -264,7 +264,7 @@ public final class ClusterCommands implements Runnable {
                 names = "--ha-mode",
                 paramLabel = "active|freeze|ignore",
                 description =
-                        "pause of HA: freeze makes what you ask for wait too, ignore lets you start, stop and move by hand; active resumes HA and makes up for what failed meanwhile")
+                        "pause of HA: freeze makes what you ask for wait too, ignore lets you start, stop and migrate by hand; active resumes HA and makes up for what failed meanwhile")
         @Nullable
         String haMode;
 
@@ -283,14 +283,14 @@ public final class ClusterCommands implements Runnable {
         @Option(
                 names = "--admission",
                 paramLabel = "warn|refuse",
-                description = "What happens to a start that breaks the reserve")
+                description = "Admission control: what happens to a start that breaks the reserve")
         @Nullable
         String admission;
 
         @Option(
                 names = "--balancing",
                 paramLabel = "manual|automatic",
-                description = "Who applies the moves that balance the load: a person, or the manager")
+                description = "Who applies the migrations that balance the load: a person, or the manager")
         @Nullable
         String balancing;
 
@@ -328,7 +328,7 @@ public final class ClusterCommands implements Runnable {
         @Nullable
         Boolean powerOnAfterFence;
 
-        @Option(names = "--cpu-overcommit", paramLabel = "RATIO", description = "Virtual cores per physical core")
+        @Option(names = "--cpu-overcommit", paramLabel = "RATIO", description = "vCPUs per physical core")
         @Nullable
         Double cpuOvercommit;
 

@@ -72,7 +72,7 @@ public final class RuleCommands implements Runnable {
         });
     }
 
-    @Command(name = "apart", aliases = "anti-affinity", description = "VMs run on different hosts")
+    @Command(name = "apart", aliases = "anti-affinity", description = "Anti-affinity: VMs run on different hosts")
     int apart(
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1..*", arity = "2..*", paramLabel = "VM") List<String> vms,
@@ -86,7 +86,7 @@ public final class RuleCommands implements Runnable {
         return put(cluster, name, withVms("apart", soft, vms));
     }
 
-    @Command(name = "together", aliases = "affinity", description = "VMs run on one host")
+    @Command(name = "together", aliases = "affinity", description = "Affinity: VMs run on one host")
     int together(
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1..*", arity = "2..*", paramLabel = "VM") List<String> vms,

@@ -221,7 +221,7 @@ public final class HostCommands implements Runnable {
 
     @Command(
             name = "maintenance",
-            description = "Moves a host's VMs away live and keeps it out of placement, or ends that: they come back")
+            description = "Migrates a host's VMs away live and keeps it out of placement, or ends that: they come back")
     int maintenance(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Parameters(paramLabel = "on|off") String onOrOff,

@@ -60,7 +60,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--nic",
             paramLabel = "NETWORK[=MAC]",
-            description = "Of its network cards, in their order; default: networks of the same names")
+            description = "Of its network adapters, in their order; default: networks of the same names")
     @Nullable
     List<String> nics;
 
@@ -331,7 +331,7 @@ public final class ImportCommand implements Callable<Integer> {
             String[] parts = nics == null ? new String[] {word} : word.split("=", 2);
             if (!known.contains(parts[0])) {
                 throw root.wrong("there is no network '" + parts[0]
-                        + "' here; name one for each card with --nic, or with --map THERE=HERE: "
+                        + "' here; name one for each adapter with --nic, or with --map THERE=HERE: "
                         + String.join(", ", known));
             }
             Api.Nic former = cards.size() < there.size() ? there.get(cards.size()) : new Api.Nic();

@@ -55,7 +55,7 @@ final class VsphereVmImport implements Callable<Integer> {
     @Option(
             names = "--nic",
             paramLabel = "NETWORK",
-            description = "One for each card; default: networks of the same names")
+            description = "One for each adapter; default: networks of the same names")
     List<String> nics = new ArrayList<>();
 
     @Option(

@@ -51,7 +51,7 @@ final class WaveOptions {
     @Option(
             names = "--test-network",
             paramLabel = "NETWORK",
-            description = "One that leads nowhere; default: the copies of a test get no cards")
+            description = "One that leads nowhere; default: the copies of a test get no adapters")
     @Nullable
     String testNetwork;
 

@@ -28,13 +28,13 @@ public final class SwitchCommands implements Runnable {
 
     /** What {@code create} and {@code set} share. */
     static final class BondOptions {
-        @Option(names = "--uplinks", split = ",", paramLabel = "CARD", description = "Free network cards of each host")
+        @Option(names = "--uplinks", split = ",", paramLabel = "CARD", description = "Free network adapters of each host")
         List<String> uplinks = new ArrayList<>();
 
         @Option(
                 names = "--host",
                 paramLabel = "HOST=CARDS",
-                description = "A host whose cards have other names; HOST= takes that back")
+                description = "A host whose adapters have other names; HOST= takes that back")
         Map<String, String> hosts = new LinkedHashMap<>();
 
         @Option(names = "--bond", paramLabel = "MODE", description = "active-backup or lacp (active-backup)")

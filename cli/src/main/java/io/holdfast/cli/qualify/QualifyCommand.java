@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast qualify HOST}. */
 @Command(
         name = "qualify",
-        description = "Measures an empty host in maintenance, and its storage",
+        description = "Measures an empty host in maintenance mode, and its storage",
         footer = {
             "",
             "It asks before each reset. Without a terminal, it resets only what an option names.",

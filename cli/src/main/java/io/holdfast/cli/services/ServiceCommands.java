@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast service …}. */
-@Command(name = "service", description = "VMs that serve together, their probe, and their recovery time")
+@Command(name = "service", description = "VMs that serve together, their probe, and their recovery time (RTO)")
 public final class ServiceCommands implements Runnable {
     private static final String CLUSTER = "The cluster, if not default";
 

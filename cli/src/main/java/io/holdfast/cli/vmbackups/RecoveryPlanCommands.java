@@ -106,7 +106,7 @@ public final class RecoveryPlanCommands implements Runnable {
         @Option(
                 names = "--drill-network",
                 paramLabel = "NAME",
-                description = "An isolated network. Default: no interfaces in a drill")
+                description = "An isolated network. Default: no network adapters in a drill")
         String drillNetwork = "";
 
         @Option(

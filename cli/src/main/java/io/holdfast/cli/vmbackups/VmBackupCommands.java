@@ -144,7 +144,7 @@ public final class VmBackupCommands implements Runnable {
                             names = "--network",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "For all interfaces. Default: the former ones")
+                            description = "For all network adapters. Default: the former ones")
                     String network,
             @Option(names = "--unverified", description = "Accept a backup without a valid signature")
                     boolean unverified,

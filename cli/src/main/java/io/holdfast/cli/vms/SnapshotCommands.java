@@ -111,7 +111,7 @@ public final class SnapshotCommands implements Runnable {
                     boolean giveUp,
             @Option(names = "--restart", description = "If the VM runs: power it off first, and start it afterwards")
                     boolean restart,
-            @Option(names = "--settings", description = "vCPUs, memory, hardware and network interfaces go back too")
+            @Option(names = "--settings", description = "vCPUs, memory, hardware and network adapters go back too")
                     boolean settings,
             @Option(names = "--yes", description = "Do not ask before a disk is detached or attached") boolean yes)
             throws IOException {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast vm …}. */
 @Command(name = "vm", description = "Virtual machines: where they run, and their recovery")
 public final class VmCommands implements Runnable {
-    private static final String ALLOW_REPLACED = "A volume may be the old copy that a move has left";
+    private static final String ALLOW_REPLACED = "A volume may be the old copy that a migration has left";
 
     private final Holdfast root;
 
@@ -65,7 +65,7 @@ public final class VmCommands implements Runnable {
                             names = "--network",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "Only those with a card in it")
+                            description = "Only those with a network adapter in it")
                     String network) {
         Session session = root.session();
         Map<String, String> filter = new LinkedHashMap<>();
@@ -125,10 +125,10 @@ public final class VmCommands implements Runnable {
                     @Nullable
                     List<String> disks,
             @Option(names = "--allow-replaced", description = ALLOW_REPLACED) boolean allowReplaced,
-            @Option(names = "--cdrom", paramLabel = "IMAGE", description = "Disc in its drive: see image upload")
+            @Option(names = "--cdrom", paramLabel = "IMAGE", description = "ISO in its drive: see image upload")
                     @Nullable
                     String cdrom,
-            @Option(names = "--drivers", paramLabel = "IMAGE", description = "For Windows: the virtio drivers disc")
+            @Option(names = "--drivers", paramLabel = "IMAGE", description = "For Windows: the virtio drivers ISO")
                     @Nullable
                     String drivers,
             @Option(names = "--firmware", paramLabel = "KIND", description = "bios, uefi or secure-boot") @Nullable
@@ -332,7 +332,7 @@ public final class VmCommands implements Runnable {
 
     @Command(
             name = "plug",
-            description = "Gives a VM another disk or network interface, also while it runs",
+            description = "Adds a disk or a network adapter to a VM; a hot-add while it runs",
             footer = {"", "Example: vm plug web1 --disk store:50GiB"})
     int plug(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
@@ -347,7 +347,7 @@ public final class VmCommands implements Runnable {
             @Option(
                             names = "--replaces",
                             paramLabel = "DISK",
-                            description = "An unplugged disk, whose id, address and boot position the new one gets")
+                            description = "A removed disk, whose id, address and boot position the new one gets")
                     @Nullable
                     String replaces,
             @Option(names = "--allow-replaced", description = ALLOW_REPLACED) boolean allowReplaced) {
@@ -355,7 +355,7 @@ public final class VmCommands implements Runnable {
                 all(disks).stream().map(disk -> disk(disk, allowReplaced)).toList();
         List<Api.Nic> newNics = all(nics).stream().map(VmCommands::nic).toList();
         if (newDisks.isEmpty() && newNics.isEmpty()) {
-            throw root.wrong("say what to plug in: --disk or --nic");
+            throw root.wrong("say what to add: --disk or --nic");
         }
         if (replaces != null && newDisks.size() != 1) {
             throw root.wrong("--replaces needs exactly one --disk");
@@ -375,7 +375,7 @@ public final class VmCommands implements Runnable {
 
     @Command(
             name = "unplug",
-            description = "Takes a disk or a network interface from a VM, also while it runs; the volume stays",
+            description = "Takes a disk or a network adapter from a VM, also while it runs; the volume stays",
             footer = {"", "Example: vm unplug web1 disk1"})
     int unplug(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
@@ -485,10 +485,10 @@ public final class VmCommands implements Runnable {
                 });
     }
 
-    @Command(name = "disc", aliases = "iso", description = "Changes the disc in the VM's drive, also while the VM runs")
+    @Command(name = "disc", aliases = "iso", description = "Changes the ISO in the VM's drive, also while the VM runs")
     int disc(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
-            @Parameters(paramLabel = "IMAGE", arity = "0..1", description = "Without one the disc is taken out")
+            @Parameters(paramLabel = "IMAGE", arity = "0..1", description = "Without one the ISO is taken out")
                     @Nullable
                     String image,
             @Option(names = "--drivers", description = "The second drive of a Windows VM") boolean drivers,
@@ -514,7 +514,7 @@ public final class VmCommands implements Runnable {
     @Command(
             name = "move",
             aliases = "migrate",
-            description = "Moves a running VM to another host, without stopping it")
+            description = "Live migration: moves a running VM to another host, without stopping it")
     int move(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Parameters(paramLabel = "HOST", description = "Name or id") String host,
@@ -527,10 +527,10 @@ public final class VmCommands implements Runnable {
         return session.done(answer, "vm.moved", name, host);
     }
 
-    @Command(name = "targets", description = "Shows the hosts to which a VM can be moved, and why not to the others")
+    @Command(name = "targets", description = "Shows the hosts to which a VM can be migrated, and why not to the others")
     int targets(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
-            @Option(names = "--cold", description = "For a move that stops and starts it") boolean cold) {
+            @Option(names = "--cold", description = "For a migration that stops and starts it") boolean cold) {
         return MoveTargets.show(root.session(), name, !cold);
     }
 

@@ -42,7 +42,7 @@ final class VmGuest {
     @Option(
             names = "--address",
             paramLabel = "ADDRESS/BITS",
-            description = "Of the guest's first network card, for example 192.0.2.10/24; default: DHCP")
+            description = "Of the guest's first network adapter, for example 192.0.2.10/24; default: DHCP")
     @Nullable
     String address;
 

@@ -29,7 +29,7 @@ final class VmLimits {
             names = "--network-rate",
             paramLabel = "SIZE",
             converter = Rate.class,
-            description = "Bytes a second for each card, in each direction; 0: no limit")
+            description = "Bytes a second for each adapter, in each direction; 0: no limit")
     @Nullable
     Long networkRate;
 

@@ -52,7 +52,7 @@ final class VmSettings {
             names = "--live-migration",
             paramLabel = "true|false",
             arity = "1",
-            description = "It can be moved while it runs")
+            description = "It can be migrated while it runs")
     @Nullable
     Boolean liveMigration;
 
@@ -81,7 +81,7 @@ final class VmSettings {
             names = "--may-power-off",
             paramLabel = "true|false",
             arity = "1",
-            description = "Work on its host may stop it when live moves fail, and cut its power after the grace")
+            description = "Work on its host may stop it when live migrations fail, and cut its power after the grace")
     @Nullable
     Boolean mayPowerOff;
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast image …}. */
-@Command(name = "image", description = "What virtual machines are made of: installation discs, and disks with a system")
+@Command(name = "image", description = "What virtual machines are made of: installation ISOs, and disks with a system")
 public final class ImageCommands implements Runnable {
     private final Holdfast root;
     private final VolumeWork work;

@@ -31,7 +31,7 @@ public final class VolumeCommands implements Runnable {
                 "say what to do with volumes: list, show, create, copy, move, resize, upload, download or delete");
     }
 
-    @Command(name = "list", description = "All disks and discs that Holdfast has made, and which VMs have them")
+    @Command(name = "list", description = "All disks and ISOs that Holdfast has made, and which VMs have them")
     int list(@Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster) {
         return work.list(cluster, false);
     }
@@ -88,7 +88,7 @@ public final class VolumeCommands implements Runnable {
     @Command(
             name = "move",
             aliases = "migrate",
-            description = "Moves a disk to another datastore, also while its VM runs; the old copy stays as NAME-old",
+            description = "Migrates a disk to another datastore, also while its VM runs; the old copy stays as NAME-old",
             footer = {
                 "",
                 "Example: volume move web1 disk0 --datastore fast",
@@ -149,7 +149,7 @@ public final class VolumeCommands implements Runnable {
         return copy(volume, name, datastore);
     }
 
-    @Command(name = "show", description = "One disk or disc")
+    @Command(name = "show", description = "One disk or ISO")
     int show(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
         return work.show(name);
     }

@@ -188,20 +188,20 @@ public enum Finding {
     BMC_MISSING(
             "No BMC is known, so a failover waits {0} s for the lease and the patience. Name the server's BMC: \"holdfast host set {1} --bmc-address\".",
             "未登记 BMC，故障切换需等待租约过期且容忍时间结束（{0} 秒）。请登记服务器的 BMC：\"holdfast host set {1} --bmc-address\"。"),
-    WATCHDOG_ARMED("The watchdog is armed. It resets the host after {0} s.", "看门狗已启用，{0} 秒后复位主机。"),
+    WATCHDOG_ARMED("The watchdog is armed. It resets the host after {0} s.", "看门狗已启用，{0} 秒后重置主机。"),
     WATCHDOG_SOFT(
             "The kernel's own watchdog (softdog) is armed. It resets the host after {0} s, unless the kernel itself hangs.",
-            "内核自带的看门狗（softdog）已启用，{0} 秒后复位主机；内核本身停止响应时除外。"),
+            "内核自带的看门狗（softdog）已启用，{0} 秒后重置主机；内核本身停止响应时除外。"),
     WATCHDOG_MISSING(
             "No watchdog is armed, so an expired lease proves nothing. Load one there: \"modprobe softdog\", then restart the agent.",
             "没有启用看门狗，租约过期不能作为证明。请在该主机上加载：\"modprobe softdog\"，然后重启代理。"),
     WATCHDOG_LATE(
             "The watchdog resets the host only after {0} s, but the lease allows {1} s. Set a lease with a longer watchdogMillis.",
-            "看门狗 {0} 秒后才复位主机，而租约只允许 {1} 秒。请增大租约参数 watchdogMillis。"),
-    WATCHDOG_MEASURED("The watchdog is armed. It was measured to reset the host after {0} s.", "看门狗已启用，实测 {0} 秒后复位主机。"),
+            "看门狗 {0} 秒后才重置主机，而租约只允许 {1} 秒。请增大租约参数 watchdogMillis。"),
+    WATCHDOG_MEASURED("The watchdog is armed. It was measured to reset the host after {0} s.", "看门狗已启用，实测 {0} 秒后重置主机。"),
     WATCHDOG_NEVER(
             "The watchdog did not reset the host when it was measured. Choose another one, and measure again: \"holdfast qualify {0}\".",
-            "实测中看门狗没有复位主机。请改用其他看门狗并重新测量：\"holdfast qualify {0}\"。"),
+            "实测中看门狗没有重置主机。请改用其他看门狗并重新测量：\"holdfast qualify {0}\"。"),
     BMC_SLOW(
             "The BMC was measured to answer after {0} s, near its time limit of {1} s. Set a longer limit.",
             "实测 BMC 需要 {0} 秒才应答，已接近 {1} 秒的时限。请增大时限。"),
@@ -214,7 +214,7 @@ public enum Finding {
             "The NFS server of {0} keeps the locks of a dead host for {1} s, and its guests start no sooner. Use NFS 3, or shorten the server's lease time.",
             "{0} 的 NFS 服务器会将宕机主机的文件锁保留 {1} 秒，在此之前其虚拟机无法启动。请改用 NFS 3，或缩短服务器的租约时间。"),
     MOVE_NETWORK_MISSING(
-            "The host has no address in {0}, so its live moves take the management network. Give it one.",
+            "The host has no address in {0}, so its live migrations take the management network. Give it one.",
             "主机在 {0} 中没有地址，热迁移将使用管理网络。请为其配置地址。"),
     LEASE_READ("The leases are written, and other hosts read them.", "租约正在写入，且其他主机可以读取。"),
     LEASE_ONE_LEG(
@@ -222,7 +222,7 @@ public enum Finding {
             "租约只有一条支撑：存储中断超过 {0} 秒就会终止此主机上的虚拟机。请更新所有主机的代理，然后清空并重启此主机，使其使用新的租约守护进程。"),
     LEASE_NO_PARKING(
             "Guests on the network file system {0} can't be parked. When it and the manager are both away for {1} s, they are ended, and this host may be reset with all its guests. Give the two their own switches.",
-            "网络文件系统 {0} 上的虚拟机无法冻结。若它与管理节点同时中断 {1} 秒，这些虚拟机将被终止，此主机还可能连同所有虚拟机一起被复位。请为两者使用各自的交换机。"),
+            "网络文件系统 {0} 上的虚拟机无法冻结。若它与管理节点同时中断 {1} 秒，这些虚拟机将被终止，此主机还可能连同所有虚拟机一起被重置。请为两者使用各自的交换机。"),
     LEASE_MISSING(
             "The host has no lease on {0}, so nothing can run from there. Look at its storage network.",
             "主机没有 {0} 上的租约，无法从那里运行虚拟机。请检查其存储网络。"),
@@ -262,10 +262,10 @@ public enum Finding {
             "绑定 {0} 需要 {1} 秒才能切离无响应的成员，而高可用可能在 {2} 秒后终止虚拟机。请调大集群的 patienceMillis。"),
     PATH_RESETS_HOST(
             "The host needs {1} s to leave a dead path to {0}. If the same switch carries its way to the manager, the watchdog resets it after {2} s. Shorten the path's time-outs, or lengthen the lease: \"{3}\".",
-            "主机需要 {1} 秒才能切离通往 {0} 的故障路径。若同一台交换机还承载通往管理节点的链路，看门狗会在 {2} 秒后复位主机。请缩短路径的超时时间，或延长租约：\"{3}\"。"),
+            "主机需要 {1} 秒才能切离通往 {0} 的故障路径。若同一台交换机还承载通往管理节点的链路，看门狗会在 {2} 秒后重置主机。请缩短路径的超时时间，或延长租约：\"{3}\"。"),
     PATH_RESETS_ANY_PROFILE(
             "The host needs {1} s to leave a dead path to {0}. If the same switch carries its way to the manager, the watchdog resets it after {2} s. Shorten the path's time-outs, or set a custom lease with a longer lossMillis.",
-            "主机需要 {1} 秒才能切离通往 {0} 的故障路径。若同一台交换机还承载通往管理节点的链路，看门狗会在 {2} 秒后复位主机。请缩短路径的超时时间，或使用 lossMillis 更长的自定义租约。"),
+            "主机需要 {1} 秒才能切离通往 {0} 的故障路径。若同一台交换机还承载通往管理节点的链路，看门狗会在 {2} 秒后重置主机。请缩短路径的超时时间，或使用 lossMillis 更长的自定义租约。"),
     PATH_SLOW(
             "The host needs {1} s to leave a dead path to {0}, and HA may end its guests sooner. Shorten fast_io_fail_tmo and the noop_out times (iSCSI), or the SCSI time-out and eh_deadline (Fibre Channel). Or wait longer: \"{2}\".",
             "主机需要 {1} 秒才能切离通往 {0} 的故障路径，高可用可能在此之前终止其上的虚拟机。请缩短 fast_io_fail_tmo 和 noop_out 时间（iSCSI），或 SCSI 超时和 eh_deadline（光纤通道）；也可延长等待：\"{2}\"。"),
@@ -277,7 +277,7 @@ public enum Finding {
             "主机故障时，其 {1} 台虚拟机中有 {0} 台无处可去。{2}：{3}。请腾出资源或增加主机。"),
     DISK_ROOM("The disk with Holdfast's data has room: {0} MiB are free.", "存放 Holdfast 数据的磁盘空间充足：剩余 {0} MiB。"),
     HOST_OVERFULL(
-            "Its virtual machines take {0} MiB more than it has for them, so one that ends may not start here again. Move one away, or let hosts keep less memory.",
+            "Its virtual machines take {0} MiB more than it has for them, so one that ends may not start here again. Migrate one away, or let hosts keep less memory.",
             "其虚拟机占用的内存比可用的多 {0} MiB，某台停止后可能无法在此重新启动。请迁走一台，或减少主机保留的内存。"),
     DISK_FULL(
             "The disk with Holdfast's data is nearly full: {0} MiB are free. Make room, or enlarge it.",

@@ -12,7 +12,7 @@ import static io.holdfast.core.text.Severity.WARNING;
 public enum Message implements Wording {
     // Detection
     HOST_CONNECTED("Host {0} is connected (boot {1}).", "主机 {0} 已连接（启动标识 {1}）。"),
-    HOST_AWAY("Host {0} is in maintenance, and has stopped reporting.", "主机 {0} 处于维护模式，已停止上报。"),
+    HOST_AWAY("Host {0} is in maintenance mode, and has stopped reporting.", "主机 {0} 处于维护模式，已停止上报。"),
     HOST_REBOOTED(
             WARNING,
             "Host {0} came back with a new boot; everything of its former boot has ended.",
@@ -67,7 +67,7 @@ public enum Message implements Wording {
     SEEN_STORAGE_SILENT(
             "it has long been silent on datastore {0}, which serves other hosts", "主机长时间未能写入数据存储 {0}，而其他主机可以"),
     DEAD_POWER_OFF("its power is off", "电源已确认关闭"),
-    DEAD_NO_SIGN("no sign of life on any plane", "各平面均无存活迹象"),
+    DEAD_NO_SIGN("no sign of life on any plane", "各通道均无存活迹象"),
 
     // Why work broke off
     WHY_LEADER_CHANGED("another manager leads since", "管理节点已切换"),
@@ -116,11 +116,11 @@ public enum Message implements Wording {
     FAILOVER_CLOSED("Failover {0} is complete: {1} of {2} virtual machines run.", "故障切换 {0} 完成：{2} 台虚拟机中有 {1} 台在运行。"),
     VM_PROVEN("The former run {1} of {0} has no writer any more: {2}.", "{0} 的第 {1} 次运行已确认不再写盘：{2}。"),
     VM_PLACED("{0} is started on host {1}.", "正在主机 {1} 上启动 {0}。"),
-    VM_RUNNING("{0} runs on host {1}.", "{0} 已在主机 {1} 上运行。"),
+    VM_RUNNING("{0} is running on {1}.", "{0} 已在主机 {1} 上运行。"),
     VM_START_FAILED(WARNING, "Starting {0} on host {1} failed: {2}", "在主机 {1} 上启动 {0} 失败：{2}"),
     VM_STOP_WAITS("{0} is stopped when HA resumes; HA is paused (freeze).", "高可用已暂停（freeze），{0} 将在恢复后停止。"),
     VM_WAITS(WARNING, "{0} is down and waits: {1}", "{0} 未运行，正在等待：{1}"),
-    VM_ARRIVED("{0} runs on: its live move was complete in time.", "{0} 继续运行：其热迁移已及时完成。"),
+    VM_ARRIVED("{0} runs on: its live migration was complete in time.", "{0} 继续运行：其热迁移已及时完成。"),
     VM_KEPT("{0} runs on: its host came back before it was replaced.", "{0} 继续运行：其主机在重新放置之前已恢复。"),
     VM_WOKEN("{0} was parked on host {1}, and is woken.", "{0} 曾在主机 {1} 上被冻结，现已唤醒。"),
     VM_WAKE_WAITS(
@@ -136,11 +136,11 @@ public enum Message implements Wording {
     VM_GUEST_SHUTDOWN("{0} was shut down from inside the guest; it stays down.", "{0} 已从客户机内部关机，不会自动启动。"),
     VM_STOPPED("{0} is stopped.", "{0} 已停止。"),
     SNAPSHOT_TAKEN("Snapshot {1} of {0} was taken.", "已为 {0} 创建快照 {1}。"),
-    SNAPSHOT_REVERTED("{0} is back at snapshot {1}.", "{0} 已恢复到快照 {1}。"),
+    SNAPSHOT_REVERTED("{0} is back at snapshot {1}.", "{0} 已还原到快照 {1}。"),
     SNAPSHOT_DISK_DETACHED(
             WARNING,
             "Disk {2} of {0} is not in snapshot {1}, so the revert has detached it. Its volume {3} is kept.",
-            "{0} 的磁盘 {2} 不在快照 {1} 中，恢复时已将其分离。其卷 {3} 仍保留。"),
+            "{0} 的磁盘 {2} 不在快照 {1} 中，还原时已将其分离。其卷 {3} 仍保留。"),
     SNAPSHOT_DELETED("Snapshot {1} of {0} was deleted.", "已删除 {0} 的快照 {1}。"),
     SNAPSHOT_BROKE_OFF(
             WARNING,
@@ -209,10 +209,10 @@ public enum Message implements Wording {
             "主机 {0} 上运行着不应在此的 {1}（第 {2} 次运行），正在停止。"),
     DEPENDENCY_GIVEN_UP(Severity.WARNING, "{0} starts without {1} after ten minutes.", "{0} 已等待十分钟，不再等待 {1}，现在启动。"),
     SOFT_RULE_GIVEN_UP(WARNING, "Soft rule {0} is given up to bring {1} back.", "为恢复 {1}，暂不遵守宽松规则 {0}。"),
-    MOVE_BEGUN("{0} is to be moved live from host {1} to host {2}.", "准备将 {0} 从主机 {1} 热迁移到主机 {2}。"),
-    MOVE_DONE("{0} runs on host {1} now; its last step took {2} ms.", "{0} 现已在主机 {1} 上运行；最后一步用时 {2} 毫秒。"),
+    MOVE_BEGUN("{0} is to be migrated live from host {1} to host {2}.", "准备将 {0} 从主机 {1} 热迁移到主机 {2}。"),
+    MOVE_DONE("{0} has migrated to {1}; the last step took {2} ms.", "{0} 现已在主机 {1} 上运行；最后一步用时 {2} 毫秒。"),
     MOVE_FAILED(
-            WARNING, "{0} could not be moved and runs on where it is, on host {1}: {2}", "{0} 未能迁移，继续在主机 {1} 上运行：{2}"),
+            WARNING, "{0} could not be migrated and runs on where it is, on host {1}: {2}", "{0} 未能迁移，继续在主机 {1} 上运行：{2}"),
     DRILL_KILLS("A drill kills run {1} of {0}.", "故障演练：强制终止 {0} 的第 {1} 次运行。"),
     DRILL_CUTS_POWER("A drill cuts the power of the host of {0} (run {1}).", "故障演练：切断 {0}（第 {1} 次运行）所在主机的电源。"),
     MOVE_COLD("{0} is stopped on host {1} to be started elsewhere.", "正在主机 {1} 上停止 {0}，随后在其他主机上启动。"),
@@ -224,12 +224,12 @@ public enum Message implements Wording {
     MOVE_TARGET_NO_STORAGE("the target has lost its storage", "目标主机已失去存储"),
     MOVE_NO_ANSWER("the agent did not answer in time", "代理未及时应答"),
     MOVE_NOT_RUNNING("it does not run, or its host does not report it as running", "虚拟机未运行，或其主机没有上报它正在运行"),
-    MOVE_BUSY("it is being started, stopped, recovered or moved already", "虚拟机正在启动、停止、恢复或迁移"),
+    MOVE_BUSY("it is being started, stopped, recovered or migrated already", "虚拟机正在启动、停止、恢复或迁移"),
     MOVE_READS_BACKUP(
             "its disks are still being copied back from a backup or from vSphere; wait for that",
             "其磁盘仍在从备份或 vSphere 中拷回；请等待完成"),
-    MOVE_DISK_MOVES("one of its disks is moving to another datastore", "它的一个磁盘正在迁移到其他数据存储"),
-    MOVE_NOT_LIVE("it is set to be never moved while it runs; move it cold", "虚拟机被设置为运行时不迁移；请使用冷迁移"),
+    MOVE_DISK_MOVES("one of its disks is migrating to another datastore", "它的一个磁盘正在迁移到其他数据存储"),
+    MOVE_NOT_LIVE("live migration is switched off for it; use a cold migration", "虚拟机被设置为运行时不迁移；请使用冷迁移"),
     WHY_ADOPTED("an old database was brought up to date", "已更新过时的数据库"),
     WHY_IMPORTED("its datastore was imported, and the former hosts were off", "其数据存储已导入，原主机均已关闭"),
     WHY_PRIORITY_NEVER("its restart priority is never", "其重启优先级为“从不”"),
@@ -261,8 +261,8 @@ public enum Message implements Wording {
     WAIT_HOST_READS_LEASES("host {0} is still finding out what the other hosts run", "主机 {0} 仍在确认其他主机上运行的虚拟机"),
     WAIT_NO_HOST_HAS_NETWORK("no healthy host carries network {0}", "没有健康的主机接入网络 {0}"),
     WAIT_NO_CAPACITY(
-            "no host has {0} cores and {1} MiB free; the most free is {2} cores and {3} MiB",
-            "没有主机能提供 {0} 核和 {1} MiB 内存；目前最多空闲 {2} 核和 {3} MiB"),
+            "no host has {0} vCPUs and {1} MiB free; the most free is {2} vCPUs and {3} MiB",
+            "没有主机能提供 {0} 个 vCPU 和 {1} MiB 内存；目前最多空闲 {2} 个 vCPU 和 {3} MiB"),
     WAIT_RULES("the strict rule {0} leaves no host", "受严格规则 {0} 限制，没有可用的主机"),
     WAIT_AGENT_TOO_OLD(
             "the agent on host {0} is too old for its disks or its hardware; upgrade that agent",
@@ -293,17 +293,17 @@ public enum Message implements Wording {
             "one of its volumes belongs to {0} as well, which may run; remove one of the two",
             "其中一个卷同时属于可能正在运行的 {0}；请移除其中一台虚拟机"),
     WAIT_DISK_UNFINISHED("its disk {0} is still being made; it starts when the disk is whole", "磁盘 {0} 仍在创建中；完成后自动启动"),
-    WAIT_HALF_REVERTED("its disks are half taken back to snapshot {0}; revert it again", "其磁盘恢复到快照 {0} 的操作未完成；请重新恢复"),
+    WAIT_HALF_REVERTED("its disks are half reverted to snapshot {0}; revert it again", "其磁盘还原到快照 {0} 的操作未完成；请重新还原"),
     WAIT_DISK_COPIED("its disk is being copied to {0}; it starts when that has ended", "其磁盘正在复制到 {0}；复制结束后自动启动"),
     WAIT_IO_ERROR("its guest is paused on an I/O error of a disk", "客户机因磁盘 I/O 错误而暂停"),
-    WAIT_MOVE_FAILED("the last attempt to move it failed, the next follows: {0}", "上次迁移失败，稍后重试：{0}"),
+    WAIT_MOVE_FAILED("the last attempt to migrate it failed, the next follows: {0}", "上次迁移失败，稍后重试：{0}"),
     WAIT_MOVE_NEEDS_STOP(
-            "it cannot be moved live ({0}). Shut it down yourself, or allow that: holdfast vm set {1} --may-power-off true",
+            "it cannot be migrated live ({0}). Shut it down yourself, or allow that: holdfast vm set {1} --may-power-off true",
             "无法热迁移（{0}）。请自行关机，或允许自动关机：“holdfast vm set {1} --may-power-off true”"),
-    WAIT_MOVES_AT_A_TIME("others are moved from or to these hosts first", "先完成这些主机上的其他迁移"),
+    WAIT_MOVES_AT_A_TIME("others are migrated from or to these hosts first", "先完成这些主机上的其他迁移"),
     WAIT_CPU(
-            "host {0} cannot take it live, because {1}. Move it with a restart: holdfast vm move {2} {0} --cold",
-            "主机 {0} 无法接收其热迁移，因为{1}。请改用冷迁移：“holdfast vm move {2} {0} --cold”"),
+            "host {0} cannot take it live, because {1}. Migrate it with a restart: holdfast vm migrate {2} {0} --cold",
+            "主机 {0} 无法接收其热迁移，因为{1}。请改用冷迁移：“holdfast vm migrate {2} {0} --cold”"),
     WAIT_CPU_UNREAD(
             "host {0} has not told its CPU and that of its guests yet; if this lasts, look at its libvirtd",
             "主机 {0} 尚未上报自身及其虚拟机的 CPU；若持续如此，请检查其 libvirtd"),
@@ -341,7 +341,7 @@ public enum Message implements Wording {
     ALARM_NO_WATCHDOG(
             WARNING,
             "Host {0} has no armed watchdog, or one that resets it too late: if the host dies, its expired lease does not prove that its virtual machines have ended.",
-            "主机 {0} 没有启用看门狗，或看门狗复位过慢：主机宕机后，租约过期不能证明其虚拟机已停止。"),
+            "主机 {0} 没有启用看门狗，或看门狗重置过慢：主机宕机后，租约过期不能证明其虚拟机已停止。"),
     ALARM_HARDWARE(WARNING, "Host {0} may soon fail: {1}.", "主机 {0} 可能即将故障：{1}。"),
     ALARM_NO_KVM(
             WARNING,
@@ -354,15 +354,15 @@ public enum Message implements Wording {
             "数据存储 {0} 存在两份副本：{1} 按其地址访问到的，与租约或其他主机所用的不是同一份。虚拟机继续运行，但不会跨副本迁移或重启。请让每台主机都使用含最新数据的那份存储；若告警仍在，请在改动过的主机上重启 holdfast-keeper。"),
     ALARM_SAN_METADATA(
             WARNING,
-            "The list of volumes on SAN {0} fills more than half of its room. When that is full, no disk there can grow. Delete volumes, or move disks to another datastore.",
+            "The list of volumes on SAN {0} fills more than half of its room. When that is full, no disk there can grow. Delete volumes, or migrate disks to another datastore.",
             "SAN {0} 的卷元数据已占用一半以上的空间；占满后其上的磁盘都无法增长。请删除卷，或将磁盘迁移到其他数据存储。"),
     ALARM_MOVE_NETWORK(
             WARNING,
-            "A live move from host {0} took the management network, because the network for moves did not answer: {1}",
+            "A live migration from host {0} took the management network, because the network for migrations did not answer: {1}",
             "迁移网络没有应答，主机 {0} 的一次热迁移改用了管理网络：{1}"),
     ALARM_NO_HUGE_PAGES(
             WARNING,
-            "{0} runs without huge pages, because host {1} had too few. Move it, or start it anew.",
+            "{0} runs without huge pages, because host {1} had too few. Migrate it, or start it anew.",
             "主机 {1} 的大页不足，{0} 正在不使用大页的情况下运行。请迁移或重新启动该虚拟机。"),
     ALARM_NO_NETWORK_LIMIT(
             WARNING,
@@ -475,11 +475,11 @@ public enum Message implements Wording {
     ALARM_AGENT_DOWN(WARNING, "The agent of host {0} does not answer.", "主机 {0} 的代理无应答。"),
     ALARM_HA_FREEZE(
             WARNING,
-            "HA is paused (freeze): nothing is started, stopped, moved or forced by itself, and what operators ask for waits. All of it follows when HA resumes.",
+            "HA is paused (freeze): nothing is started, stopped, migrated or forced by itself, and what operators ask for waits. All of it follows when HA resumes.",
             "高可用已暂停（freeze）：不会自动启动、停止、迁移或强制关机，操作员的请求也会等待；恢复后依次执行。"),
     ALARM_HA_IGNORE(
             WARNING,
-            "HA is paused (ignore): nothing is started, stopped, moved or forced by itself; operators start, stop and move virtual machines by hand. What failed is recovered when HA resumes.",
+            "HA is paused (ignore): nothing is started, stopped, migrated or forced by itself; operators start, stop and migrate virtual machines by hand. What failed is recovered when HA resumes.",
             "高可用已暂停（ignore）：不会自动启动、停止、迁移或强制关机；由操作员手动启动、停止和迁移虚拟机。期间的故障在恢复高可用后处理。"),
     ALARM_BRAKE(WARNING, "The brake holds forced power-off.", "熔断已触发，强制关机暂停。"),
     ALARM_SHUTDOWN_IGNORED(
@@ -566,11 +566,11 @@ public enum Message implements Wording {
     ALARM_BRIDGE(ERROR, "Network {1} is down on host {0}: {2}.", "主机 {0} 上的网络 {1} 不通：{2}。"),
     ALARM_TAP(
             ERROR,
-            "{0} on host {1} is cut off from bridge {2}: {3}. A live move or a restart gives it a new tap.",
+            "{0} on host {1} is cut off from bridge {2}: {3}. A live migration or a restart gives it a new tap.",
             "主机 {1} 上的 {0} 与网桥 {2} 断开：{3}。热迁移或重启可为其创建新的 tap 设备。"),
     ALARM_ADDRESS(
             ERROR,
-            "Other hosts do not reach host {0}, so live moves to it and probes of it fail: {1}.",
+            "Other hosts do not reach host {0}, so live migrations to it and probes of it fail: {1}.",
             "其他主机无法访问主机 {0}，迁往该主机的热迁移和对它的探测都会失败：{1}。"),
     VM_TAP_MENDED(
             WARNING,
@@ -582,7 +582,7 @@ public enum Message implements Wording {
             "主机 {0} 在网络 {1} 上不通：{2} 链路正常，但收不到其他主机的报文。请检查 {3} 所连的交换机端口。"),
     ALARM_NETWORK_DOWN(
             ERROR,
-            "More than half of the hosts have lost network {0}. Check the physical switch. No virtual machine is moved.",
+            "More than half of the hosts have lost network {0}. Check the physical switch. No virtual machine is migrated.",
             "超过半数的主机与网络 {0} 断开，请检查物理交换机。虚拟机不会因此迁移。"),
     ALARM_SWITCH_ROLLOUT(
             ERROR,
@@ -611,7 +611,7 @@ public enum Message implements Wording {
             "主机 {1} 上的 {0} 已暂停，未在运行。请在该主机上恢复运行，或将其断电后重新启动。"),
     ALARM_GUEST_NO_ROOM(
             ERROR,
-            "{0} on host {1} is paused until its thin disk gets more room. It goes on by itself. If its SAN is full, delete volumes there or move other disks away.",
+            "{0} on host {1} is paused until its thin disk gets more room. It goes on by itself. If its SAN is full, delete volumes there or migrate other disks away.",
             "主机 {1} 上的 {0} 已暂停，正在等待精简磁盘扩容，之后会自动继续运行。如果 SAN 已满，请删除其上的卷或迁出其他磁盘。"),
     ALARM_GUEST_IO_ERROR(
             WARNING,

@@ -22,9 +22,9 @@ public enum Refusal implements Text {
     REJECT_SWITCH_NAME(
             "A switch needs a name of at most 11 letters, digits and dashes.", "交换机名称最多 11 个字符，可用字母、数字和连字符。"),
     REJECT_SWITCH_UPLINKS(
-            "The uplinks [{0}] will not do. Name 1 to 8 different network cards, such as eno3. LACP needs two or more.",
+            "The uplinks [{0}] will not do. Name 1 to 8 different network adapters, such as eno3. LACP needs two or more.",
             "上行链路 [{0}] 无效。请指定 1 到 8 块不同的网卡（如 eno3）；LACP 至少需要两块。"),
-    REJECT_SWITCH_CARD_TAKEN("Network card {0} already carries {1}. Choose another card.", "网卡 {0} 已用于 {1}。请选择其他网卡。"),
+    REJECT_SWITCH_CARD_TAKEN("Network adapter {0} already carries {1}. Choose another adapter.", "网卡 {0} 已用于 {1}。请选择其他网卡。"),
     REJECT_SWITCH_HOST("Host {0} cannot carry switch {1}: {2}. Nothing was changed.", "主机 {0} 无法承载交换机 {1}：{2}。未作任何更改。"),
     REJECT_SWITCH_TRUNK(
             "Port group {0} is a trunk, so it can have neither a VLAN of its own nor anti-spoofing. Leave these out.",
@@ -49,7 +49,7 @@ public enum Refusal implements Text {
             "{0} is no address. Give an IP address or a name, if need be with a port.",
             "{0} 不是有效地址。请填写 IP 地址或主机名，必要时加上端口。"),
     REJECT_MAC(
-            "{0} is no MAC address of one interface. Write it like 52:54:00:0a:00:01.",
+            "{0} is no MAC address of one network adapter. Write it like 52:54:00:0a:00:01.",
             "{0} 不是单个接口的 MAC 地址。请按 52:54:00:0a:00:01 的形式填写。"),
     REJECT_MAC_TAKEN(
             "The MAC address {0} already belongs to virtual machine {1}. Choose another, or leave it out to be given one.",
@@ -64,8 +64,8 @@ public enum Refusal implements Text {
             "All {0} lease slots are in use. Make another cluster for further hosts.", "全部 {0} 个租约槽位均已分配。更多主机请另建集群。"),
     REJECT_OUT_OF_RANGE("{0} is {1}, but must be {2} to {3}.", "{0} 为 {1}，但必须在 {2} 到 {3} 之间。"),
     REJECT_VM_TOO_LARGE(
-            "The virtual machine asks for {0} cores and {1} MiB, but no host of the cluster can take that; the largest takes {2} cores and {3} MiB. Make it smaller or add a larger host.",
-            "虚拟机需要 {0} 核和 {1} MiB 内存，但集群中没有主机能容纳；最大的主机可容纳 {2} 核和 {3} MiB。请减小规格，或添加更大的主机。"),
+            "The virtual machine asks for {0} vCPUs and {1} MiB, but no host of the cluster can take that; the largest takes {2} vCPUs and {3} MiB. Make it smaller or add a larger host.",
+            "虚拟机需要 {0} 个 vCPU 和 {1} MiB 内存，但集群中没有主机能容纳；最大的主机可容纳 {2} 个 vCPU 和 {3} MiB。请减小规格，或添加更大的主机。"),
     REJECT_VM_NO_HOST(
             "No host of the cluster sees all of the datastores and networks of this virtual machine.",
             "集群中没有一台主机能访问该虚拟机的全部数据存储和网络。"),
@@ -75,8 +75,8 @@ public enum Refusal implements Text {
             "数据存储 {1} 上的卷 {0} 已属于虚拟机 {2}。可写卷只能属于一台虚拟机。"),
     REJECT_UNKNOWN_VOLUME("There is no volume {0}. List the volumes and use a name from there.", "没有卷 {0}。请先列出卷。"),
     REJECT_VOLUME_USED(
-            "Volume {0} belongs to virtual machine {1}. Delete the virtual machine, or take the disc out, first.",
-            "卷 {0} 属于虚拟机 {1}。请先删除该虚拟机，或取出光盘。"),
+            "Volume {0} belongs to virtual machine {1}. Delete the virtual machine, or take the ISO out, first.",
+            "卷 {0} 属于虚拟机 {1}。请先删除该虚拟机，或取出 ISO。"),
     REJECT_VOLUME_UNFINISHED(
             "Volume {0} of datastore {1} is still being made or deleted, or that broke off. Use another one, or delete it.",
             "数据存储 {1} 的卷 {0} 尚未完成创建或删除，或操作已中断。请使用其他卷，或将其删除。"),
@@ -87,9 +87,9 @@ public enum Refusal implements Text {
             "Volume {0} can't be copied: virtual machine {1} writes to it, or is about to. Stop it first.",
             "无法复制卷 {0}：虚拟机 {1} 正在或即将写入。请先停止该虚拟机。"),
     REJECT_DISC_FORMAT(
-            "{0} is the image of a disk, not of a disc. Make a disk of it: \"vm create --image {0}\".",
-            "{0} 是磁盘镜像，不是光盘。请用它创建磁盘：\"vm create --image {0}\"。"),
-    REJECT_VOLUME_IMAGE("Volume {0} is an image, which is only read. Use it as a disc.", "卷 {0} 是只读镜像。请将其用作光盘。"),
+            "{0} is the image of a disk, not of an ISO. Make a disk of it: \"vm create --image {0}\".",
+            "{0} 是磁盘镜像，不是 ISO。请用它创建磁盘：\"vm create --image {0}\"。"),
+    REJECT_VOLUME_IMAGE("Volume {0} is an image, which is only read. Use it as an ISO.", "卷 {0} 是只读镜像。请将其用作 ISO。"),
     REJECT_DATASTORE_FULL(
             "Datastore {0} has too little free space for {1}: what is left belongs to the disks that are there. Delete volumes or snapshots, enlarge it, or use another one.",
             "数据存储 {0} 的可用空间不足以创建 {1}：剩余空间留给现有磁盘。请删除卷或快照、扩容，或使用其他数据存储。"),
@@ -121,41 +121,41 @@ public enum Refusal implements Text {
             "Datastore {0} is an iSCSI target. Use one of its LUNs, or make the volume in a shared directory or on Ceph.",
             "数据存储 {0} 是 iSCSI 目标。请使用它的 LUN，或在共享目录、Ceph 上创建卷。"),
     REJECT_DISK_MOVE_RUNS(
-            "{0} is being started, stopped or moved, or its last writes have not landed. Move its disk afterwards.",
+            "{0} is being started, stopped or migrated, or its last writes have not landed. Migrate its disk afterwards.",
             "{0} 正在启动、停止或迁移，或其在途写入尚未完成。请稍后再迁移磁盘。"),
     REJECT_DISK_MOVES(
-            "A disk of {0} is moving to volume {1}. Wait for that, or cancel it: delete the volume.",
+            "A disk of {0} is migrating to volume {1}. Wait for that, or cancel it: delete the volume.",
             "{0} 的一个磁盘正在迁移到卷 {1}。请等待迁移完成，或删除该卷以取消迁移。"),
     REJECT_DISK_MOVE_SWITCHES(
-            "{0} is switching to volume {1}, so the move can't be cancelled. Move the disk back afterwards.",
+            "{0} is switching to volume {1}, so the migration can't be cancelled. Migrate the disk back afterwards.",
             "{0} 正在切换到卷 {1}，已无法取消迁移。如有需要，请在完成后迁回。"),
     REJECT_DISK_MOVE_READ_ONLY(
-            "Disk {0} is read-only, so it can't move while {1} runs. Stop the virtual machine first.",
+            "Disk {0} is read-only, so it can't migrate while {1} runs. Stop the virtual machine first.",
             "磁盘 {0} 为只读，无法在 {1} 运行时迁移。请先关闭虚拟机。"),
     REJECT_DISK_MOVE_DISCARDS(
-            "Disk {0} passes on discards, which are not safe in a shared directory. Stop {1}, and then move the disk.",
+            "Disk {0} passes on discards, which are not safe in a shared directory. Stop {1}, and then migrate the disk.",
             "磁盘 {0} 会下发 discard 请求，这在共享目录中不安全。请先关闭 {1}，再迁移磁盘。"),
     REJECT_DISK_MOVE_NO_LEASE(
-            "Host {0} holds no lease on datastore {1}. Mend that, or move {2} to a host that holds one.",
+            "Host {0} holds no lease on datastore {1}. Mend that, or migrate {2} to a host that holds one.",
             "主机 {0} 未持有数据存储 {1} 的租约。请排除故障，或将 {2} 迁移到持有租约的主机。"),
     REJECT_DATASTORE_LEASED(
-            "{1} has had a disk on datastore {0}, and would end without it. Move {1} to another host, or stop it.",
+            "{1} has had a disk on datastore {0}, and would end without it. Migrate {1} to another host, or stop it.",
             "{1} 本次运行期间曾在数据存储 {0} 上有磁盘，失去该存储会导致其终止。请将 {1} 迁移到其他主机，或将其关闭。"),
     REJECT_DISK_MOVE_UEFI(
-            "The UEFI variables of {0} still lie beside its first disk. Upgrade all hosts, and move that disk while the virtual machine is off.",
+            "The UEFI variables of {0} still lie beside its first disk. Upgrade all hosts, and migrate that disk while the virtual machine is off.",
             "{0} 的 UEFI 变量仍与第一个磁盘存放在一起。请升级所有主机，并在虚拟机关机时迁移该磁盘。"),
     REJECT_CEPH_FORMAT(
             "This needs a QCOW2 file, but datastore {0} is a Ceph pool. Choose a shared directory.",
             "此操作需要 QCOW2 文件，而数据存储 {0} 是 Ceph 存储池。请选择共享目录。"),
     REJECT_CEPH_DISC(
-            "A disc on Ceph datastore {0} serves only virtual machines with a disk there. Upload the disc to a shared directory.",
-            "Ceph 数据存储 {0} 上的光盘只能供在该存储上有磁盘的虚拟机使用。请将光盘上传到共享目录。"),
+            "An ISO on Ceph datastore {0} serves only virtual machines with a disk there. Upload the ISO to a shared directory.",
+            "Ceph 数据存储 {0} 上的 ISO 只能供在该存储上有磁盘的虚拟机使用。请将 ISO 上传到共享目录。"),
     REJECT_SAN_FORMAT(
             "Every volume on SAN datastore {0} is a QCOW2. Leave the format out.",
             "SAN 数据存储 {0} 上的卷均为 QCOW2 格式。请不要指定格式。"),
     REJECT_SAN_DISC(
-            "SAN datastore {0} holds no discs for a drive. Upload the disc to a shared directory.",
-            "SAN 数据存储 {0} 不能存放光驱使用的光盘。请将光盘上传到共享目录。"),
+            "SAN datastore {0} holds no ISOs for a drive. Upload the ISO to a shared directory.",
+            "SAN 数据存储 {0} 不能存放光驱使用的 ISO。请将 ISO 上传到共享目录。"),
     REJECT_SAN_AT_ONCE(
             "A virtual machine can't start at once from a backup on SAN datastore {0}. Restore it in full, or choose a shared directory.",
             "在 SAN 数据存储 {0} 上不能从备份立即启动虚拟机。请完整恢复，或选择共享目录。"),
@@ -191,7 +191,7 @@ public enum Refusal implements Text {
             "TPM 需要 q35 机型和 UEFI。请将固件设为 uefi 或 secure-boot。"),
     REJECT_SECOND_DRIVE(
             "Only a Windows VM has a drive for drivers. Mark the VM as Windows, or leave that drive empty.",
-            "只有 Windows 虚拟机才有驱动光驱。请将虚拟机标记为 Windows，或不放入驱动光盘。"),
+            "只有 Windows 虚拟机才有驱动光驱。请将虚拟机标记为 Windows，或不放入驱动 ISO。"),
     REJECT_BOOT_ORDER("The boot order is empty. Name disk, cdrom or network.", "启动顺序不能为空。请指定 disk、cdrom 或 network。"),
     REJECT_CPU_UNTOLD(
             "Not every host has told its CPU: {0}. Connect and upgrade their agents, or remove these hosts.",
@@ -221,26 +221,26 @@ public enum Refusal implements Text {
             "{0} has no disk that is written: there is nothing to take a snapshot of.", "{0} 没有可写磁盘，无需创建快照。"),
     REJECT_SNAPSHOT_MANY("{0} has {1} snapshots already. Delete one first.", "{0} 已有 {1} 个快照。请先删除一个。"),
     REJECT_SNAPSHOT_NOT_NOW(
-            "{0} is being started, moved or recovered. Try again when it runs or is stopped.",
+            "{0} is being started, migrated or recovered. Try again when it runs or is stopped.",
             "{0} 正在启动、迁移或恢复。请待其运行或停止后重试。"),
     REJECT_SNAPSHOT_WORK(
             "The disks of {0} are being worked on for snapshot {1}. Try again in a moment.",
             "正在为快照 {1} 处理 {0} 的磁盘。请稍后重试。"),
     REJECT_SNAPSHOT_HALF(
-            "The disks of {0} are half taken back to snapshot {1}. Revert to a snapshot again, or give the revert up; then it can start.",
-            "{0} 的磁盘恢复到快照 {1} 的操作尚未完成。请重新恢复到某个快照，或放弃此次恢复，之后才能启动。"),
+            "The disks of {0} are half reverted to snapshot {1}. Revert to a snapshot again, or give the revert up; then it can start.",
+            "{0} 的磁盘还原到快照 {1} 的操作尚未完成。请重新还原到某个快照，或放弃此次还原，之后才能启动。"),
     REJECT_NOT_REVERTING(
             "No revert of {0} to snapshot {1} has broken off, so there is nothing to give up.",
-            "{0} 没有中断的恢复到快照 {1} 的操作，无需放弃。"),
+            "{0} 没有中断的还原到快照 {1} 的操作，无需放弃。"),
     REJECT_SNAPSHOT_BROKEN(
             "Snapshot {0} of {1} is unfinished: nobody can go back to it. Use another one, and delete this one.",
-            "{1} 的快照 {0} 不完整，无法恢复。请使用其他快照，并删除该快照。"),
+            "{1} 的快照 {0} 不完整，无法还原。请使用其他快照，并删除该快照。"),
     REJECT_SNAPSHOT_READ(
             "Volume {0} is being copied from snapshot {1} of {2}. Wait for the copy, or cancel its task.",
             "正在从 {2} 的快照 {1} 复制卷 {0}。请等待复制完成，或取消该任务。"),
     REJECT_SNAPSHOT_NO_SETTINGS(
             "Snapshot {0} of {1} holds no settings: an older version took it, or it was found on the storage. Revert only the disks.",
-            "{1} 的快照 {0} 不含配置：它由旧版本创建，或是在存储上发现的。请只恢复磁盘。"),
+            "{1} 的快照 {0} 不含配置：它由旧版本创建，或是在存储上发现的。请只还原磁盘。"),
     REJECT_SNAPSHOT_NEEDS(
             "Volume {0} holds a disk of snapshot {1} of {2}. Delete that snapshot first.",
             "卷 {0} 保存着 {2} 的快照 {1} 中的一块磁盘。请先删除该快照。"),
@@ -277,7 +277,7 @@ public enum Refusal implements Text {
             "That storage already belongs to datastore {0}, whatever the portal or the path by which it is reached. Use that datastore.",
             "无论通过哪个门户或路径访问，该存储都已属于数据存储 {0}。请使用该数据存储。"),
     REJECT_HOST_IN_USE(
-            "Host {0} may still run {1}. Put it into maintenance, or stop its virtual machines, and try again.",
+            "Host {0} may still run {1}. Put it into maintenance mode, or stop its virtual machines, and try again.",
             "主机 {0} 可能仍在运行 {1}。请将其转入维护模式，或停止其虚拟机后重试。"),
     REJECT_DATASTORE_IN_USE(
             "Datastore {0} is used by {1}. Remove it there first. If its storage has a new address, use \"holdfast datastore set {0}\"; if it is lost for good, \"holdfast datastore forget {0}\".",
@@ -290,22 +290,22 @@ public enum Refusal implements Text {
             "卷 {1} 正在数据存储 {0} 上创建，或正从其复制。请等待完成，或将其删除。"),
     REJECT_NETWORK_IN_USE("Network {0} is used by {1}. Remove it there first.", "{1} 正在使用网络 {0}。请先在那里移除。"),
     REJECT_HOST_NETWORK_IN_USE(
-            "Virtual machine {1} runs on host {2}, and uses network {0}. Name that network too, or move the virtual machine first.",
+            "Virtual machine {1} runs on host {2}, and uses network {0}. Name that network too, or migrate the virtual machine first.",
             "虚拟机 {1} 正在主机 {2} 上运行并使用网络 {0}。请同时保留该网络，或先迁移虚拟机。"),
     REJECT_TAG(
             "{0} is no tag. Use letters, digits, dot, colon, equals sign, dash and underscore, at most 63.",
             "{0} 不是有效标签。可用字母、数字、点、冒号、等号、连字符和下划线，最多 63 个字符。"),
     REJECT_PLUG_BUSY(
-            "Virtual machine {0} is being started, stopped or moved. Change its devices when that is over.",
+            "Virtual machine {0} is being started, stopped or migrated. Change its devices when that is over.",
             "虚拟机 {0} 正在启动、停止或迁移。请在完成后再更改其设备。"),
     REJECT_PLUG_PLACE(
-            "Virtual machine {0} keeps no free place of a disk {1}. Unplug that disk first, or plug the new one in without replacing.",
+            "Virtual machine {0} keeps no free place of a disk {1}. Remove that disk first, or add the new one without replacing.",
             "虚拟机 {0} 没有磁盘 {1} 空出的位置。请先移除该磁盘，或直接添加新磁盘而不替换。"),
     REJECT_PLUG_STORE(
             "Virtual machine {0} runs, and has no writable disk on datastore {1}. Use a datastore that it has, or stop it first.",
             "虚拟机 {0} 正在运行，且在数据存储 {1} 上没有可写磁盘。请使用它已有磁盘的数据存储，或先停止虚拟机。"),
     REJECT_PLUG_NETWORK(
-            "Host {0}, on which it runs, has no network {1}. Attach the host to it, or move the virtual machine first.",
+            "Host {0}, on which it runs, has no network {1}. Attach the host to it, or migrate the virtual machine first.",
             "虚拟机所在的主机 {0} 没有接入网络 {1}。请将主机接入该网络，或先迁移虚拟机。"),
     REJECT_UNPLUG_UEFI(
             "Disk {0} is the first one of virtual machine {1}. UEFI keeps its variables beside it, so it stays.",
@@ -314,9 +314,9 @@ public enum Refusal implements Text {
             "Disk {0} is all that virtual machine {1} can boot from. Stop the virtual machine first.",
             "磁盘 {0} 是虚拟机 {1} 唯一可用于启动的设备。请先停止虚拟机。"),
     REJECT_START_NO_DISK(
-            "Virtual machine {0} has nothing to boot from. Plug a disk into it first.", "虚拟机 {0} 没有可用于启动的设备。请先为其添加磁盘。"),
+            "Virtual machine {0} has nothing to boot from. Add a disk to it first.", "虚拟机 {0} 没有可用于启动的设备。请先为其添加磁盘。"),
     REJECT_UNKNOWN_DEVICE(
-            "Virtual machine {0} has no {1}. Look at its disks and network interfaces first.",
+            "Virtual machine {0} has no {1}. Look at its disks and network adapters first.",
             "虚拟机 {0} 没有 {1}。请先查看其磁盘和网卡。"),
     REJECT_VM_RUNS("Virtual machine {0} may still run on host {1}. Stop it first.", "虚拟机 {0} 可能仍在主机 {1} 上运行。请先停止。"),
     REJECT_VM_IN_RULE("Virtual machine {0} is named by rule {1}. Change the rule first.", "规则 {1} 引用了虚拟机 {0}。请先更改规则。"),
@@ -329,7 +329,7 @@ public enum Refusal implements Text {
     REJECT_VM_IGNORED(
             "The requested state of virtual machine {0} is {1}. Change that first.", "虚拟机 {0} 的期望状态为“{1}”。请先更改期望状态。"),
     REJECT_HOST_ALIVE(
-            "Host {0} reports; it cannot be confirmed as isolated. Stop its virtual machines or put it into maintenance.",
+            "Host {0} reports; it cannot be confirmed as isolated. Stop its virtual machines or put it into maintenance mode.",
             "主机 {0} 正在上报，不能确认为已隔离。请停止其虚拟机，或将其转入维护模式。"),
     REJECT_REPLACE_REPORTS(
             "Host {0} cannot be replaced: its agent still answers. Switch the former machine off. A further server needs a name of its own.",
@@ -370,7 +370,7 @@ public enum Refusal implements Text {
     REJECT_VM_UNPROVEN(
             "{0} may still run on host {1}, and HA, which is paused, forces nothing. It can be started as soon as its end is proven: wait, confirm that host {1} is isolated, or resume HA.",
             "{0} 可能仍在主机 {1} 上运行，而高可用已暂停，不会强制关机。证明其已结束后即可启动：请等待、确认主机 {1} 已隔离，或恢复高可用。"),
-    REJECT_MOVE("{0} cannot be moved to host {1}: {2}.", "{0} 无法迁移到主机 {1}：{2}。"),
+    REJECT_MOVE("{0} cannot be migrated to host {1}: {2}.", "{0} 无法迁移到主机 {1}：{2}。"),
     REJECT_SHUTDOWN_NAME(
             "This shuts down every virtual machine. Confirm it with the name of the cluster, {0}.",
             "此操作会关闭所有虚拟机。请输入集群名称 {0} 以确认。"),
@@ -382,16 +382,16 @@ public enum Refusal implements Text {
     REJECT_DRILL_SCHEDULE(
             "Give the first drill a time within the coming year, and an interval of 0 to 366 days.",
             "首次演练时间须在未来一年之内，间隔须为 0 至 366 天。"),
-    REJECT_BALANCE_PAUSED("Balancing rests while HA is paused. Resume HA first.", "高可用已暂停，负载均衡随之暂停。请先恢复高可用。"),
+    REJECT_BALANCE_PAUSED("Load balancing rests while HA is paused. Resume HA first.", "高可用已暂停，动态资源调度随之暂停。请先恢复高可用。"),
     REJECT_BALANCE_FAILOVER(
-            "Balancing rests while a host with virtual machines is silent or a failover is open.",
-            "有运行虚拟机的主机失联，或故障切换尚未结束，负载均衡暂停。"),
-    REJECT_BALANCE_BUSY("Balancing waits until the moves and starts under way have ended.", "有虚拟机正在迁移或启动，完成后继续负载均衡。"),
+            "Load balancing rests while a host with virtual machines is silent or a failover is open.",
+            "有运行虚拟机的主机失联，或故障切换尚未结束，动态资源调度暂停。"),
+    REJECT_BALANCE_BUSY("Load balancing waits until the migrations and starts under way have ended.", "有虚拟机正在迁移或启动，完成后继续动态资源调度。"),
     REJECT_BALANCE_RESERVE(
-            "A move would even out the load, but might weaken the reserve. Make room, or choose a smaller reserve.",
+            "A migration would even out the load, but might weaken the reserve. Make room, or choose a smaller reserve.",
             "迁移虽能均衡负载，但可能削弱故障切换预留。请腾出资源或降低预留。"),
     REJECT_BALANCE_STALE(
-            "This move is not recommended now. Look at the recommendations again, and apply them in their order.",
+            "This migration is not recommended now. Look at the recommendations again, and apply them in their order.",
             "当前不建议执行此迁移。请重新查看建议，并按顺序应用。"),
     REJECT_CONFIRM_NAME("To confirm, repeat the host's name {0}; {1} was typed.", "要确认，请再次输入主机名 {0}；刚才输入的是 {1}。"),
     REJECT_REASON_EMPTY("A reason is needed; it is kept in the audit trail.", "需要填写原因；原因会保存在审计记录中。"),
@@ -428,15 +428,15 @@ public enum Refusal implements Text {
             "The memory of this virtual machine must be a multiple of {0} MiB, because of its huge pages, its NUMA nodes or its room to grow. Choose such a size.",
             "由于使用大页、NUMA 节点或预留了扩容空间，此虚拟机的内存必须是 {0} MiB 的整数倍。请选择这样的大小。"),
     REJECT_NUMA_CORES(
-            "{0} cores can't be shared evenly among {1} NUMA nodes. Choose a multiple of {1}.",
-            "{0} 个核心无法平均分配给 {1} 个 NUMA 节点。请选择 {1} 的整数倍。"),
+            "{0} vCPUs can't be shared evenly among {1} NUMA nodes. Choose a multiple of {1}.",
+            "{0} 个 vCPU 无法平均分配给 {1} 个 NUMA 节点。请选择 {1} 的整数倍。"),
     REJECT_CANNOT_GROW(
-            "While it runs, {0} can only grow, and only up to {1} cores and {2} MiB, in steps of 128 MiB. Another size needs a new start.",
-            "{0} 运行期间只能扩容，最多到 {1} 核、{2} MiB，内存步长为 128 MiB。其他规格需要重新启动。"),
+            "While it runs, {0} can only grow, and only up to {1} vCPUs and {2} MiB, in steps of 128 MiB. Another size needs a new start.",
+            "{0} 运行期间只能扩容，最多到 {1} 个 vCPU、{2} MiB，内存步长为 128 MiB。其他规格需要重新启动。"),
     REJECT_GROW_NOT_NOW("{0} can't grow now: {1}", "{0} 现在无法扩容：{1}"),
     REJECT_GROW_NO_ROOM(
-            "Host {1} has no room for {0} to grow: {2} cores and {3} MiB are free there. Move a virtual machine first.",
-            "主机 {1} 没有供 {0} 扩容的余量：仅剩 {2} 核、{3} MiB。请先迁移一台虚拟机。"),
+            "Host {1} has no room for {0} to grow: {2} vCPUs and {3} MiB are free there. Migrate a virtual machine first.",
+            "主机 {1} 没有供 {0} 扩容的余量：仅剩 {2} 个 vCPU、{3} MiB。请先迁移一台虚拟机。"),
     REJECT_MOVE_NETWORK(
             "\"{0}\" is no IPv4 network. Write it like this: 10.0.9.0/24.", "“{0}”不是 IPv4 网段。请按此格式填写：10.0.9.0/24。"),
     REJECT_NFS(
@@ -461,7 +461,7 @@ public enum Refusal implements Text {
             "{0} has had no run {1}. Leave the run out to mean its present guest.", "{0} 没有运行编号 {1}。省略运行编号即表示当前的客户机。"),
     REJECT_FENCE_RUNS_AGAIN(
             "Run {1} of {0} is over, but the VM has been started again as run {2}. Fence that run to hold it down.",
-            "{0} 的运行 {1} 已结束，但虚拟机已作为运行 {2} 再次启动。如需保持关机，请隔离该运行。"),
+            "{0} 的运行 {1} 已结束，但虚拟机已作为运行 {2} 再次启动。如需保持关机，请强制终止并锁定该运行。"),
     REJECT_VM_HELD(
             "{1} holds {0} down. Make sure that it can't return as a primary, then release it: \"holdfast vm release {0}\".",
             "{1} 要求 {0} 保持关机。请确认它不会再以主节点身份启动，然后解除：\"holdfast vm release {0}\"。"),

@@ -58,7 +58,7 @@ enum ApplianceText {
             "The guest of {0} is made for another processor ({1}). Only x86 guests run here. Get its x86 edition.",
             "{0} 的客户机适用于其他处理器（{1}）。本平台只能运行 x86 客户机，请获取其 x86 版本。"),
 
-    NO_SIZE("The file does not name both cores and memory. Check them.", "文件未完整给出 CPU 核数和内存，请核对。"),
+    NO_SIZE("The file does not name both vCPUs and memory. Check them.", "文件未完整给出 CPU 核数和内存，请核对。"),
     NO_DISK("It has no disk.", "该虚拟机没有磁盘。"),
     UEFI_ENTRIES("UEFI's boot entries stay behind.", "UEFI 启动项不会导入。"),
     NEW_TPM(
@@ -66,10 +66,10 @@ enum ApplianceText {
             "将使用全新的空 TPM。请在导出前暂停 BitLocker，或备好恢复密钥。"),
     NO_TPM("The TPM stays behind, because it needs UEFI here.", "TPM 不会导入，因为本平台的 TPM 需要 UEFI。"),
     NEW_MAC(
-            "The MAC address {0} is in use here, or not valid. Its card gets a new one.",
+            "The MAC address {0} is in use here, or not valid. Its adapter gets a new one.",
             "MAC 地址 {0} 已被占用或无效，该网卡将获得新地址。"),
     DISCONNECTED(
-            "The card ({0}) was disconnected, and stays behind. Plug a card in if the guest may be on that network.",
+            "The adapter ({0}) was disconnected, and stays behind. Add an adapter if the guest may be on that network.",
             "网卡（{0}）原本处于断开状态，不会导入。如果客户机可以接入该网络，请另行添加网卡。"),
     BOOT_GUESSED(
             "The file does not say which disk boots. It is {0} ({1}), unless that has no boot record. If that is wrong, use vm set --boot-disk.",
@@ -87,8 +87,8 @@ enum ApplianceText {
     SETTINGS("These settings ({0}) stay behind: {1}.", "以下设置（{0} 项）不会导入：{1}。"),
     DEVICES("These devices stay behind: {0}.", "以下设备不会导入：{0}。"),
     DISC(
-            "The disc {0} stays behind. Upload it as an image, and put it into the drive.",
-            "光盘 {0} 不会导入。请将其作为镜像上传，再放入光驱。"),
+            "The ISO {0} stays behind. Upload it as an image, and put it into the drive.",
+            "ISO {0} 不会导入。请将其作为镜像上传，再放入光驱。"),
     UNUSED_DISK("The disk {0} belongs to no virtual machine, and stays behind.", "磁盘 {0} 不属于任何虚拟机，不会导入。"),
     PROPERTIES(
             "Its vApp properties ({0}), such as addresses and passwords, stay behind. Set them in the guest.",

@@ -18,7 +18,7 @@ enum BackupText {
     RUN_ENDED("the run has ended", "本次运行已结束"),
 
     EXPORT_NOT_RUNNING(
-            "{0} is off, is being moved, or has no whole disk. Try again when it runs, or download its volumes.",
+            "{0} is off, is being migrated, or has no whole disk. Try again when it runs, or download its volumes.",
             "{0} 已关机、正在迁移，或没有完整的磁盘。请在其运行后重试，或下载它的卷。"),
     EXPORT_OPEN("The disks of {0} are exported already, as {1}. Close that export first.", "{0} 的磁盘已在导出（{1}）。请先关闭该导出。"),
     EXPORT_UNKNOWN("this manager does not know its checkpoint", "本管理节点不知道其检查点"),
@@ -29,7 +29,7 @@ enum BackupText {
     NO_HOST_FOR_VM("no connected host has the VM's datastores", "没有已连接的主机能访问该虚拟机的数据存储"),
     SNAPSHOT_WORK("a snapshot of the VM is being taken, deleted or reverted to", "该虚拟机的快照正在创建、删除或还原"),
     LEADER_CHANGED("the leadership has changed during the backup", "备份期间主节点发生了切换"),
-    VM_CHANGED("the VM was started, moved or changed during the backup", "备份期间虚拟机被启动、迁移或修改"),
+    VM_CHANGED("the VM was started, migrated or changed during the backup", "备份期间虚拟机被启动、迁移或修改"),
     UNFROZEN(
             "The guest agent has not frozen the guest. The backup looks as after a power cut.",
             "客户机代理未能冻结客户机。该备份相当于断电后的状态。"),
@@ -82,7 +82,7 @@ enum BackupText {
     LIKEWISE("{0} The like holds for: {1}.", "{0}以下虚拟机也有类似情况：{1}。"),
 
     RUN_INTERRUPTED("the run was interrupted; repeat it", "执行被中断；请重新执行"),
-    ORIGINAL_HERE("the original {0} is at this site; run the plan at the second site", "原虚拟机 {0} 就在本站点；请在第二站点执行该计划"),
+    ORIGINAL_HERE("the original {0} is at this site; run the plan at the second site", "原虚拟机 {0} 就在本站点；请在容灾站点执行该计划"),
     LEFT_OVER(
             "{0} is left from an earlier recovery; delete it to get its latest backup, or start it to keep its disks",
             "{0} 是此前恢复时留下的；删除它可获得其最新备份，启动它则保留现有磁盘"),

@@ -82,7 +82,7 @@ final class StorageRefusals {
         return refusal(
                 asked,
                 "datastore-other-kind",
-                "Datastore %1$s is of another kind than that address. Move its disks to another datastore, or use `holdfast datastore forget %1$s` and import the copy.",
+                "Datastore %1$s is of another kind than that address. Migrate its disks to another datastore, or use `holdfast datastore forget %1$s` and import the copy.",
                 "数据存储 %1$s 与该地址不是同一类型。请将其磁盘迁移到其他数据存储，或先用 `holdfast datastore forget %1$s` 再导入副本。");
     }
 

@@ -52,7 +52,7 @@ public enum AccessProblem implements ProblemKind {
     CODE_NEEDED(
             401,
             "The password is right. This account has a second factor: also type the code of the authenticator app, or a recovery code.",
-            "密码正确。该账号已启用双因素认证：请同时输入身份验证器中的验证码或恢复码。"),
+            "密码正确。该账号已启用多因素认证：请同时输入身份验证器中的验证码或恢复码。"),
     CODE_WRONG(
             422,
             "The code is wrong, or was used before. Type the one that the authenticator app shows now; the clock of the device has to be right.",
@@ -60,7 +60,7 @@ public enum AccessProblem implements ProblemKind {
     SECOND_FACTOR_PRESENT(
             409,
             "{0} has a second factor already. For another device, have a security officer take it away first: \"holdfast account reset-second-factor {0}\".",
-            "{0} 已启用双因素认证。如需更换设备，请先由安全管理员重置：\"holdfast account reset-second-factor {0}\"。"),
+            "{0} 已启用多因素认证。如需更换设备，请先由安全管理员重置：\"holdfast account reset-second-factor {0}\"。"),
     DUTIES_APART(
             422,
             "The setting separate-duties keeps duties apart: nobody is administrator or operator, security officer and auditor at once. Choose one of the three.",
@@ -108,8 +108,8 @@ public enum AccessProblem implements ProblemKind {
             "字段 {0} 涉及集群以外的资源，需要全局角色。请改为上传镜像，或请全局操作员处理。"),
     ROLE_FOR_HOST_FILES(
             403,
-            "The field {0} names files of a host, so it needs a global administrator. Boot from a disk or a disc instead.",
-            "字段 {0} 指向主机上的文件，需要全局管理员角色。请改为从磁盘或光盘启动。"),
+            "The field {0} names files of a host, so it needs a global administrator. Boot from a disk or an ISO instead.",
+            "字段 {0} 指向主机上的文件，需要全局管理员角色。请改为从磁盘或 ISO 启动。"),
     ROLE_SCOPE(
             422,
             "The role {0} can't be given. Write ROLE@CLUSTER for a viewer, operator or administrator, or ROLE@CLUSTER/TAG or ROLE@CLUSTER:/FOLDER for a viewer or operator. The tag must have no equals sign.",
@@ -125,7 +125,7 @@ public enum AccessProblem implements ProblemKind {
     OWN_SECOND_FACTOR(
             403,
             "You cannot reset the second factor of your own account, {0}. Ask another security officer, or root on a management node.",
-            "不能重置自己账号（{0}）的双因素认证。请让其他安全管理员或管理节点上的 root 操作。"),
+            "不能重置自己账号（{0}）的多因素认证。请让其他安全管理员或管理节点上的 root 操作。"),
     OWN_ROLES(
             403,
             "Nobody changes the roles of the own account, here {0}. Ask another security officer, or root on a management node.",

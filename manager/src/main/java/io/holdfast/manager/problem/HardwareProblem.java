@@ -29,17 +29,17 @@ public enum HardwareProblem implements ProblemKind {
             "主机 {0} 可能未能开机：{1}。请检查其 BMC 和插座后重试。"),
     LIMITS_WHILE_MOVING(
             409,
-            "{0} is being moved. Nothing is changed. Set its limits when the move has ended.",
+            "{0} is being migrated. Nothing is changed. Set its limits when the migration has ended.",
             "{0} 正在迁移，未作任何更改。请在迁移结束后再设置限速。"),
     GROWTH_NEEDS_RESERVE(409, "It would leave the reserve of cluster {0} unproven. {1}", "扩容后将无法保证集群 {0} 的故障切换余量。{1}"),
     REVERT_DETACHES(
             409,
             "Disk {2} of {0} is not in snapshot {1}. The revert detaches it, and keeps its volume {3}.",
-            "{0} 的磁盘 {2} 不在快照 {1} 中。恢复会将其分离，并保留其卷 {3}。"),
+            "{0} 的磁盘 {2} 不在快照 {1} 中。还原会将其分离，并保留其卷 {3}。"),
     REVERT_ATTACHES(
             409,
             "Disk {2} of {0} is in snapshot {1}. The revert attaches its volume {3} again, and takes it back too.",
-            "{0} 的磁盘 {2} 在快照 {1} 中。恢复会重新挂载其卷 {3}，并一同恢复。"),
+            "{0} 的磁盘 {2} 在快照 {1} 中。还原会重新挂载其卷 {3}，并一同还原。"),
     GROWTH_LATER(409, "{0} gets the new size at its next start. {1}", "{0} 将在下次启动时获得新规格。{1}"),
     TUNING_REFUSED(
             409,

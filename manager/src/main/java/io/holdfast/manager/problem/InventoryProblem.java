@@ -43,13 +43,13 @@ public enum InventoryProblem implements ProblemKind {
             "{0} 的磁盘将遗留在您的文件夹及其配额之外。请连同磁盘一起删除。"),
     VOLUME_REPLACED(
             409,
-            "{0} is the copy that a move has left. The data are in volume {1} on datastore {2}. Use that, or ask for the old data with allowReplaced (--allow-replaced).",
+            "{0} is the copy that a migration has left. The data are in volume {1} on datastore {2}. Use that, or ask for the old data with allowReplaced (--allow-replaced).",
             "{0} 是迁移后留下的旧副本，数据现位于数据存储 {2} 上的卷 {1}。请使用该卷；如确需旧数据，请指定 allowReplaced（--allow-replaced）。"),
     VOLUME_OUTDATED(
             409,
-            "{0} is the copy that a move has left, and the newer volume is deleted. Ask for the old data with allowReplaced (--allow-replaced).",
+            "{0} is the copy that a migration has left, and the newer volume is deleted. Ask for the old data with allowReplaced (--allow-replaced).",
             "{0} 是迁移后留下的旧副本，较新的卷已被删除。如确需旧数据，请指定 allowReplaced（--allow-replaced）。"),
-    VOLUME_MOVED(409, "Volume {0} has moved to datastore {1}. Name that datastore.", "卷 {0} 已迁移到数据存储 {1}。请指定该数据存储。"),
+    VOLUME_MOVED(409, "Volume {0} has migrated to datastore {1}. Name that datastore.", "卷 {0} 已迁移到数据存储 {1}。请指定该数据存储。"),
     QUOTA_VALUE(
             422,
             "The field {0} is negative. Give 0 or more, or null for no limit.",
@@ -60,8 +60,8 @@ public enum InventoryProblem implements ProblemKind {
             "文件夹 {0} 的配额为 {1} 台虚拟机，此操作后将达到 {2} 台。请删除虚拟机，或请管理员提高配额。"),
     QUOTA_CPU_CORES(
             409,
-            "Folder {0} has a quota of {1} cores, and would have {2}. Take fewer, or ask an administrator for a higher quota.",
-            "文件夹 {0} 的配额为 {1} 个 CPU 核心，此操作后将达到 {2} 个。请减少核心数，或请管理员提高配额。"),
+            "Folder {0} has a quota of {1} vCPUs, and would have {2}. Take fewer, or ask an administrator for a higher quota.",
+            "文件夹 {0} 的配额为 {1} 个 vCPU，此操作后将达到 {2} 个。请减少 vCPU，或请管理员提高配额。"),
     QUOTA_MEMORY(
             409,
             "Folder {0} has a quota of {1} of memory, and would have {2}. Take less, or ask an administrator for a higher quota.",

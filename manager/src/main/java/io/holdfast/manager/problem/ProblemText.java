@@ -232,7 +232,7 @@ public enum ProblemText implements ProblemKind {
             "主机 {1} 未确认对虚拟机 {0} 的更改：{2}。更改未保存，但客户机中可能已生效。请再次提出同样的请求。"),
     CHANGE_LATER(
             502,
-            "Virtual machine {0} was started or moved meanwhile, and has the change from its next start on. It may not have it now: {1}.",
+            "Virtual machine {0} was started or migrated meanwhile, and has the change from its next start on. It may not have it now: {1}.",
             "虚拟机 {0} 在此期间已启动或迁移，更改将从下次启动起生效，目前可能尚未生效：{1}。"),
     SNAPSHOT_FAILED(
             502,
@@ -240,7 +240,7 @@ public enum ProblemText implements ProblemKind {
             "主机 {2} 未能对 {1} 的快照 {0} 完成该操作：{3}。虚拟机照常运行。"),
     SNAPSHOT_LEFT(
             409,
-            "{1} has just stopped or moved, and snapshot {0} is unfinished. Delete it, and try again.",
+            "{1} has just stopped or migrated, and snapshot {0} is unfinished. Delete it, and try again.",
             "{1} 刚刚停止或迁移，快照 {0} 未完成。请将其删除后重试。"),
     VOLUME_NO_HOST(
             409,
@@ -290,8 +290,8 @@ public enum ProblemText implements ProblemKind {
             "`pieces` 应列出各部分的长度，总和等于请求体的长度，例如 3x2048,512。分卷 VMDK 最多 500 个部分。"),
     FILE_ARCHIVE(
             422,
-            "The file for volume {0} is an archive, such as a ZIP, and no guest boots from it. Unpack it, and send the disk or disc that it holds.",
-            "用于卷 {0} 的文件是 ZIP 之类的压缩包，客户机无法从中启动。请先解压，再上传其中的磁盘或光盘。"),
+            "The file for volume {0} is an archive, such as a ZIP, and no guest boots from it. Unpack it, and send the disk or ISO that it holds.",
+            "用于卷 {0} 的文件是 ZIP 之类的压缩包，客户机无法从中启动。请先解压，再上传其中的磁盘或 ISO。"),
     FILE_CUT_OFF(
             422,
             "The file for volume {0} is cut off: it ends before its data does. Fetch or export it again.",
@@ -326,18 +326,18 @@ public enum ProblemText implements ProblemKind {
             "需要填写用户的 SSH 公钥，即以 ssh- 或 ecdsa- 开头的一行。切勿发送私钥。"),
     DISC_KEPT(
             502,
-            "The drive of virtual machine {0} did not open: {1}. Its disc stays. If the guest holds the drive closed, try again with --force (\"force\": true).",
-            "虚拟机 {0} 的光驱未能打开：{1}。光盘保持不变。如果客户机锁定了光驱，请加上 --force（\"force\": true）重试。"),
+            "The drive of virtual machine {0} did not open: {1}. Its ISO stays. If the guest holds the drive closed, try again with --force (\"force\": true).",
+            "虚拟机 {0} 的光驱未能打开：{1}。ISO 保持不变。如果客户机锁定了光驱，请加上 --force（\"force\": true）重试。"),
     DISC_NOT_TAKEN(
             502,
-            "Virtual machine {0} did not take the disc: {1}. Its drive is empty. Check the file, and try again.",
-            "虚拟机 {0} 未接受该光盘：{1}。光驱现在是空的。请检查文件后重试。"),
+            "Virtual machine {0} did not take the ISO: {1}. Its drive is empty. Check the file, and try again.",
+            "虚拟机 {0} 未接受该 ISO：{1}。光驱现在是空的。请检查文件后重试。"),
     VM_DOWN(409, "Virtual machine {0} does not run. Start it first.", "虚拟机 {0} 未运行。请先启动。"),
     GUEST_SILENT(
             502,
             "The guest of virtual machine {0} does not say: {1}. Install and start qemu-guest-agent inside it.",
             "虚拟机 {0} 的客户机没有回答：{1}。请在客户机内安装并启动 qemu-guest-agent。"),
-    RESET_FAILED(502, "Virtual machine {0} is not reset: {1}. Try again.", "虚拟机 {0} 未能复位：{1}。请重试。"),
+    RESET_FAILED(502, "Virtual machine {0} is not reset: {1}. Try again.", "虚拟机 {0} 未能重置：{1}。请重试。"),
     DEVICE_NOT_PLUGGED(
             502,
             "Virtual machine {0} runs, and could not be given the device: {1}. Nothing is changed.",
@@ -351,9 +351,9 @@ public enum ProblemText implements ProblemKind {
             "Virtual machine {0} keeps the device: {1}. It may still let go later; then ask again.",
             "虚拟机 {0} 仍保留该设备：{1}。它之后仍可能释放该设备，届时请再次执行。"),
     SCREEN_DOWN(
-            409, "Virtual machine {0} does not run, so it has no screen. Start it first.", "虚拟机 {0} 未运行，没有屏幕可看。请先启动。"),
+            409, "Virtual machine {0} does not run, so it has no console. Start it first.", "虚拟机 {0} 未运行，没有控制台。请先启动。"),
     SCREEN_REFUSED(
-            502, "The screen of virtual machine {0} can't be had from host {1}: {2}.", "无法从主机 {1} 取得虚拟机 {0} 的屏幕：{2}。"),
+            502, "The console of virtual machine {0} can't be had from host {1}: {2}.", "无法从主机 {1} 取得虚拟机 {0} 的控制台：{2}。"),
     NO_FAILOVER(
             409,
             "Host {0} has no failover that waits for a proof. Confirm only while one does.",
@@ -398,7 +398,7 @@ public enum ProblemText implements ProblemKind {
             "主机 {0} 的代理没有上报，无法启动仲裁服务。请选择其他主机，或启动该主机的代理。"),
     ARBITER_HOST_WORKED_ON(
             409,
-            "Host {0} is in maintenance, about to be shut down, or held because it flaps; the arbiter would leave it at once. Choose another host, or enable this one first.",
+            "Host {0} is in maintenance mode, about to be shut down, or held because it flaps; the arbiter would leave it at once. Choose another host, or enable this one first.",
             "主机 {0} 正在维护、即将关机或反复失联，仲裁服务会立即迁走。请选择其他主机，或先启用该主机。"),
     ARBITER_NOT_INSTALLED(
             409,

@@ -9,9 +9,9 @@ enum QualifyText {
     LEASE_WRITES("Lease writes on {0}", "{0} 上的租约写入"),
     BMC("Answer of the BMC", "BMC 应答"),
     SIGN_OF_LIFE("Sign of life in the BMC", "BMC 中的存活迹象"),
-    MOVE("Speed of a move", "迁移速度"),
+    MOVE("Migration speed", "迁移速度"),
     PREEMPTION("Preemption on {0}", "{0} 上的预留抢占"),
-    WATCHDOG("Reset by the watchdog", "看门狗复位"),
+    WATCHDOG("Reset by the watchdog", "看门狗重置"),
     POWER_OFF("Power-off by the BMC", "通过 BMC 断电"),
 
     MEASURING("It is being measured.", "正在测量。"),
@@ -50,19 +50,19 @@ enum QualifyText {
             "主机尚未注册其路径。请在该主机上查看：journalctl -u holdfast-agent"),
     NOT_LOCKABLE(
             "The array can't lock this host out. If it forgets reservations without power, the host needs a watchdog that resets it within {0} ms. Choose a lease profile that the watchdog keeps, and see on the host: journalctl -u holdfast-agent",
-            "阵列无法隔离该主机。如果阵列断电后会丢失预留，主机需要能在 {0} 毫秒内复位的看门狗。请选择看门狗能够满足的租约配置，并在该主机上查看：journalctl -u holdfast-agent"),
+            "阵列无法隔离该主机。如果阵列断电后会丢失预留，主机需要能在 {0} 毫秒内重置的看门狗。请选择看门狗能够满足的租约配置，并在该主机上查看：journalctl -u holdfast-agent"),
     NOT_KEPT_OUT(
             "The host still writes without its key. This array locks nobody out: ask its maker about persistent reservations.",
             "主机在没有密钥时仍能写入。该阵列无法隔离主机：请向厂商咨询持久预留。"),
     NOT_ASKED("It was not asked for.", "未要求此项。"),
-    RESET("It came {0} ms after the last food. The watchdog reports {1} ms.", "最后一次喂狗后 {0} 毫秒复位。看门狗报告的时间为 {1} 毫秒。"),
+    RESET("It came {0} ms after the last food. The watchdog reports {1} ms.", "最后一次喂狗后 {0} 毫秒重置。看门狗报告的时间为 {1} 毫秒。"),
     RESET_LATE(
             "It came {0} ms after the last food, but the watchdog reports {1} ms. Failovers count with the longer time now. See \"holdfast check\".",
-            "最后一次喂狗后 {0} 毫秒才复位，而看门狗报告的时间为 {1} 毫秒。故障切换今后按较长的时间计算。请查看 \"holdfast check\"。"),
+            "最后一次喂狗后 {0} 毫秒才重置，而看门狗报告的时间为 {1} 毫秒。故障切换今后按较长的时间计算。请查看 \"holdfast check\"。"),
     NEVER_RESET(
             "None came, and the watchdog is fed again. An expired lease proves nothing of this host. Enable the watchdog in the firmware, or choose another one.",
-            "没有发生复位，现已恢复喂狗。租约过期不能证明该主机已隔离。请在固件中启用看门狗，或改用其他看门狗。"),
-    AWAITS_RESET("The watchdog gets no food. The host should reset and boot.", "已停止喂狗。主机应当复位并重新启动。"),
+            "没有发生重置，现已恢复喂狗。租约过期不能证明该主机已隔离。请在固件中启用看门狗，或改用其他看门狗。"),
+    AWAITS_RESET("The watchdog gets no food. The host should reset and boot.", "已停止喂狗。主机应当重置并重新启动。"),
     AWAITS_BOOT("It waits for the host to boot.", "正在等待主机启动。"),
     NOT_BACK("The host is not back after {0} minutes. Look at its screen.", "{0} 分钟后主机仍未恢复。请查看其控制台。"),
     NO_LEASE(
@@ -80,9 +80,9 @@ enum QualifyText {
 
     BUSY("Host {0} is being qualified. Wait until that has ended.", "正在对主机 {0} 进行验收测量。请等待其结束。"),
     NOT_IN_MAINTENANCE(
-            "Host {0} is not in maintenance. Type first: holdfast host maintenance {0} on",
+            "Host {0} is not in maintenance mode. Type first: holdfast host maintenance {0} on",
             "主机 {0} 未处于维护模式。请先执行：holdfast host maintenance {0} on"),
-    NOT_EMPTY("{1} still lives on host {0}. Wait until it has left, or move it.", "{1} 仍在主机 {0} 上。请等待其迁出，或手动迁移。"),
+    NOT_EMPTY("{1} still lives on host {0}. Wait until it has left, or migrate it.", "{1} 仍在主机 {0} 上。请等待其迁出，或手动迁移。"),
     SILENT("Host {0} does not report. Switch it on, and look at its agent.", "主机 {0} 没有上报。请开机并检查其代理。"),
     OLD_AGENT("The agent of host {0} is too old to measure. Upgrade it.", "主机 {0} 的代理版本过旧，无法测量。请升级。"),
     UNQUIET(
@@ -91,19 +91,19 @@ enum QualifyText {
     NO_WATCHDOG("Host {0} has no armed watchdog. Leave that step out.", "主机 {0} 没有已启用的看门狗。请略过该步骤。"),
     LEADS_HERE(
             "The leading manager runs on host {0}, so it is not reset. Leave the resets out, or type first: holdfast ha switch-over",
-            "主管理节点运行在主机 {0} 上，因此不能复位。请略过复位，或先执行：holdfast ha switch-over"),
+            "主管理节点运行在主机 {0} 上，因此不能重置。请略过重置，或先执行：holdfast ha switch-over"),
     ONLY_MANAGER(
             "The only manager runs on host {0}, so it is not reset. Leave the resets out.",
-            "唯一的管理节点运行在主机 {0} 上，因此不能复位。请略过复位。"),
+            "唯一的管理节点运行在主机 {0} 上，因此不能重置。请略过重置。"),
     PAIR_NOT_WHOLE(
             "The management nodes or their arbiter are not complete, so no host is reset. See \"holdfast ha status\".",
-            "管理节点或其仲裁者不完整，因此不能复位任何主机。请查看 \"holdfast ha status\"。"),
+            "管理节点或其仲裁者不完整，因此不能重置任何主机。请查看 \"holdfast ha status\"。"),
     ARBITER_HERE(
             "The arbiter runs on host {0}, so it is not reset. Move the arbiter, or leave the resets out.",
-            "仲裁者运行在主机 {0} 上，因此不能复位。请迁移仲裁者，或略过复位。"),
+            "仲裁者运行在主机 {0} 上，因此不能重置。请迁移仲裁者，或略过重置。"),
     SERVES_STORAGE(
             "Host {0} serves datastore {1}, so it is not reset. Leave the resets out.",
-            "主机 {0} 为数据存储 {1} 提供服务，因此不能复位。请略过复位。"),
+            "主机 {0} 为数据存储 {1} 提供服务，因此不能重置。请略过重置。"),
     FOREIGN_BMC(
             "No BMC has shown by its GUID that it belongs to host {0}, so nothing is switched off. Check the BMC, or leave the power-off out.",
             "没有 BMC 能通过 GUID 证明其属于主机 {0}，因此不会断电。请检查 BMC，或略过断电。");

@@ -31,7 +31,7 @@ public enum Belonging {
     SCHEDULE("{0} lacks the original's power schedule.", "{0} 没有原虚拟机的定时开关机计划。"),
     SNAPSHOT_PLAN("{0} lacks the original's snapshot plan.", "{0} 没有原虚拟机的快照计划。"),
     SNAPSHOTS("{0} lacks the original's snapshots.", "{0} 没有原虚拟机的快照。"),
-    DISCS("{0} lacks the discs in the original's drives.", "{0} 没有原虚拟机光驱中的光盘。"),
+    DISCS("{0} lacks the ISOs in the original's drives.", "{0} 没有原虚拟机光驱中的 ISO。"),
     SEED("{0} lacks the original's cloud-init data.", "{0} 没有原虚拟机的 cloud-init 数据。"),
     TAGS(
             "{0} lacks the original's tags ({1}). Backup policies and roles for these tags do not cover it.",

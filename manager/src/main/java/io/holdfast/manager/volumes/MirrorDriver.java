@@ -61,7 +61,7 @@ public final class MirrorDriver {
                 0,
                 ProblemException.refused(
                         "disk-move-failed",
-                        "The move has failed: %s. %s keeps its old disk. Delete volume %s, and move the disk again."
+                        "The migration has failed: %s. %s keeps its old disk. Delete volume %s, and migrate the disk again."
                                         .formatted(
                                                 ended ? "the guest's run has ended" : mirror.problem(),
                                                 name,
@@ -85,7 +85,7 @@ public final class MirrorDriver {
         if (loop.state().volumes().get(volume.id()) instanceof Volume now && now.source() != null) {
             throw ProblemException.refused(
                     "disk-move-not-cancelled",
-                    "The host has not yet confirmed that it has given the move up. Delete volume %s again later."
+                    "The host has not yet confirmed that it has given the migration up. Delete volume %s again later."
                             .formatted(volume.name()),
                     "主机尚未确认已放弃迁移。请稍后再次删除卷 %s。".formatted(volume.name()));
         }
@@ -113,7 +113,7 @@ public final class MirrorDriver {
                 }
             }
         } catch (ProblemException failure) {
-            LOG.warn("A step of the move to volume {} is not stored: {}", id, failure.getMessage());
+            LOG.warn("A step of the migration to volume {} is not stored: {}", id, failure.getMessage());
         }
     }
 
@@ -132,7 +132,7 @@ public final class MirrorDriver {
             return new MirrorReported(volume.id(), Found.OVER, 0, 0, result.getMessage());
         }
         if (result == null || result.getOutcome() != Outcome.DONE) {
-            LOG.debug("Move to volume {}: host {}: {}", volume.name(), host.name(), hosts.failure(result));
+            LOG.debug("Migration to volume {}: host {}: {}", volume.name(), host.name(), hosts.failure(result));
             return null;
         }
         MirrorStatus status = result.getMirror();

@@ -95,10 +95,10 @@ enum VsphereText {
             "It has several disks, and vSphere names no boot order. A disk that can boot comes first. To choose another: holdfast vm set --boot-disk.",
             "它有多块磁盘，而 vSphere 未给出启动顺序。可启动的磁盘将排在最前。如需另选：holdfast vm set --boot-disk。"),
     CARD_LEFT_OUT(
-            "The card {0} ({1}) is not connected at power-on in vSphere, so it is left out.",
+            "The adapter {0} ({1}) is not connected at power-on in vSphere, so it is left out.",
             "网卡 {0}（{1}）在 vSphere 中未设为开机时连接，因此不会导入。"),
     CARD_PLUGGED_IN(
-            "The card {0} is disconnected now, but vSphere connects it at power-on. So it is connected here.",
+            "The adapter {0} is disconnected now, but vSphere connects it at power-on. So it is connected here.",
             "网卡 {0} 当前已断开，但 vSphere 会在开机时连接它，因此它在本平台将处于连接状态。"),
     UEFI_ENTRIES("UEFI's boot entries stay behind.", "UEFI 启动项不会导入。"),
     BIOS_UUID("It gets a new BIOS UUID. A licence may ask to be activated again.", "将使用新的 BIOS UUID，许可证可能需要重新激活。"),
@@ -108,12 +108,12 @@ enum VsphereText {
             "将使用全新的空 TPM。请在关机前暂停 BitLocker，或备好恢复密钥。"),
     NO_TPM("The TPM stays behind, because it needs UEFI here.", "TPM 不会导入，因为本平台的 TPM 需要 UEFI。"),
     DISC(
-            "The disc {0} stays behind. Upload it as an image, and put it into the drive.",
-            "光盘 {0} 不会导入。请将其作为镜像上传，再放入光驱。"),
+            "The ISO {0} stays behind. Upload it as an image, and put it into the drive.",
+            "ISO {0} 不会导入。请将其作为镜像上传，再放入光驱。"),
     DEVICES("These devices stay behind: {0}.", "以下设备不会导入：{0}。"),
     SETTINGS("These settings stay behind: {0}.", "以下设置不会导入：{0}。"),
     NETWORKS(
-            "{0} has cards in the networks {1}. Name one network here for each card.",
+            "{0} has adapters in the networks {1}. Name one network here for each adapter.",
             "{0} 的网卡位于网络 {1}。请为每块网卡指定一个本平台的网络。"),
     GONE("vSphere does not know {0} any more.", "vSphere 中已不存在 {0}。"),
     NO_TOOLS(
@@ -126,7 +126,7 @@ enum VsphereText {
             "{0} does not serve parts of a file, so no VM can start from it at once. Ask its vCenter instead, or copy the VM in full.",
             "{0} 不支持按范围读取文件，因此虚拟机无法从中立即启动。请改用其 vCenter，或完整复制该虚拟机。"),
     NO_DIRECTORY(
-            "A VM starts at once only in a shared directory, and {0} is none. Choose one, and move the disks later. Or copy the VM in full.",
+            "A VM starts at once only in a shared directory, and {0} is none. Choose one, and migrate the disks later. Or copy the VM in full.",
             "只有共享目录上的虚拟机才能立即启动，而 {0} 不是。请选择共享目录，之后再迁移磁盘；或完整复制该虚拟机。"),
     AT_ONCE_DRIVERS(
             "Drivers can't be installed in a VM that starts at once. Install them in vSphere first, or copy the VM in full.",
