@@ -3,7 +3,7 @@
 # to the manager run below it, so that killing it ends everything. DIR holds disk.img (LUN 1), leases.img (LUN 2), manager.sock, cache/.
 # With N it is host N of several: the storage server is elsewhere, and the test puts in the cables s0 (storage) and m0 (management).
 # Commands come as lines on standard input: cut, join (the storage cable), libvirtd-stop, libvirtd-start, link-stop, link-start,
-# freezer (lets the keeper park guests).
+# freezer (lets the keeper park guests), copy, original (where new connections to the storage lead).
 set -e
 dir=$1 n=${2:-}
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -73,6 +73,23 @@ while read -r command; do
       for session in $(tgtadm --lld iscsi --mode conn --op show --tid 1 | sed -n 's/^Session: //p'); do
         tgtadm --lld iscsi --mode conn --op delete --tid 1 --sid "$session" --cid 0 || true
       done
+      ;;
+    copy) # The connections that stand keep the original.
+      tgtadm --lld iscsi --mode portal --op delete --param portal=0.0.0.0:3260
+      nsenter -t "$storage" -n tgtd -f -C 1 --iscsi portal=0.0.0.0:3260 </dev/null >"$dir/tgtd-copy.log" 2>&1 &
+      copy=$!
+      until tgtadm -C 1 --lld iscsi --mode sys --op show >/dev/null 2>&1; do sleep 0.02; done
+      cp "$dir/disk.img" "$dir/disk.copy"
+      cp "$dir/leases.img" "$dir/leases.copy"
+      tgtadm -C 1 --lld iscsi --mode target --op new --tid 1 --targetname iqn.2026-01.test:san
+      tgtadm -C 1 --lld iscsi --mode logicalunit --op new --tid 1 --lun 1 --backing-store "$dir/disk.copy"
+      tgtadm -C 1 --lld iscsi --mode logicalunit --op new --tid 1 --lun 2 --backing-store "$dir/leases.copy"
+      tgtadm -C 1 --lld iscsi --mode target --op bind --tid 1 --initiator-address ALL
+      ;;
+    original)
+      kill -KILL "$copy"
+      wait "$copy" || true
+      tgtadm --lld iscsi --mode portal --op new --param portal=0.0.0.0:3260
       ;;
     libvirtd-stop) kill -KILL $libvirtd ;;
     libvirtd-start) libvirtd_start ;;

@@ -253,10 +253,23 @@ class ParkingTest {
         assertThat(host.slotRuns(SLOT)).isEqualTo(parkedInSlot());
     }
 
+    private void aWakeIsRefusedWhileTheAddressLeadsToACopy() throws Exception {
+        host.command("copy");
+        try {
+            long copied = lease("any", lease -> true).getSequence();
+            lease("renewed on the original", lease -> lease.getSequence() > copied + 2);
+            assertThat(manager.ask(wake(generation), SOON).getMessage()).contains("two copies");
+            awaitState(VmState.VM_PARKED);
+        } finally {
+            host.command("original");
+        }
+    }
+
     @Test
     @Order(3)
-    void onlyAWakeForTheNewGenerationLetsTheSameGuestWriteOn() throws Exception {
+    void onlyAWakeForTheNewGenerationOnTheOriginalLetsTheSameGuestWriteOn() throws Exception {
         int count = host.guestCount();
+        aWakeIsRefusedWhileTheAddressLeadsToACopy();
         assertThat(manager.ask(wake(generation - 1), SOON).getReasonCode()).isEqualTo("generation");
         assertThat(host.guestCount()).isEqualTo(count);
         writeOwner(run + 1, run);

@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -212,6 +213,34 @@ class TwoCopiesTest {
         assertThat(world.runningOn(vm)).isNull();
         assertThat(world.state.recoveries().get(vm).waiting().reason()).isEqualTo(Waiting.Reason.TWO_COPIES);
         assertThat(named()).containsExactly(name(2));
+    }
+
+    @Test
+    void parkedGuestIsNotWokenOnTheCopy() {
+        world = World.withDefaults(3, 3);
+        world.told = this::told;
+        world.run(2000);
+        world.hosts.forEach((id, host) -> copied.put(id, slot(host)));
+        world.run(10_000);
+        VmId vm = world.on(1).getFirst();
+        world.hosts.values().forEach(host -> host.storageCut = host.managementCut = true);
+        world.run(10_000);
+        assertThat(world.at(1).parked).contains(vm);
+
+        goOver(1);
+        fellBack.add(World.host(1));
+        world.hosts.values().forEach(host -> host.storageCut = host.managementCut = false);
+        world.run(30_000);
+
+        assertThat(world.at(1).parked).contains(vm);
+        assertThat(world.at(2).parked).isEmpty();
+        assertThat(world.state.alarms().get("ALARM_STAYS_PARKED/host1").arguments())
+                .contains(Phrase.PARKED_ON_A_COPY.asArgument("store"));
+
+        left.clear();
+        fellBack.clear();
+        world.run(10_000);
+        assertThat(world.firstRunsGoOn()).isTrue();
     }
 
     @Test

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Lets parked runs go on (docs/decisions/parking.md). A wake is judged like a start: epoch, generations, ownership
- * records. Then the lease keeper is asked to thaw the run, and it checks the leases once more.
+ * Lets parked runs go on (docs/decisions/parking.md). A wake is judged like a start: epoch, generations, copies,
+ * ownership records. Then the lease keeper is asked to thaw the run, and it checks the leases once more.
  */
 public final class Waking {
     private static final long THAW_NANOS = 3_000_000_000L;
@@ -62,6 +62,8 @@ public final class Waking {
         try {
             admission.checkStillAllowed(epoch, wake.getGenerationsList(), run.datastores());
             for (String datastore : run.datastores()) {
+                // A parked QEMU has lost its connections, and dials the address anew.
+                parts.drivers().copies().refuse(datastore);
                 checkOwner(run, datastore);
             }
             admission.checkStillAllowed(epoch, wake.getGenerationsList(), run.datastores());

@@ -8,6 +8,7 @@ import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.recovery.Waiting;
@@ -85,6 +86,33 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
             }
         }
         return null;
+    }
+
+    /** A datastore of this VM whose latest data this host would miss if it dialled now; null: there is none. */
+    public @Nullable DatastoreId missed(Vm vm, HostId host) {
+        return vm.datastores().stream()
+                .filter(id -> barred(vm, id).contains(host) || cameUpOnACopy(host, id) || unwitnessed(host, id))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The host has found its slot older, and none of the datastore's other hosts has seen it renew since. */
+    private boolean unwitnessed(HostId host, DatastoreId datastore) {
+        if (!(lease(host, datastore) instanceof LeaseStatus own && own.legs().fellBack())) {
+            return false;
+        }
+        List<Host> peers = stored.hosts().values().stream()
+                .filter(peer -> !peer.id().equals(host) && peer.datastores().contains(datastore))
+                .toList();
+        return !peers.isEmpty() && peers.stream().noneMatch(peer -> sees(peer.id(), host, own));
+    }
+
+    private boolean sees(HostId peer, HostId host, LeaseStatus own) {
+        return health.get(peer) instanceof HostHealth known
+                && known.report() instanceof Report report
+                && report.observationsOf(host).stream()
+                        .anyMatch(slot ->
+                                slot.datastore().equals(own.datastore()) && slot.generation() >= own.generation());
     }
 
     /** This host must not work on the volumes there. */

@@ -94,6 +94,9 @@ public enum Phrase implements Wording {
     STRANGER_RENEWS("it renews a lease on the cluster's storage", "它仍在本集群的存储上续期租约"),
     PARKED_NO_STORAGE(
             "its host does not reach datastore {0}. Repair the way to that datastore", "其主机无法访问数据存储 {0}。请修复通往该数据存储的链路"),
+    PARKED_ON_A_COPY(
+            "its host may have reached a copy of datastore {0}. See that this host and another one reach the original",
+            "其主机访问到的可能是数据存储 {0} 的副本。请确认该主机和另一台主机都能访问原始存储"),
     PARKED_TO_END(
             "its run or its live migration is to end, and the host has not confirmed that. Repair the management network of the host, or switch the host off",
             "其本次运行或热迁移应当结束，但主机尚未确认。请修复该主机的管理网络，或关闭该主机的电源"),

@@ -9,6 +9,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.LockOut;
@@ -143,6 +144,9 @@ public final class ParkedRuns {
         }
         if (lacking != null) {
             return Phrase.PARKED_NO_STORAGE.asArgument(turn.name(lacking));
+        }
+        if (HostCapacity.copies(turn).missed(turn.vm(here.vm()), here.host()) instanceof DatastoreId copy) {
+            return Phrase.PARKED_ON_A_COPY.asArgument(turn.name(copy));
         }
         if (doubt == null && !here.renewedBy(renewed)) {
             turn.renew(here.vm(), here.generationsBy(renewed));
