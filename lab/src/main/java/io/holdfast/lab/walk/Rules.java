@@ -88,7 +88,7 @@ final class Rules {
         return disk.datastore() != target && vm.snapshots().isEmpty() && !discardsIntoFile;
     }
 
-    /** A name means the latest backup of the VM that has it. A free one: that of the deleted VM that had it last. */
+    /** A name means the latest backup of the VM that has it. A free one: that of the one deleted VM that had it. */
     private static boolean means(Model model, String name, int backup) {
         Vm saved = model.backup(backup).vm();
         Vm living = model.vms().get(saved.key());
@@ -99,8 +99,13 @@ final class Rules {
             return living.name().equals(name);
         }
         boolean newest = model.backups().keySet().stream().allMatch(other -> other <= backup);
+        boolean ambiguous = model.backups().values().stream()
+                .map(other -> other.vm().key())
+                .filter(key -> key != saved.key() && !model.vms().containsKey(key))
+                .anyMatch(key -> model.backupsOf(key).getLast().vm().name().equals(name));
         return model.isFree(name)
                 && saved.name().equals(name)
+                && !ambiguous
                 && (newest
                         || model.backups().values().stream()
                                 .allMatch(other -> other.vm().key() == saved.key()
