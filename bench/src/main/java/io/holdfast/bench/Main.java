@@ -1,7 +1,9 @@
 package io.holdfast.bench;
 
+import io.holdfast.bench.figures.Tables;
 import io.holdfast.bench.live.FloodBenchmark;
 import io.holdfast.bench.live.LiveBenchmark;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -51,6 +53,10 @@ public final class Main {
             ./holdfast bench balance
             The balancer beside CP-SAT on 20 instances. Exit code 1 when it ends over 5 % higher, or needs over half the moves.
 
+            ./holdfast bench tables [NAME FILE quiet|busy]
+              Writes the manual's tables of figures from the results in bench/figures. With arguments, it first keeps FILE, which
+              a bench has written with --json at this commit, as the result NAME. The last word says whether other programs ran.
+
             ./holdfast bench [--json] [--quick] [NAME...]
               Runs the benchmarks of the decision core (JMH) and prints each figure beside its target. Takes about two minutes.
               NAME     only these: StepBenchmark, PlanBenchmark, RackBenchmark, ReserveBenchmark
@@ -72,6 +78,10 @@ public final class Main {
         }
         if (words.equals(List.of("flood"))) {
             System.exit(FloodBenchmark.run());
+        }
+        if (words.indexOf("tables") == 0) {
+            Path home = Path.of(System.getProperty("holdfast.home", "."));
+            System.exit(new Tables(home).run(words.subList(1, words.size())));
         }
         boolean json = words.remove("--json");
         if (words.remove("live")) {

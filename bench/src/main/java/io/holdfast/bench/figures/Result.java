@@ -1,0 +1,72 @@
+package io.holdfast.bench.figures;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a bench, as a file in {@code bench/figures} keeps it.
+ *
+ * @param command what follows {@code ./holdfast}
+ * @param machine {@code quiet}, {@code busy}, or empty where that was not noted
+ * @param carriedOver the bench's own file is lost. The figures are those that the manual of this commit printed, and a
+ *     list of trials may be an object with its {@code count}, {@code min}, {@code median} and {@code max}
+ * @param result what the bench writes with {@code --json}
+ */
+record Result(String command, String commit, String day, String machine, boolean carriedOver, JsonNode result) {
+
+    /** Says where the figures come from. */
+    String source() {
+        return "- `" + command + "`:\n  " + (machine.isEmpty() ? "" : machine + ", ") + day + ", commit " + commit
+                + (carriedOver ? ", carried over" : "") + "\n";
+    }
+
+    /**
+     * @param path keys with slashes between them; in a list, a key names the entry with this {@code benchmark}
+     * @param statistics {@code value}, or some of {@code count/min/median/max}
+     * @param decimals null prints a whole number as it is. Else milliseconds are printed as seconds
+     */
+    String figure(String path, String statistics, @Nullable String decimals) {
+        JsonNode found = at(path);
+        double unit = decimals != null && path.toLowerCase(Locale.ROOT).endsWith("millis") ? 1000 : 1;
+        String format = "%,." + (decimals == null ? "0" : decimals) + "f";
+        return Arrays.stream(statistics.split("/", -1))
+                .map(statistic -> String.format(Locale.ROOT, format, number(found, statistic, path) / unit))
+                .collect(Collectors.joining(" / "));
+    }
+
+    private JsonNode at(String path) {
+        JsonNode node = result;
+        for (String key : path.split("/", -1)) {
+            node = node.isArray()
+                    ? node.valueStream()
+                            .filter(entry -> entry.path("benchmark").asText().equals(key))
+                            .findFirst()
+                            .orElse(MissingNode.getInstance())
+                    : node.path(key);
+        }
+        return node;
+    }
+
+    private double number(JsonNode node, String statistic, String path) {
+        if (node.isArray() && !node.isEmpty() && node.valueStream().allMatch(JsonNode::isNumber)) {
+            double[] trials =
+                    node.valueStream().mapToDouble(JsonNode::asDouble).sorted().toArray();
+            return switch (statistic) {
+                case "count" -> trials.length;
+                case "min" -> trials[0];
+                case "median" -> (trials[(trials.length - 1) / 2] + trials[trials.length / 2]) / 2;
+                case "max" -> trials[trials.length - 1];
+                default -> throw new IllegalArgumentException(path + " is a list, and has no " + statistic);
+            };
+        }
+        JsonNode number = statistic.equals("value") ? node : node.path(statistic);
+        if (!number.isNumber()) {
+            throw new IllegalArgumentException("the result lacks " + path + ". Measure it by ./holdfast " + command);
+        }
+        return number.asDouble();
+    }
+}

@@ -1,0 +1,77 @@
+package io.holdfast.bench.figures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TablesTest {
+
+    @TempDir
+    Path home;
+
+    @Test
+    void theTablesOfTheManualAreThoseOfTheKeptResults() throws IOException {
+        Tables tables = new Tables(Path.of(".."));
+
+        assertThat(tables.pages(tables.results()))
+                .hasSizeGreaterThan(1)
+                .allSatisfy((page, text) ->
+                        assertThat(page).as("type ./holdfast bench tables").hasContent(text));
+    }
+
+    @Test
+    void aFreshResultReplacesWhatWasCarriedOver() throws Exception {
+        Path page = checkout();
+        assertThat(new Tables(home).run(List.of())).isZero();
+        assertThat(page).content().contains("| 5 | 1.0 / 2.0 / 3.0 s |", "commit abc, carried over");
+
+        assertThat(take("{\"hang\": {\"millis\": [4000, 1500, 9000, 2000]}}")).isZero();
+
+        assertThat(page)
+                .content()
+                .startsWith("before\n")
+                .contains("| 4 | 1.5 / 3.0 / 9.0 s |")
+                .containsPattern("`lab bench one`:\n  quiet, [-0-9]{10}, commit [0-9a-f]{8}\n")
+                .endsWith("after\n");
+        Tables tables = new Tables(home);
+        assertThat(page).hasContent(tables.pages(tables.results()).get(page));
+    }
+
+    @Test
+    void aResultThatLacksAFigureChangesNothing() throws Exception {
+        Path page = checkout();
+
+        assertThat(take("{\"hang\": {\"millis\": []}}")).isEqualTo(2);
+
+        assertThat(page).content().contains("stale");
+        assertThat(home.resolve("bench/figures/one.json")).content().contains("abc");
+    }
+
+    private int take(String json) throws IOException {
+        return new Tables(home).run(List.of("one", write("fresh.json", json).toString(), "quiet"));
+    }
+
+    private Path checkout() throws IOException, InterruptedException {
+        String commit = "git init -q && git -c user.name=t -c user.email=t@example.com commit -q --allow-empty -m t";
+        Process git =
+                new ProcessBuilder("sh", "-c", commit).directory(home.toFile()).start();
+        assertThat(git.waitFor()).isZero();
+        write("bench/figures/tables.txt", "t\n| {one:hang/millis:count} | {one:hang/millis:min/median/max:1} s |\n");
+        write("bench/figures/one.json", """
+                {"command": "lab bench one", "commit": "abc", "day": "2026-01-01", "machine": "", "carriedOver": true,
+                 "result": {"hang": {"millis": {"count": 5, "min": 1000, "median": 2000, "max": 3000}}}}
+                """);
+        return write("docs/reference/page.md", "before\n<!-- figures:t -->\nstale\n<!-- /figures -->\nafter\n");
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = home.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        return Files.writeString(file, text);
+    }
+}
