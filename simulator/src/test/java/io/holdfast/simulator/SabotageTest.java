@@ -26,7 +26,7 @@ class SabotageTest {
     /** Histories that run side by side, so that no core looks at seeds far behind the one that shows it. */
     private static final int BLOCK = 8;
 
-    /** Prints the row of the table in docs/development/simulator.md. */
+    /** Prints the row of the table in docs/development/simulator.md, with the seed that has found it. */
     @ParameterizedTest
     @EnumSource(Sabotage.class)
     void isFound(Sabotage sabotage) {
