@@ -55,6 +55,7 @@ const answers = {
       },
     })),
   },
+  "/idle-limits": { consoleMinutes: 30, loginMinutes: 0 },
   "/audit/settings": { retentionDays: 365 },
   "/backup-repositories": { items: [{ name: "vault", location: "sftp:backup.example.com:/holdfast" }] },
   "/backup-policies": {

@@ -10,6 +10,7 @@ import { AuthoritySection } from "./AuthoritySection";
 import { CertificateForm } from "./CertificateForm";
 import { DirectoryForm } from "./DirectoryForm";
 import { useGrantName, useGrantOptions } from "./grants";
+import { IdleLimitsForm } from "./IdleLimitsForm";
 import { useIdentity } from "./identity";
 import { OpenIdForm } from "./OpenIdForm";
 import "./access.css";
@@ -33,6 +34,7 @@ export function AccountsPage() {
       <Accounts />
       <DirectoryForm />
       <OpenIdForm />
+      <IdleLimitsForm />
       <Tokens />
       <CertificateForm />
       <AuthoritySection />

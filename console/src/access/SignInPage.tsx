@@ -5,7 +5,7 @@ import { ApiError } from "../api/client";
 import { Mark } from "../app/Brand";
 import { choose, usePreferences } from "../app/preferences";
 import { usePageTitle } from "../app/usePageTitle";
-import { askIdentity, goToOpenId, isOpenIdOffered, type Proof, signIn } from "./identity";
+import { askIdentity, goToOpenId, isOpenIdOffered, type Proof, signIn, useHasLapsed, useIdentity } from "./identity";
 import { canUsePasskeys, signInByPasskey } from "./passkeys";
 import "./access.css";
 
@@ -24,7 +24,9 @@ function takeProof(): Proof | undefined {
 export function SignInPage() {
   const { t } = useTranslation();
   const { locale } = usePreferences();
-  const [name, setName] = useState("");
+  const hasLapsed = useHasLapsed();
+  const waiting = useIdentity();
+  const [name, setName] = useState(waiting?.name ?? "");
   const [password, setPassword] = useState("");
   const [error, setError] = useState("");
   const [code, setCode] = useState("");
@@ -80,6 +82,11 @@ export function SignInPage() {
             {t("header.languageShort")}
           </Button>
         </div>
+        {hasLapsed ? (
+          <p role="status" data-testid="session-ended">
+            {t("access.idle.ended")} {waiting ? t("access.idle.formWaits") : null}
+          </p>
+        ) : null}
         <label htmlFor="sign-in-1">
           {t("access.userName")}
           <Input

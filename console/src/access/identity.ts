@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from "react";
 import { client, type Schemas, unwrap, whenRefused } from "../api/client";
 import { store } from "../api/store";
+import { hasOpenForm } from "./lapse";
 
 // Who is signed in. The browser keeps the session in a cookie that no script can read; here is only what the manager
 // says of it.
@@ -19,9 +20,31 @@ const covered: Partial<Record<Role, readonly Role[]>> = { administrator: ["opera
 let identity: Known;
 const listeners = new Set<() => void>();
 
+/** The session has ended by itself. `identity` stays while an open form waits for the same person. */
+let hasLapsed = false;
+
 export function identityIs(next: Known): void {
+  if (hasLapsed && identity && next && next.name !== identity.name) {
+    location.reload();
+    return;
+  }
+  hasLapsed = false;
+  tell(next);
+}
+
+function sessionHasEnded(): void {
+  if (hasLapsed) return;
+  hasLapsed = !!identity;
+  tell(identity && hasOpenForm() ? identity : null);
+}
+
+function tell(next: Known): void {
   identity = next;
   for (const listener of listeners) listener();
+}
+
+export function useHasLapsed(): boolean {
+  return useSyncExternalStore(onIdentity, () => hasLapsed);
 }
 
 export function onIdentity(listener: () => void): () => void {
@@ -96,7 +119,7 @@ export function useMay(role: Role, on?: Place): boolean {
 export async function askIdentity(): Promise<void> {
   try {
     const answer = await client.GET("/session");
-    if (answer.response.status === 401) return identityIs(null);
+    if (answer.response.status === 401) return sessionHasEnded();
     identityIs(unwrap("session", answer));
   } catch {
     // What is known stays; a page that knows nothing yet asks on.
@@ -133,8 +156,18 @@ export async function choosePassword(body: { present?: string; password: string 
 }
 
 export async function signOut(): Promise<void> {
-  await client.DELETE("/session");
+  const { response } = await client.DELETE("/session");
+  if (response.ok) identityIs(null);
   await askIdentity();
 }
 
-whenRefused(() => void askIdentity());
+whenRefused(async () => {
+  await askIdentity();
+  if (!hasLapsed || !identity) return false;
+  return new Promise((goOn) => {
+    const stop = onIdentity(() => {
+      stop();
+      goOn(!hasLapsed);
+    });
+  });
+});

@@ -1,6 +1,8 @@
+import { client } from "../api/client";
 import { onStranger, startSession } from "../api/session";
 import { store } from "../api/store";
 import { askIdentity, currentIdentity, identityIs, onIdentity } from "./identity";
+import { watchUse } from "./lapse";
 
 /** Keeps the page fed while somebody is signed in, and forgets everything when that person leaves. */
 export function watchIdentity(): void {
@@ -13,6 +15,9 @@ export function watchIdentity(): void {
       end = null;
       store.reset();
     }
+  });
+  watchUse(() => {
+    if (currentIdentity()) client.GET("/session").catch(() => undefined);
   });
   onStranger(() => void askIdentity());
   // A link that lets in counts more than who is signed in already.

@@ -1,4 +1,5 @@
 import createClient from "openapi-fetch";
+import { isUsed } from "../access/lapse";
 import { preferences } from "../app/preferences";
 import { i18next } from "../i18n";
 import { connection } from "./connection";
@@ -52,10 +53,15 @@ async function fetchWithLimit(request: Request): Promise<Response> {
   const signal = AbortSignal.any([request.signal, AbortSignal.timeout(limit)]);
   // The person's choice counts, not the browser's language.
   request.headers.set("Accept-Language", preferences().locale);
+  request.headers.set("Holdfast-Console", isUsed() ? "used" : "idle");
   const response = await wholeAnswer(request, signal);
   // An error of the manager is contact too; a gateway's is not.
   if (response.status < 502) connection.contact();
-  if (response.status === 401 && !request.url.endsWith("/session")) refused();
+  if (response.status === 401 && !request.url.endsWith("/session")) {
+    const goesOn = refused();
+    // A failed read would take an open form from its page.
+    if (!isWrite && (await goesOn)) return fetchWithLimit(request);
+  }
   if (isWrite && response.ok && response.headers.get("Content-Type")?.includes("json"))
     await response
       .clone()
@@ -64,10 +70,10 @@ async function fetchWithLimit(request: Request): Promise<Response> {
   return response;
 }
 
-let refused: () => void = () => undefined;
+let refused: () => Promise<boolean> = async () => false;
 
-/** What is done when the manager wants to know anew who asks. */
-export function whenRefused(act: () => void): void {
+/** What is done when the manager wants to know anew who asks. True: the person has signed in again. */
+export function whenRefused(act: () => Promise<boolean>): void {
   refused = act;
 }
 

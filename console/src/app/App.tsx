@@ -4,7 +4,7 @@ import { ConfigProvider } from "antd";
 import enGB from "antd/locale/en_GB";
 import zhCN from "antd/locale/zh_CN";
 import { lazy, Suspense, useLayoutEffect, useMemo } from "react";
-import { currentIdentity, onIdentity, useIdentity } from "../access/identity";
+import { currentIdentity, onIdentity, useHasLapsed, useIdentity } from "../access/identity";
 import { ErrorBoundary } from "./ErrorBoundary";
 import { applyPalette } from "./palette";
 import { printInLightTheme, usePreferences } from "./preferences";
@@ -27,12 +27,13 @@ onIdentity(() => {
 /** Every page is behind the sign-in; until the manager has said who asks, nothing is shown. */
 function Entrance() {
   const identity = useIdentity();
+  const hasLapsed = useHasLapsed();
   if (identity === undefined) return null;
-  if (identity) return <RouterProvider router={router} />;
   return (
-    <Suspense>
-      <SignInPage />
-    </Suspense>
+    <>
+      {identity ? <RouterProvider router={router} /> : null}
+      <Suspense>{!identity || hasLapsed ? <SignInPage /> : null}</Suspense>
+    </>
   );
 }
 

@@ -1,7 +1,9 @@
-import { Form, Input, InputNumber } from "antd";
+import { Form, Input, InputNumber, Select } from "antd";
 import type { ReactNode } from "react";
 import { nameOf, useOutcome } from "../actions";
 import type { Schemas } from "../api/client";
+import { useLiveDatastores } from "../api/datastores";
+import { useLive } from "../api/store";
 import { FormDialog } from "../common/FormDialog";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
@@ -119,6 +121,43 @@ export function MoveVms({ things, onClose }: Of<Vm>) {
       <Form.Item name="folder" label={t("folders.target")} extra={t("folders.moveEffect")}>
         <FolderSelect cluster={first.clusterId} />
       </Form.Item>
+    </Ask>
+  );
+}
+
+export function SetAllowed({ things: [folder], onClose }: Of<Folder>) {
+  const { t } = useWords();
+  const { clusters } = useLive();
+  const stores = useLiveDatastores();
+  if (!folder) return null;
+  const options = {
+    networks: (clusters.find(({ id }) => id === folder.cluster.id)?.networks ?? []).map((value) => ({ value })),
+    datastores: stores
+      .filter(({ cluster }) => cluster.id === folder.cluster.id)
+      .map(({ id, name }) => ({ value: id, label: name })),
+  };
+  const initial = {
+    networks: folder.allowed?.networks ?? undefined,
+    datastores: folder.allowed?.datastores ?? undefined,
+  };
+  // An emptied list allows all. One that was empty already allows none, and stays so.
+  const listed = (chosen?: string[], before?: string[]) => (chosen?.length || before?.length === 0 ? chosen : null);
+  const send = ({ networks, datastores }: typeof initial) =>
+    changeFolder(folder, {
+      allowed: { networks: listed(networks, initial.networks), datastores: listed(datastores, initial.datastores) },
+    });
+  return (
+    <Ask label={t("folders.setAllowed")} subject={folder.path} initial={initial} send={send} onClose={onClose}>
+      <p className="muted folder-hint">{t("folders.allowedHint")}</p>
+      {(["networks", "datastores"] as const).map((key) => (
+        <Form.Item key={key} name={key} label={t(`folders.${key}`)}>
+          <Select
+            mode="multiple"
+            options={options[key]}
+            placeholder={initial[key]?.length === 0 ? "–" : t("folders.all")}
+          />
+        </Form.Item>
+      ))}
     </Ask>
   );
 }

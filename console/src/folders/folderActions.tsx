@@ -1,4 +1,11 @@
-import { DashboardOutlined, DeleteOutlined, DragOutlined, EditOutlined, FolderAddOutlined } from "@ant-design/icons";
+import {
+  DashboardOutlined,
+  DeleteOutlined,
+  DragOutlined,
+  EditOutlined,
+  FolderAddOutlined,
+  SafetyOutlined,
+} from "@ant-design/icons";
 import { lazy } from "react";
 import type { Action } from "../actions";
 import type { Schemas } from "../api/client";
@@ -56,6 +63,15 @@ export const folderActions: Action<Folder>[] = [
     role: "administrator",
     scope: "cluster",
     Dialog: lazy(async () => ({ default: (await dialogs()).SetQuota })),
+  },
+  {
+    key: "allowed",
+    label: (words) => words.t("folders.setAllowed"),
+    icon: <SafetyOutlined />,
+    group: "change",
+    role: "administrator",
+    scope: "cluster",
+    Dialog: lazy(async () => ({ default: (await dialogs()).SetAllowed })),
   },
   {
     key: "delete",

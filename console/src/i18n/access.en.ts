@@ -69,6 +69,14 @@ export const accessTexts = {
       retiring: "Retire the old one",
       waiting: "Waiting for {{names}}",
     },
+    idle: {
+      title: "Idle limit",
+      hint: "A session ends after so many minutes without use, and after 12 hours in any case. 0 means no idle limit. Tokens have none.",
+      consoleMinutes: "Console (minutes)",
+      loginMinutes: "Command line (minutes)",
+      ended: "Your session has ended: it was idle for too long, lasted 12 hours, or was taken back.",
+      formWaits: "Sign in again, and your form is still there.",
+    },
     passkey: {
       title: "Passkeys",
       hint: "Sign in with a fingerprint, a face or a security key, without password and code.",

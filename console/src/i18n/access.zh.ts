@@ -69,6 +69,14 @@ export const accessTexts = {
       retiring: "停用旧 CA",
       waiting: "正在等待：{{names}}",
     },
+    idle: {
+      title: "空闲时限",
+      hint: "会话空闲达到此分钟数后结束，且最长持续 12 小时。0 表示不限制空闲时间。令牌没有空闲时限。",
+      consoleMinutes: "控制台（分钟）",
+      loginMinutes: "命令行（分钟）",
+      ended: "会话已结束：空闲过久、已满 12 小时或已被撤销。",
+      formWaits: "重新登录后，未提交的表单仍会保留。",
+    },
     passkey: {
       title: "通行密钥",
       hint: "使用指纹、人脸或安全密钥登录，无需输入密码和验证码。",

@@ -18,7 +18,7 @@ export function useSupplies(folder: string | null | undefined, cluster?: string)
   const isOfFolder = !!folder && (!seesClusters || (!!cluster && !clusters.some(({ id }) => id === cluster)));
   const { data } = useQuery({
     queryKey: ["folder-supplies", folder],
-    enabled: isOfFolder,
+    enabled: !!folder,
     queryFn: async () =>
       unwrap("folder", await client.GET("/folders/{folder}", { params: { path: { folder: folder ?? "" } } })),
   });
@@ -28,8 +28,10 @@ export function useSupplies(folder: string | null | undefined, cluster?: string)
       networksOf: () => data?.networks ?? [],
     };
   }
+  const isOffered = ({ id, cluster: its }: { id: string; cluster: Schemas["Reference"] }) =>
+    (!cluster || its.id === cluster) && (data?.datastores?.some((allowed) => allowed.id === id) ?? true);
   return {
-    stores: isKnown ? directories?.filter((store) => !cluster || store.cluster.id === cluster) : undefined,
-    networksOf: (wanted) => clusters.find(({ id }) => id === wanted)?.networks ?? [],
+    stores: isKnown ? directories?.filter(isOffered) : undefined,
+    networksOf: (wanted) => data?.networks ?? clusters.find(({ id }) => id === wanted)?.networks ?? [],
   };
 }

@@ -84,6 +84,12 @@ export async function accountsAndTokens({ person, manager }) {
   await person.press("AccountsPage DELETE /tokens/{token}", remove("robot"));
   assert.deepEqual((await manager.get("/tokens")).items, []);
 
+  await person.open("/accounts");
+  const limits = person.labelled(person.text("access.idle.title"));
+  await person.fill({ "access.idle.consoleMinutes": 45 }, limits);
+  await person.press("IdleLimitsForm PATCH /idle-limits", person.button("vmCard.save", limits));
+  assert.equal((await manager.get("/idle-limits")).consoleMinutes, 45);
+
   await person.open("/audit");
   await person.button("audit.settings").click();
   await person.fill({ "audit.retention": 400 });

@@ -22,7 +22,14 @@ async function makeFolders(person, manager) {
   await person.action("quota");
   await person.fill({ "folders.vms": 2, "folders.memoryBytes": 0.5 });
   await person.submit(change);
+  const [datastore] = (await manager.get(`/folders/${other.id}`)).datastores;
+  await person.action("allowed");
+  await person.choose(person.field("folders.datastores"), datastore.name);
+  await person.picture("folder-allowed");
+  await person.submit(change);
   const test = await manager.get(`/folders/${other.id}`);
+  assert.deepEqual(test.allowed, { networks: null, datastores: [datastore.id] });
+  await manager.patch(`/folders/${other.id}`, { allowed: { datastores: null } });
   assert.deepEqual([test.path, test.quota.vms, test.quota.memoryBytes], ["/网上 商店/Test", 2, 512 << 20]);
   return { shop, test };
 }

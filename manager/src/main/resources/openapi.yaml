@@ -454,6 +454,25 @@ paths:
       responses:
         '204': {description: Forgotten}
         default: {$ref: '#/components/responses/Problem'}
+  /idle-limits:
+    get:
+      operationId: getIdleLimits
+      x-role: security-officer
+      summary: After how long a session without use ends
+      responses:
+        '200': {description: Limits, content: {application/json: {schema: {$ref: '#/components/schemas/IdleLimits'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: changeIdleLimits
+      x-role: security-officer
+      summary: Change the idle limits of sessions
+      description: They hold for open sessions too, and never for tokens.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/IdleLimits'}}}
+      responses:
+        '200': {description: Limits, content: {application/json: {schema: {$ref: '#/components/schemas/IdleLimits'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /tokens:
     get:
       operationId: listTokens
@@ -3613,10 +3632,17 @@ components:
         parent: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/FolderReference'}], description: 'Null at the top. A caller with a role on a subfolder does not find its parent in the list.'}
         cluster: {$ref: '#/components/schemas/Reference'}
         quota: {$ref: '#/components/schemas/Quota'}
+        allowed: {$ref: '#/components/schemas/FolderAllowed'}
         used: {$ref: '#/components/schemas/FolderUse'}
         vmCount: {type: integer, description: VMs that lie in it directly}
-        datastores: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: Only in the answer to a GET of one folder}
-        networks: {type: array, items: {type: string}, description: Only in the answer to a GET of one folder}
+        datastores: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: Those that it and all folders above it allow. Only in the answer to a GET of one folder}
+        networks: {type: array, items: {type: string}, description: Those that it and all folders above it allow. Only in the answer to a GET of one folder}
+    FolderAllowed:
+      type: object
+      description: What the VMs of a folder and its subfolders may use. Null allows all. In a request, what is left out stays. An administrator sets it.
+      properties:
+        networks: {type: [array, 'null'], items: {type: string}}
+        datastores: {type: [array, 'null'], items: {type: string}, description: 'For writable disks. Ids; a request may also give names.'}
     FolderList:
       type: object
       required: [items, roots]
@@ -3634,6 +3660,7 @@ components:
         cluster: {type: string, description: 'Default: that of its parent'}
         parent: {type: string, description: 'Id or path; default: the top'}
         quota: {$ref: '#/components/schemas/Quota'}
+        allowed: {$ref: '#/components/schemas/FolderAllowed'}
     FolderChange:
       type: object
       description: What is left out stays
@@ -3641,6 +3668,7 @@ components:
         name: {type: string, maxLength: 128}
         parent: {type: [string, 'null'], description: 'Id or path; `/` or null: the top'}
         quota: {$ref: '#/components/schemas/Quota'}
+        allowed: {$ref: '#/components/schemas/FolderAllowed'}
     SnapshotChange:
       type: object
       description: What is left out stays
@@ -4104,6 +4132,12 @@ components:
         secondFactor: {type: boolean, description: Whether the account is asked for a code too}
         source: {oneOf: [{$ref: '#/components/schemas/AccountSource'}, {type: 'null'}], description: 'null: no account'}
         roles: {type: array, items: {$ref: '#/components/schemas/Grant'}}
+    IdleLimits:
+      type: object
+      description: 'Minutes: 2 to 720, or 0 for no limit. In a request, what is left out stays.'
+      properties:
+        consoleMinutes: {type: integer, minimum: 0, maximum: 720, description: 'For sign-ins with the header `Holdfast-Console`. Only its value `used`, and an upload, count as use.'}
+        loginMinutes: {type: integer, minimum: 0, maximum: 720, description: For all other sign-ins. Each request counts as use.}
     AccountSource: {type: string, enum: [local, directory, openid], description: 'Where the person shows who it is: here, at the company''s directory, or at an OpenID provider'}
     GroupRole:
       type: object

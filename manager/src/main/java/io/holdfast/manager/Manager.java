@@ -203,7 +203,7 @@ public final class Manager implements AutoCloseable {
                 new OwnFiles(settings.state()),
                 this::webCertificateEnds));
         Folders folders = new Folders(ledger, this::epoch);
-        clusters.limitBy(folders::requireQuotas);
+        clusters.limitBy(folders::require);
         FailoverRecords records =
                 new FailoverRecords(settings.state(), version(), settings.managerId(), secret.recordSeed());
         if (settings.failoverRecords()) {

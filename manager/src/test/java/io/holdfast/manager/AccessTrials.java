@@ -15,6 +15,7 @@ final class AccessTrials {
         trials.then(
                 typist -> Files.writeString(typist.folder.resolve("holdfast-mgmt1-20261222-020000.tar.gpg"), "sealed"));
         trials.type("backup list $here", "holdfast-mgmt1");
+        trials.type("account idle-limit --console 15 --login 0", "15");
         trials.type("audit settings --retention-days 400", "400");
         trials.type("audit list --limit 1000", "anna");
         trials.type("audit verify");

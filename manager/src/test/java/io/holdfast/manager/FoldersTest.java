@@ -123,6 +123,40 @@ class FoldersTest extends InventoryRig {
     }
 
     @Test
+    void aFolderKeepsItsVmsToItsNetworksAndDatastores() {
+        done(root, "PUT", "/clusters/default/switches/vms", "{'uplinks': ['eno3'], 'portGroups': [{'name': 'dmz'}]}");
+        String shop = folder("/", "shop", "");
+        String test = folder("shop", "test", "");
+        String other = folder("/", "other", "");
+        done(root, "POST", "/vms", vm("'name': 'old', 'folder': 'shop', 'nics': [{'network': 'business'}]"));
+        done(root, "POST", "/vms", vm("'name': 'ledger', 'folder': 'other', 'nics': [{'network': 'business'}]"));
+        refused("not-found", root, "PATCH", shop, "{'allowed': {'networks': ['dnz']}}");
+        done(root, "PATCH", shop, "{'allowed': {'networks': ['dmz'], 'datastores': ['shared']}}");
+        restart();
+        RestClient operator = as("operator@default:/shop");
+
+        assertThat(operator.get(test).body().path("networks").toString()).isEqualTo("[\"dmz\"]");
+        refused("role-missing", operator, "PATCH", test, "{'allowed': {'networks': ['business']}}");
+        done(root, "PATCH", test, "{'allowed': {'networks': ['business', 'dmz']}}");
+        String web = "'name': 'web', 'folder': 'shop/test', 'nics': [{'network': '%s'}]";
+        refused("folder-network", operator, "POST", "/vms", vm(web.formatted("business")));
+        done(operator, "POST", "/vms", vm(web.formatted("dmz")));
+        refused("folder-network", operator, "POST", "/vms/web/nics", "{'network': 'business'}");
+        refused("folder-network", operator, "POST", "/vms/old/nics", "{'network': 'business'}");
+        refused("folder-network", operator, "POST", "/vms", "{'name': 'twin', 'copyOf': 'old'}");
+        refused("folder-network", root, "PATCH", "/vms/ledger", "{'folder': 'shop/test'}");
+        refused("folder-network", root, "PATCH", other, "{'parent': 'shop'}");
+
+        done(root, "PATCH", shop, "{'allowed': {'datastores': []}}");
+        refused("folder-datastore", operator, "POST", "/vms/web/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
+        assertThat(each(operator, "/volumes", "name")).containsExactlyInAnyOrder("old-disk0", "web-disk0");
+        done(operator, "PATCH", "/vms/old", "{'cpuCores': 2, 'folder': 'shop/test'}");
+        done(operator, "POST", "/vms/old/actions/start", "");
+        done(root, "PATCH", shop, "{'allowed': {'networks': null, 'datastores': null}}");
+        done(root, "PATCH", other, "{'parent': 'shop'}");
+    }
+
+    @Test
     void aQuotaHoldsAtEveryWayInAndStopsNoGuest() {
         String shop = folder("/", "shop", "'vms': 2, 'cpuCores': 2, 'memoryBytes': 134217728, 'diskBytes': 2097152");
         folder("shop", "test", "");

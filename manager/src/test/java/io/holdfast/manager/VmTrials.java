@@ -274,7 +274,7 @@ final class VmTrials {
         trials.type("folder set '/Веб магазин' --name shop --max-vms none", "/shop");
         trials.type("vm set twin --folder shop --display-name 'The twin'", "twin");
         trials.type("vm list --folder shop", "twin (The twin)", "Заказы Web 1");
-        trials.type("folder set /shop/test --max-cpu 8", "/shop/test");
+        trials.type("folder set /shop/test --max-cpu 8 --networks none --datastores all", "/shop/test");
         trials.type("folder list", "/shop/test", "128 MiB / 1 GiB");
         trials.type("folder show shop", "shared", "business");
         trials.type("folder show nothing", "nothing").exits(3);

@@ -29,7 +29,7 @@ public final class AccountCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with accounts: list, add, link, set, unlock, reset-second-factor or remove");
+        throw root.wrong("say what to do with accounts: list, add, link, set, unlock, reset-second-factor, remove or idle-limit");
     }
 
     @Command(name = "list", description = "All accounts")
@@ -45,6 +45,30 @@ public final class AccountCommands implements Runnable {
             }
             table.print(session.terminal(), session.words().of("none.accounts"));
         });
+    }
+
+    @Command(name = "idle-limit", description = "Shows or changes after how long a session without use ends")
+    int idleLimit(
+            @Option(names = "--console", paramLabel = "MINUTES", description = "2 to 720, or 0 for none; at first 30")
+                    @Nullable
+                    Long console,
+            @Option(names = "--login", paramLabel = "MINUTES", description = "The same for holdfast login; at first 0")
+                    @Nullable
+                    Long login) {
+        Api.IdleLimits body = new Api.IdleLimits().consoleMinutes(console).loginMinutes(login);
+        Session session = root.session();
+        String path = "/idle-limits";
+        return session.show(
+                body.json().isEmpty() ? session.api().get(path) : session.api().patch(path, body.json()),
+                Api.IdleLimits::new,
+                limits -> {
+                    idleLimit(session, "idle.console", limits.consoleMinutes().orElse(0));
+                    idleLimit(session, "idle.login", limits.loginMinutes().orElse(0));
+                });
+    }
+
+    private static void idleLimit(Session session, String key, long minutes) {
+        session.terminal().line(session.words().of(minutes == 0 ? key + ".none" : key, String.valueOf(minutes)));
     }
 
     /** A role in the user's language, with its cluster and tag. */

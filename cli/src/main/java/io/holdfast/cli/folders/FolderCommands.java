@@ -82,7 +82,8 @@ public final class FolderCommands implements Runnable {
     int create(
             @Parameters(paramLabel = "PATH") String path,
             @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster,
-            @Mixin QuotaOptions quota) {
+            @Mixin QuotaOptions quota,
+            @Mixin AllowedOptions allowed) {
         String whole = whole(path);
         int slash = whole.lastIndexOf('/');
         ObjectNode body =
@@ -91,13 +92,14 @@ public final class FolderCommands implements Runnable {
             body.put("cluster", cluster);
         }
         quota.put(root, body);
+        allowed.put(body);
         Session session = root.session();
         return session.done(session.api().post("/folders", body), "folder.created", whole);
     }
 
     @Command(
             name = "set",
-            description = "Renames or moves a folder, or changes its quota; what is not given stays",
+            description = "Renames or moves a folder, or changes its quota, networks or datastores; what is not given stays",
             footer = {"", "Example: folder set '/Web shop' --max-cpu 64 --max-vms none"})
     int set(
             @Parameters(paramLabel = "FOLDER", description = "Path or id") String folder,
@@ -105,12 +107,14 @@ public final class FolderCommands implements Runnable {
             @Option(names = "--name", paramLabel = "NEW") @Nullable String name,
             @Option(names = "--parent", paramLabel = "FOLDER", description = "Moves it there; / for the top") @Nullable
                     String parent,
-            @Mixin QuotaOptions quota) {
+            @Mixin QuotaOptions quota,
+            @Mixin AllowedOptions allowed) {
         ObjectNode body = (ObjectNode) new Api.FolderChange().name(name).json();
         if (parent != null) {
             body.put("parent", parent);
         }
         quota.put(root, body);
+        allowed.put(body);
         if (body.isEmpty()) {
             throw root.wrong("say what to change; folder set --help lists the settings");
         }

@@ -49,6 +49,8 @@ public final class Permissions {
             security-officer  GET    /openid
             security-officer  PUT    /openid                                                  one
             security-officer  DELETE /openid                                                  one
+            security-officer  GET    /idle-limits
+            security-officer  PATCH  /idle-limits                                             one
             security-officer  GET    /tokens
             security-officer  POST   /tokens                                                  one
             security-officer  DELETE /tokens/{token}                                          one

@@ -12,6 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Lets people in, by password or by a link that works once, and tells afterwards who sends a request.
  *
  * <p>A session is a signed text (account, generation, id, end), not a row: both nodes of a pair know the key, so it
- * outlives a switch-over and a database that is away. It ends by itself, with the account's generation, or by signing
- * out.
+ * outlives a switch-over and a database that is away. It ends by itself, with the account's generation, by signing out,
+ * or {@link IdleSessions without use}. The console's key has a fifth part: when it was signed.
  */
 public final class SignIn {
     /** How long a session lasts. */
@@ -43,6 +44,7 @@ public final class SignIn {
     public static final Duration LOCKED = Duration.ofMinutes(15);
 
     private static final int SECRET_BYTES = 24;
+    private static final int CONSOLE_PARTS = 5;
     private static final String SESSION_PREFIX = "session-";
     private static final String TOKEN_PREFIX = "token-";
 
@@ -53,6 +55,7 @@ public final class SignIn {
     private final @Nullable DirectorySignIn directory;
     private final @Nullable SecondFactors factors;
     private final boolean apart;
+    private final IdleSessions idle;
     private final Passwords passwords = new Passwords();
     private final SecureRandom random = new SecureRandom();
     /** Accounts with the wrong passwords that could not be stored, as on a standby: they count on this node. */
@@ -75,6 +78,7 @@ public final class SignIn {
         this.directory = directory;
         this.accounts = accounts;
         this.secret = secret;
+        this.idle = new IdleSessions(accounts);
         this.wallMillis = () -> clock.get().wallMillis();
         // Root's command line signs with this machine's clock.
         this.signatures = new RootSignatures(secret, clock::systemWallMillis);
@@ -355,6 +359,29 @@ public final class SignIn {
         return new Session(SESSION_PREFIX + content + "." + signature(content), account, ends);
     }
 
+    public IdleSessions idle() {
+        return idle;
+    }
+
+    /** This session's key for the console, signed now. The key must be one that {@link #caller} has taken. */
+    public String forConsole(String key) {
+        String[] parts = key.substring(SESSION_PREFIX.length()).split("\\.", -1);
+        String content = String.join(".", Arrays.copyOf(parts, CONSOLE_PARTS - 1)) + "." + wallMillis.getAsLong();
+        return SESSION_PREFIX + content + "." + signature(content);
+    }
+
+    /** Whether this is a key of {@link #forConsole}. */
+    public static boolean isOfConsole(@Nullable String key) {
+        return key != null && key.startsWith(SESSION_PREFIX) && key.split("\\.", -1).length > CONSOLE_PARTS;
+    }
+
+    /** Its person or program has just used this session. */
+    public void used(Caller caller) {
+        if (!caller.session().isEmpty()) {
+            idle.used(caller.session(), wallMillis.getAsLong());
+        }
+    }
+
     /** What stands in a link that lets this account in once, until {@link #LINK} is over. */
     public String link(String account) throws DeposedException {
         String code = randomText();
@@ -493,7 +520,12 @@ public final class SignIn {
         String[] parts = text.substring(0, end).split("\\.", -1);
         String name = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
         long ends = Long.parseLong(parts[3]);
-        if (!WallDates.lasts(ends, SESSION.toMillis(), wallMillis.getAsLong()) || accounts.sessionEnded(parts[2])) {
+        boolean console = parts.length == CONSOLE_PARTS;
+        long signed = console ? Long.parseLong(parts[4]) : ends - SESSION.toMillis();
+        long now = wallMillis.getAsLong();
+        if (!WallDates.lasts(ends, SESSION.toMillis(), now)
+                || accounts.sessionEnded(parts[2])
+                || idle.idle(parts[2], console, signed, now)) {
             return Optional.empty();
         }
         return accounts.find(name)

@@ -32,6 +32,7 @@ public final class AccountsFeature {
         frame.serve(new CertificateRoutes(certificate).routes());
         frame.serve(new AuditRoutes(audit, people.forwarder()).routes());
         frame.serve(new SessionRoutes(words, people, frame::wallMillis).routes());
+        frame.serve(new IdleLimitRoutes(people.signIn().idle()).routes());
         frame.serve(new PasskeyRoutes(people).routes());
         frame.serve(new SecondFactorRoutes(people).routes());
         frame.serve(new OpenIdRoutes(words, people.openId(), raise).routes());

@@ -121,7 +121,7 @@ public final class PasskeyRoutes {
         SignIn.Session session = people.signIn()
                 .removePasskey(Doorkeeper.key(context), id)
                 .orElseThrow(() -> ProblemException.of(ProblemText.NOT_FOUND, "passkey", id));
-        SessionRoutes.cookie(context, Doorkeeper.COOKIE, session.key(), SignIn.SESSION.toSeconds());
+        SessionRoutes.sessionCookie(context, people.signIn(), session.key());
         context.status(204);
     }
 }

@@ -25,6 +25,7 @@ import io.holdfast.manager.view.Fields;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -167,11 +168,17 @@ public final class SessionRoutes {
     /** @param password whether another password needs the present one */
     private void answer(Context context, SignIn.Session session, boolean password) {
         Doorkeeper.tries(context, session.account().name());
-        cookie(context, session.key(), SignIn.SESSION.toSeconds());
+        sessionCookie(context, signIn, session.key());
         Account account = session.account();
         Caller caller = new Caller(
                 account.name(), Caller.Kind.ACCOUNT, signIn.held(account.roles()), session.endsWallMillis(), "");
         Answers.json(context, view(caller, password, Optional.of(account)));
+    }
+
+    /** A session of the console stays one, so it keeps that idle limit. */
+    static void sessionCookie(Context context, SignIn signIn, String key) {
+        boolean console = context.header(Doorkeeper.CONSOLE) != null || SignIn.isOfConsole(Doorkeeper.key(context));
+        cookie(context, console ? signIn.forConsole(key) : key, SignIn.SESSION.toSeconds());
     }
 
     /** {@code Secure} on every way that has it: browsers drop such a cookie where the page itself came plainly. */
@@ -195,6 +202,10 @@ public final class SessionRoutes {
                 .flatMap(accounts::find);
         boolean password =
                 account.map(found -> needsPresent(caller, found)).orElse(caller.kind() != Caller.Kind.ACCOUNT);
+        // So the next leader knows of the use too.
+        if (account.isPresent() && "used".equals(context.header(Doorkeeper.CONSOLE))) {
+            sessionCookie(context, signIn, Objects.requireNonNull(Doorkeeper.key(context)));
+        }
         context.header("Cache-Control", "no-store");
         Answers.json(context, view(caller, password, account));
     }

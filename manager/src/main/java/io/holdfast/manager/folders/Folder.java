@@ -6,4 +6,4 @@ package io.holdfast.manager.folders;
  * @param cluster id of its cluster, whose loop makes every change of it
  * @param parent id; empty: it lies at the top
  */
-public record Folder(String id, String cluster, String parent, String name, Quota quota) {}
+public record Folder(String id, String cluster, String parent, String name, Quota quota, Allowed allowed) {}

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The folders of all clusters at one instant. */
@@ -19,9 +20,11 @@ public final class FolderTree {
     private final Map<String, Folder> folders;
     private final Map<String, List<String>> lines = new HashMap<>();
     private final Map<String, String> paths = new HashMap<>();
+    private final boolean restricts;
 
     FolderTree(Map<String, Folder> byId) {
         folders = Map.copyOf(byId);
+        restricts = folders.values().stream().anyMatch(folder -> !folder.allowed().equals(Allowed.ALL));
         for (Folder folder : folders.values()) {
             List<String> line = new ArrayList<>();
             StringBuilder path = new StringBuilder();
@@ -71,6 +74,18 @@ public final class FolderTree {
     /** The ids of a folder and of all above it; empty: there is no such folder. */
     public List<String> line(State state, String id) {
         return find(state, id) == null ? List.of() : lines.getOrDefault(id, List.of());
+    }
+
+    /** A folder and all above it. */
+    public List<Folder> around(State state, String id) {
+        return line(state, id).stream()
+                .map(each -> Objects.requireNonNull(folders.get(each)))
+                .toList();
+    }
+
+    /** Some folder does not allow all networks and datastores. */
+    boolean restricts() {
+        return restricts;
     }
 
     /** Of one that is gone, its id. */

@@ -66,7 +66,14 @@ public final class Folders {
     }
 
     /** For {@link Clusters#limitBy}. */
-    public void requireQuotas(State before, List<Request> requests, State after) {
+    public void require(State before, List<Request> requests, State after) {
+        if (!requests.isEmpty()) {
+            Zones.require(current(), before, requests, after);
+        }
+        requireQuotas(before, requests, after);
+    }
+
+    private void requireQuotas(State before, List<Request> requests, State after) {
         if (requests.stream().anyMatch(Folders::mayGrow)) {
             FolderTree now = current();
             List<Request> growing = List.copyOf(reserved);

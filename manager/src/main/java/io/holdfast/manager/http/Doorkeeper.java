@@ -33,6 +33,9 @@ public final class Doorkeeper {
     /** Which no program of the page can read. */
     public static final String COOKIE = "holdfast-session";
 
+    /** The console sends it with each request: {@code used} while its person works, and else {@code idle}. */
+    public static final String CONSOLE = "Holdfast-Console";
+
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int FIRST_FAILURE = 500;
@@ -75,6 +78,7 @@ public final class Doorkeeper {
             try {
                 Optional<Caller> caller = find(context);
                 caller.ifPresent(found -> context.attribute(CALLER, found));
+                caller.filter(_ -> isUse(context)).ifPresent(signIn::used);
                 Rights rights = needed == null
                         ? rights(context, Role.VIEWER, Scope.GROUP)
                         : rights(context, needed, Permissions.scope(operation));
@@ -103,6 +107,13 @@ public final class Doorkeeper {
                 throw failure;
             }
         };
+    }
+
+    /** An open console asks all the time, also while nobody is at the desk. */
+    private static boolean isUse(Context context) {
+        return !SignIn.isOfConsole(key(context))
+                || "used".equals(context.header(CONSOLE))
+                || FrontDoor.isContent(context);
     }
 
     /** The caller has written this name, so it tells nothing new. */

@@ -50,6 +50,14 @@ public enum InventoryProblem implements ProblemKind {
             "{0} is the copy that a migration has left, and the newer volume is deleted. Ask for the old data with allowReplaced (--allow-replaced).",
             "{0} 是迁移后留下的旧副本，较新的卷已被删除。如确需旧数据，请指定 allowReplaced（--allow-replaced）。"),
     VOLUME_MOVED(409, "Volume {0} has migrated to datastore {1}. Name that datastore.", "卷 {0} 已迁移到数据存储 {1}。请指定该数据存储。"),
+    FOLDER_NETWORK(
+            409,
+            "Folder {0} does not allow network {1}. Take another network, or ask an administrator to allow this one.",
+            "文件夹 {0} 不允许使用网络 {1}。请改用其他网络，或请管理员允许该网络。"),
+    FOLDER_DATASTORE(
+            409,
+            "Folder {0} does not allow datastore {1}. Take another datastore, or ask an administrator to allow this one.",
+            "文件夹 {0} 不允许使用数据存储 {1}。请改用其他数据存储，或请管理员允许该数据存储。"),
     QUOTA_VALUE(
             422,
             "The field {0} is negative. Give 0 or more, or null for no limit.",

@@ -48,6 +48,7 @@ final class AddedFields {
             Field.of(Vm.class, "contact", "\"\""),
             Field.of(Vm.class, "displayName", "\"\""),
             Field.of(Vm.class, "folder", "\"\""),
+            Field.of(ofFeature("folders.Folder"), "allowed", "{\"networks\":null,\"datastores\":null}"),
             Field.of(Volume.class, "displayName", "\"\""),
             Field.of(
                     Volume.class,

@@ -6,10 +6,12 @@ import io.holdfast.manager.access.Grant;
 import io.holdfast.manager.access.Role;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.folders.Allowed;
 import io.holdfast.manager.folders.Folder;
 import io.holdfast.manager.folders.FolderTree;
 import io.holdfast.manager.folders.Folders;
 import io.holdfast.manager.folders.Quota;
+import io.holdfast.manager.folders.Zones;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Directory;
@@ -108,7 +110,8 @@ public final class FolderRoutes {
                 loop.cluster().value(),
                 Directory.destination(loop.state(), fields, "parent"),
                 name(fields.text("name")),
-                quota(context, loop.state(), fields).apply(Quota.NONE));
+                quota(context, loop.state(), fields).apply(Quota.NONE),
+                allowed(context, loop.state(), fields).apply(Allowed.ALL));
         fields.end();
         store(context, loop, folder.id(), 201, _ -> folder);
     }
@@ -125,6 +128,8 @@ public final class FolderRoutes {
         String parent =
                 fields.has("parent") ? Directory.destination(found.loop().state(), fields, "parent") : null;
         UnaryOperator<Quota> quota = quota(context, found.loop().state(), fields);
+        UnaryOperator<Allowed> allowed = allowed(context, found.loop().state(), fields);
+        Allowed _ = allowed.apply(found.thing().allowed());
         fields.end();
         store(context, found.loop(), id, 200, state -> {
             Folder present = present(state, id);
@@ -133,7 +138,8 @@ public final class FolderRoutes {
                     present.cluster(),
                     parent == null ? present.parent() : parent,
                     name == null ? present.name() : name,
-                    quota.apply(present.quota()));
+                    quota.apply(present.quota()),
+ allowed.apply(present.allowed()));
         });
     }
 
@@ -177,6 +183,7 @@ public final class FolderRoutes {
             if (folder != null) {
                 requirePlace(before, after, state, folder);
                 after.requireQuotas(before, state, state);
+                Zones.require(before, after, state);
             }
             if (audited != null) {
                 audited.changes()
@@ -223,7 +230,7 @@ public final class FolderRoutes {
         return name;
     }
 
-    /** What the body makes of a quota. A form may send the present one back without an administrator's role. */
+    /** What the body makes of a quota. */
     private static UnaryOperator<Quota> quota(Context context, State state, Fields body) {
         Fields fields = body.object("quota");
         if (fields == null) {
@@ -236,6 +243,23 @@ public final class FolderRoutes {
                 limit(fields, "diskBytes", present.diskBytes()));
         Quota _ = change.apply(Quota.NONE);
         fields.end();
+        return ofAdministrator(context, state, change);
+    }
+
+    private static UnaryOperator<Allowed> allowed(Context context, State state, Fields body) {
+        Fields fields = body.object("allowed");
+        if (fields == null) {
+            return present -> present;
+        }
+        return ofAdministrator(context, state, present -> {
+            Allowed wanted = AllowedFields.read(state, fields, present);
+            fields.end();
+            return wanted;
+        });
+    }
+
+    /** A form may send the present value back without an administrator's role. */
+    private static <T> UnaryOperator<T> ofAdministrator(Context context, State state, UnaryOperator<T> change) {
         Grant needed = new Grant(Role.ADMINISTRATOR, state.cluster().id().value(), "", "");
         if (Doorkeeper.caller(context).filter(caller -> caller.may(needed)).isPresent()) {
             return change;

@@ -2,12 +2,14 @@ package io.holdfast.manager.folders.rest;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
+import io.holdfast.manager.folders.Allowed;
 import io.holdfast.manager.folders.Folder;
 import io.holdfast.manager.folders.FolderTree;
 import io.holdfast.manager.folders.Quota;
 import io.holdfast.manager.folders.Use;
 import io.holdfast.manager.view.References;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The folders of one cluster as the interface shows them. Counts all VMs once. */
@@ -38,6 +40,9 @@ final class FolderView {
                         .cpuCores(quota.cpuCores())
                         .memoryBytes(quota.memoryBytes())
                         .diskBytes(quota.diskBytes()))
+                .allowed(new Api.FolderAllowed()
+                        .networks(folder.allowed().networks())
+                        .datastores(folder.allowed().datastores()))
                 .used(new Api.FolderUse()
                         .vms(used.vms())
                         .cpuCores(used.cpuCores())
@@ -48,10 +53,15 @@ final class FolderView {
 
     /** A role on a folder shows neither datastores nor networks, but a new VM has to name them. */
     Api.Folder withChoices(Folder folder) {
+        List<Allowed> lists =
+                tree.around(state, folder.id()).stream().map(Folder::allowed).toList();
         return folder(folder)
                 .datastores(state.datastores().keySet().stream()
+                        .filter(id -> lists.stream().allMatch(allowed -> allowed.has(id)))
                         .map(id -> References.datastore(state, id))
                         .toList())
-                .networks(References.networks(state));
+                .networks(References.networks(state).stream()
+                        .filter(name -> lists.stream().allMatch(allowed -> allowed.has(name)))
+                        .toList());
     }
 }

@@ -1,0 +1,50 @@
+package io.holdfast.manager.folders.rest;
+
+import io.holdfast.core.State;
+import io.holdfast.manager.folders.Allowed;
+import io.holdfast.manager.http.Directory;
+import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.view.References;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Reads which networks and datastores a folder allows. */
+final class AllowedFields {
+    private AllowedFields() {}
+
+    /** What is left out stays. An entry that the folder has may name something that is gone. */
+    static Allowed read(State state, Fields fields, Allowed present) {
+        return new Allowed(
+                list(fields, "networks", present.networks(), name -> {
+                    if (!References.networks(state).contains(name)) {
+                        throw ProblemException.about(fields.path("networks"), ProblemText.NOT_FOUND, "network", name);
+                    }
+                    return name;
+                }),
+                list(
+                        fields,
+                        "datastores",
+                        present.datastores(),
+                        name -> Directory.datastoreIn(state, fields.path("datastores"), name)
+                                .id()
+                                .value()));
+    }
+
+    private static @Nullable List<String> list(
+            Fields fields, String name, @Nullable List<String> present, UnaryOperator<String> find) {
+        if (!fields.has(name)) {
+            return present;
+        }
+        if (fields.isNull(name)) {
+            return null;
+        }
+        return fields.texts(name).stream()
+                .map(text -> present != null && present.contains(text) ? text : find.apply(text))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}
