@@ -124,7 +124,9 @@ class FoldersTest extends InventoryRig {
 
     @Test
     void aFolderKeepsItsVmsToItsNetworksAndDatastores() {
-        done(root, "PUT", "/clusters/default/switches/vms", "{'uplinks': ['eno3'], 'portGroups': [{'name': 'dmz'}]}");
+        String network = "{'name': '%s', 'bridge': 'br-%1$s', 'uplinks': ['b0']}";
+        String networks = network.formatted("business") + ", " + network.formatted("dmz");
+        done(root, "PATCH", "/hosts/host1", "{'networks': [" + networks + "]}");
         String shop = folder("/", "shop", "");
         String test = folder("shop", "test", "");
         String other = folder("/", "other", "");
