@@ -10,6 +10,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-replay</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <!-- Only for its lease rules (package rule), which need nothing: none of the agent's own dependencies comes along. -->

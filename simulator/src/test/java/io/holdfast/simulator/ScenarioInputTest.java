@@ -212,7 +212,7 @@ class ScenarioInputTest {
                 "\"id\": \"r2\"|\"id\": \"r1\"|scenarios[0].rules[1].id: expected an id that no other rule has",
                 "\"id\": \"second\"|\"id\": \"every-field\"|scenarios[1].id: expected an id that no other scenario has",
                 "neutral-ha-scenarios/1|other/9|schema: expected one of neutral-ha-scenarios/1",
-                "\"t\": 20|\"t\": 1e400|line",
+                "\"t\": 20|\"t\": 1e400|scenarios[0].events[0].t: expected a number from 0 to 10000000, found Infinity",
                 "\"t\": 20|\"t\": 20, \"t\": 21|line",
                 "\"every-field\"|\"every\\u00g0field\"|line",
             })

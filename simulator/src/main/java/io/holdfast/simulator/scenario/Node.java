@@ -19,7 +19,7 @@ record Node(String path, @Nullable Object value) {
                     case List<?> list -> "a list";
                     case String text -> "\"" + text + "\"";
                     case Double number ->
-                        number == Math.rint(number) ? String.valueOf(number.longValue()) : "" + number;
+                        number == number.longValue() ? String.valueOf(number.longValue()) : "" + number;
                     default -> value.toString();
                 });
     }
