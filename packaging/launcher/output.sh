@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the launcher tells people. Everything goes to standard error, so that the program's own output stays clean.
 
-# Exit codes of docs/guides/daily-work.md.
+# Exit codes of docs/guides/api.md.
 # shellcheck disable=SC2034 # used by the other parts
 EXIT_FAILED=1 EXIT_USAGE=2
 

@@ -1,8 +1,8 @@
 package io.holdfast.agent;
 
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.state.StateFormat;
 import io.holdfast.agent.system.HostProcesses;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -2,11 +2,11 @@ package io.holdfast.agent.arbiter;
 
 import io.holdfast.agent.rule.ArbiterDuty;
 import io.holdfast.agent.rule.ArbiterDuty.Order;
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.system.Connections;
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.Arbiter;
 import io.holdfast.protocol.agent.ArbiterStatus;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,7 @@ import io.holdfast.agent.vm.Overlays;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.ServedDisk;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -47,10 +48,7 @@ record BackupServer(Path folder, Path cache) {
     void take(ServedDisk order) throws IOException {
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        Files.move(
-                Files.write(folder.resolve("order.new"), order.toByteArray()),
-                folder.resolve("order"),
-                StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.replaceInMemory(folder.resolve("order"), order.toByteArray());
     }
 
     boolean runs() throws IOException {

@@ -2,7 +2,6 @@ package io.holdfast.agent.backup;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.state.TpmStore;
@@ -13,6 +12,7 @@ import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.TakeBackup;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;

@@ -2,11 +2,11 @@ package io.holdfast.agent.link;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.agent.result.Results;
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.vm.LocalRuns;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.VmCopy;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.holdfast.agent.network;
 
-import io.holdfast.agent.state.DurableFile;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.holdfast.agent.network;
 
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.protocol.agent.GuestFilter;
 import io.holdfast.protocol.agent.PortGroupConfig;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.SwitchConfig;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

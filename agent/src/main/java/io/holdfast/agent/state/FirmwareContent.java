@@ -1,6 +1,7 @@
 package io.holdfast.agent.state;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.holdfast.agent.state;
 
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

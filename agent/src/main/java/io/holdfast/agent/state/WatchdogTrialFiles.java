@@ -1,5 +1,6 @@
 package io.holdfast.agent.state;
 
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.holdfast.agent.state;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -9,6 +9,7 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -54,14 +55,7 @@ final class FirmwareStart {
     private static void besideFirstDisk(StartVm start, Map<String, Datastore> datastores, Hypervisor hypervisor)
             throws IOException {
         if (start.getHardware().getUefi() && !Files.exists(FirmwareXml.variables(start, datastores))) {
-            Path variables = FirmwareXml.variables(start, datastores);
-            Path whole = variables.resolveSibling(variables.getFileName() + ".new");
-            Files.deleteIfExists(whole);
-            Files.write(whole, firstVariables(start.getHardware()));
-            try (FileChannel written = FileChannel.open(whole, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
-            Files.move(whole, variables, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.replace(FirmwareXml.variables(start, datastores), firstVariables(start.getHardware()));
         }
         if (start.getHardware().getUefi()) {
             QemuUser.give(FirmwareXml.variables(start, datastores));

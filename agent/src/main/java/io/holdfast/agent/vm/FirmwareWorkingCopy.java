@@ -1,10 +1,10 @@
 package io.holdfast.agent.vm;
 
 import com.google.protobuf.ByteString;
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.TpmStore;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

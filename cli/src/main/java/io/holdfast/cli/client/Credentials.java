@@ -1,8 +1,10 @@
 package io.holdfast.cli.client;
 
+import io.holdfast.protocol.file.DurableFile;
 import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -159,13 +161,9 @@ public final class Credentials {
         Path folder = file.toAbsolutePath().resolveSibling(".");
         Files.createDirectories(
                 folder.normalize(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        Path beside = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(beside);
-        Files.createFile(beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (Writer writer = Files.newBufferedWriter(beside)) {
-            all.store(writer, "Written by holdfast login; holdfast logout takes a line out");
-        }
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        StringWriter text = new StringWriter();
+ all.store(text, "Written by holdfast login; holdfast logout takes a line out");
+ DurableFile.replacePrivate(file, text.toString());
     }
 
     private Path file() {

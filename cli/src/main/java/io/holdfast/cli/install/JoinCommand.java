@@ -7,6 +7,7 @@ import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Dialogue;
 import io.holdfast.cli.setup.Findings;
 import io.holdfast.cli.setup.Server;
+import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -71,7 +72,7 @@ public final class JoinCommand implements Callable<Integer> {
 
     private JoinCode parsed() {
         try {
-            return JoinCode.parse(code);
+            return JoinCode.parse(code, "holdfast setup");
         } catch (IllegalArgumentException wrong) {
             throw root.wrong(String.valueOf(wrong.getMessage()));
         }

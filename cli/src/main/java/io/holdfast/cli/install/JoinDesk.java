@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Problem;
+import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

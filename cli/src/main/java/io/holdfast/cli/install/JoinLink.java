@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Problem;
 import io.holdfast.cli.client.ServerCheck;
+import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

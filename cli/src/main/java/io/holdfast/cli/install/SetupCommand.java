@@ -17,6 +17,7 @@ import io.holdfast.cli.setup.Findings;
 import io.holdfast.cli.setup.FirewallChoice;
 import io.holdfast.cli.setup.NetworkCards;
 import io.holdfast.cli.setup.Server;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
@@ -223,12 +224,7 @@ public final class SetupCommand implements Callable<Integer> {
 
     private static int serve(ManagerAdmission manager) throws IOException {
         try (JoinDesk open = new JoinDesk(new InetSocketAddress(JoinDesk.PORT), DESK, manager)) {
-            Path beside = DESK.resolve("code.new");
-            Files.deleteIfExists(beside);
-            Files.createFile(
-                    beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(beside, open.code() + "\n");
-            Files.move(beside, DESK.resolve("code"), StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.replacePrivate(DESK.resolve("code"), open.code() + "\n");
             Duration valid = Duration.ofMinutes(CODE_MINUTES);
             Waiting.atMost(valid).every(valid).reaches(() -> false);
         } finally {

@@ -1,5 +1,6 @@
 package io.holdfast.cli.setup;
 
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,12 +46,7 @@ public final class Changes {
     }
 
     private void keep(String all) throws IOException {
-        Path notes = server.file(file);
-        Path beside = notes.resolveSibling("undo-setup.new");
-        Files.deleteIfExists(beside);
-        Files.createFile(beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(beside, all);
-        Files.move(beside, notes, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.replacePrivate(server.file(file), all);
     }
 
     /** Takes back every change that was noted. Those that can't be taken back any more hinder no other. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
+import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -63,7 +64,7 @@ class JoinDeskTest {
 
     @Test
     void theCodeLetsAServerInAtTheAddressFromWhichItAsks() {
-        JoinLink link = link(JoinCode.parse(desk.code().toString()));
+        JoinLink link = link(JoinCode.parse(desk.code().toString(), "holdfast setup"));
 
         assertThat(link.admit(host("server2")).path("key").asText()).isEqualTo("KEY");
         assertThat(link.state("server2").path("connected").asBoolean()).isTrue();
@@ -117,6 +118,6 @@ class JoinDeskTest {
 
     @Test
     void whatIsNoCodeIsRefusedWithoutAsking() {
-        assertThatThrownBy(() -> JoinCode.parse("CODE")).hasMessageContaining("must be the code that holdfast setup");
+        assertThatThrownBy(() -> JoinCode.parse("CODE", "holdfast setup")).hasMessageContaining("must be the code that holdfast setup");
     }
 }

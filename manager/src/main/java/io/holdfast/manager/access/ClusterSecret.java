@@ -2,6 +2,7 @@ package io.holdfast.manager.access;
 
 import io.holdfast.manager.store.KeyFile;
 import io.holdfast.manager.store.SealedKeys;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,11 +104,7 @@ public final class ClusterSecret {
                 && Files.readString(file).strip().equals(rootKey())) {
             return;
         }
-        Path beside = state.resolve(ROOT_KEY + ".new");
-        Files.deleteIfExists(beside);
-        Files.createFile(beside, PosixFilePermissions.asFileAttribute(onlyRoot));
-        Files.writeString(beside, rootKey() + "\n");
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.replacePrivate(file, rootKey() + "\n");
     }
 
     /** Compares without telling by the time it takes how much was right. */

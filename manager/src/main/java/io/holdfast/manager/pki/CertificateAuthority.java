@@ -1,6 +1,7 @@
 package io.holdfast.manager.pki;
 
 import io.holdfast.manager.store.SealedKeys;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -409,13 +410,6 @@ public final class CertificateAuthority {
 
     /** Written beside and renamed, readable by the owner only: a crash leaves the whole file or none. */
     static void writePrivate(Path file, String text) throws IOException {
-        Path beside = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(beside);
-        Files.createFile(beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(beside, SealedKeys.forFile(file, text), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel folder = FileChannel.open(file.resolveSibling("."))) {
-            folder.force(true);
-        }
+        DurableFile.replacePrivate(file, SealedKeys.forFile(file, text));
     }
 }

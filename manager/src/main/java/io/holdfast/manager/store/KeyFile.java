@@ -1,5 +1,6 @@
 package io.holdfast.manager.store;
 
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -55,18 +56,6 @@ public final class KeyFile {
 
     /** When this returns, the file survives a power cut: it is there whole, or as it was before. */
     public static void write(Path file, String text) throws IOException {
-        Path beside = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(beside);
-        Files.createFile(beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(beside, text);
-        flush(beside, StandardOpenOption.WRITE);
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        flush(file.toAbsolutePath().resolveSibling("").normalize(), StandardOpenOption.READ);
-    }
-
-    private static void flush(Path path, StandardOpenOption how) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, how)) {
-            channel.force(true);
-        }
+        DurableFile.replacePrivate(file, text);
     }
 }

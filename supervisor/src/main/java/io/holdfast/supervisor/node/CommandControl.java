@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.node;
 
+import io.holdfast.protocol.file.DurableFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -106,8 +107,6 @@ public final class CommandControl implements ServiceControl {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
-        Path fresh = pidFile.resolveSibling(pidFile.getFileName() + ".new");
-        Files.writeString(fresh, process.pid() + "\n", StandardCharsets.US_ASCII);
-        Files.move(fresh, pidFile, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.replaceInMemory(pidFile, (process.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.join.JoinCode;
 import io.holdfast.protocol.text.SavedText;
 import io.holdfast.supervisor.loop.StatusDocument;
 import io.holdfast.supervisor.node.Addresses;
@@ -73,7 +74,7 @@ final class Healing {
         String address = Addresses.checked("the address", request.getOrDefault("address", ""));
         String code = request.getOrDefault("code", "");
         NodeOperations other =
-                code.isEmpty() ? formerNode(node, address) : RemoteNode.joining(address, JoinCode.parse(code));
+                code.isEmpty() ? formerNode(node, address) : RemoteNode.joining(address, JoinCode.parse(code, JoinServer.COMMAND));
         List<String> nodes = Stream.of(request.getOrDefault("nodes", "").split(",", -1))
                 .filter(each -> !each.isEmpty())
                 .map(each -> Addresses.checked("a node's address", each))

@@ -3,6 +3,7 @@ package io.holdfast.supervisor.setup;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.holdfast.protocol.join.JoinCode;
 import io.holdfast.supervisor.node.Addresses;
 import io.holdfast.supervisor.node.PeerTls;
 import io.holdfast.supervisor.node.Programs;
@@ -38,6 +39,8 @@ import org.slf4j.LoggerFactory;
  * time.
  */
 final class JoinServer implements AutoCloseable {
+    /** It prints the code. */
+    static final String COMMAND = "holdfast-supervisor join";
 
     static final int PORT = 7432;
     static final String PATH = "/v1/setup/";

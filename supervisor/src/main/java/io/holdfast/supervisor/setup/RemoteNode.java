@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

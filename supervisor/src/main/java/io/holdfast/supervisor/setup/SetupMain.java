@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.join.JoinCode;
 import io.holdfast.supervisor.node.Addresses;
 import io.holdfast.supervisor.node.CertificateRenewal;
 import io.holdfast.supervisor.node.PeerTls;
@@ -189,14 +190,14 @@ public final class SetupMain {
     private static Enable.Machines joining(SetupRequest request, NodeSettings node) throws IOException {
         return new Enable.Machines(
                 new LocalNode(node),
-                RemoteNode.joining(request.peer(), JoinCode.parse(request.peerCode())),
+                RemoteNode.joining(request.peer(), JoinCode.parse(request.peerCode(), JoinServer.COMMAND)),
                 arbiter(request, node));
     }
 
     /** A machine that waits, or the agent of a host, which the manager tells. */
     private static NodeOperations arbiter(SetupRequest request, NodeSettings node) throws IOException {
         return request.arbiterHost().isEmpty()
-                ? RemoteNode.joining(request.arbiter(), JoinCode.parse(request.arbiterCode()))
+                ? RemoteNode.joining(request.arbiter(), JoinCode.parse(request.arbiterCode(), JoinServer.COMMAND))
                 : new AgentArbiter(
                         node, request.arbiterHost(), List.of(FactFinder.towards(request.peer()), request.peer()));
     }

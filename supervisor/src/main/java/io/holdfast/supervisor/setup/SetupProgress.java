@@ -1,8 +1,10 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.file.DurableFile;
 import io.holdfast.supervisor.loop.StatusDocument;
 import io.holdfast.supervisor.setup.SetupProblem.Refusal;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -150,10 +152,7 @@ final class SetupProgress {
 
     private static void write(Path folder, String document) throws IOException {
         Files.createDirectories(folder);
-        Path file = file(folder);
-        Path fresh = file.resolveSibling("progress.json.new");
-        Files.writeString(fresh, document);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.replaceInMemory(file(folder), document.getBytes(StandardCharsets.UTF_8));
     }
 
     private String json() {

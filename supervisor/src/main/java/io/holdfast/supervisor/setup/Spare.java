@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.join.JoinCode;
 import io.holdfast.supervisor.node.Programs;
 import io.holdfast.supervisor.node.ServiceControl;
 import io.holdfast.supervisor.node.SupervisorSettings.Control;
@@ -70,7 +71,7 @@ final class Spare {
             operations.perform(Task.TAKE_OVER, Map.of()); // It was interrupted.
             return 0;
         }
-        JoinCode code = JoinCode.parse(offer.getOrDefault("code", ""));
+        JoinCode code = JoinCode.parse(offer.getOrDefault("code", ""), JoinServer.COMMAND);
         String address = offer.getOrDefault("address", "");
         for (int tries = 1; ; tries++) {
             try (JoinServer server = JoinServer.waiting(FactFinder.Role.SPARE, address, operations, key(), code)) {

@@ -3,6 +3,7 @@ package io.holdfast.supervisor.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.join.JoinCode;
 import io.holdfast.supervisor.setup.SetupProblem.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.holdfast.supervisor.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.join.JoinCode;
 import io.holdfast.supervisor.setup.SetupProblem.Refusal;
 import java.time.Duration;
 import java.util.List;
@@ -130,10 +131,10 @@ class SetupCheckTest {
     @Test
     void aCodeIsTakenAsPrintedAndNothingElse() {
         JoinCode code = new JoinCode("0123456789abcdef", "0123456789abcdef0123456789abcdef");
-        assertThat(JoinCode.parse(" " + code.toString().toUpperCase(Locale.ROOT) + "\n"))
+        assertThat(JoinCode.parse(" " + code.toString().toUpperCase(Locale.ROOT) + "\n", "holdfast-supervisor join"))
                 .isEqualTo(code);
         for (String wrong : List.of("", "0123", code + "0", code.toString().replace('-', '_'))) {
-            assertThatThrownBy(() -> JoinCode.parse(wrong)).hasMessageContaining("holdfast-supervisor join");
+            assertThatThrownBy(() -> JoinCode.parse(wrong, "holdfast-supervisor join")).hasMessageContaining("holdfast-supervisor join");
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.agent.vm.live;
 
 import io.holdfast.agent.result.Results;
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.RunFirmware;
@@ -12,6 +11,7 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.MirrorDisk;
 import io.holdfast.protocol.agent.MirrorStatus;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

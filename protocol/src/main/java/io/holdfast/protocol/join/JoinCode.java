@@ -1,4 +1,4 @@
-package io.holdfast.supervisor.setup;
+package io.holdfast.protocol.join;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -12,34 +12,37 @@ import java.util.regex.Pattern;
  * What a machine that waits to be set up prints, and the one that sets it up is given: by it each knows the other,
  * before they have a common authority.
  *
- * @param token shown by the one that asks: 64 bits, and after five wrong ones the machine waits no longer
+ * @param token shown by the one that asks: 64 bits, which nobody guesses over a network
  * @param fingerprint first half of the SHA-256 of the waiting machine's certificate
  */
-record JoinCode(String token, String fingerprint) {
+public record JoinCode(String token, String fingerprint) {
 
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{32}");
     private static final int TOKEN_BYTES = 8;
     private static final int FINGERPRINT_DIGITS = 32;
 
     /** A new one. */
-    static JoinCode of(X509Certificate certificate) {
+    public static JoinCode of(X509Certificate certificate) {
         byte[] token = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(token);
         return new JoinCode(HexFormat.of().formatHex(token), fingerprint(certificate));
     }
 
-    /** @throws IllegalArgumentException it isn't one */
-    static JoinCode parse(String text) {
+    /**
+     * @param printer the command that prints such a code
+     * @throws IllegalArgumentException it isn't one
+     */
+    public static JoinCode parse(String text, String printer) {
         String code = text.strip().toLowerCase(Locale.ROOT);
         if (!FORM.matcher(code).matches()) {
             throw new IllegalArgumentException("the code is '" + text
-                    + "'; it must be the one that 'holdfast-supervisor join' has printed, 16 digits, '-', 32 digits");
+                    + "', but must be the code that " + printer + " prints: 16 digits, -, 32 digits");
         }
         int dash = code.indexOf('-');
         return new JoinCode(code.substring(0, dash), code.substring(dash + 1));
     }
 
-    static String fingerprint(X509Certificate certificate) {
+    public static String fingerprint(X509Certificate certificate) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
             return HexFormat.of().formatHex(digest).substring(0, FINGERPRINT_DIGITS);

@@ -1,4 +1,4 @@
-package io.holdfast.agent.state;
+package io.holdfast.protocol.file;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,6 +29,10 @@ public final class DurableFile {
         replace(file, content);
     }
 
+    public static void replacePrivate(Path file, String content) throws IOException {
+        replacePrivate(file, content.getBytes(StandardCharsets.UTF_8));
+    }
+
     private static void publish(Path fresh, Path file) throws IOException {
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         try (FileChannel directory = FileChannel.open(parent(file))) {
@@ -36,7 +40,7 @@ public final class DurableFile {
         }
     }
 
-    /** For memory-backed files: replaced whole, but not flushed. */
+    /** For files that need not outlast a power loss: replaced whole, but not flushed. */
     public static void replaceInMemory(Path file, byte[] content) throws IOException {
         Files.move(
                 written(file, content, false),
