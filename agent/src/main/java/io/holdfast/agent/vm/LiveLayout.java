@@ -73,13 +73,14 @@ public final class LiveLayout {
     /**
      * The XML of this slot's address. Empty where libvirt has to choose: the slot is taken, or its port is missing.
      *
-     * @throws IllegalArgumentException it lies behind a bridge that the guest does not have
+     * @throws IllegalArgumentException it lies behind a bridge that the guest does not have, or all ports are taken
      */
     public Xml freeAddress(int slot) {
-        boolean taken = List.of("interface", "controller", "disk", "memballoon").stream()
+        List<Integer> taken = List.of("interface", "controller", "disk", "memballoon").stream()
                 .flatMap(kind -> Dom.elements(domain, kind).stream())
-                .anyMatch(device -> number(device) == slot);
-        if (slot == 0 || taken) {
+                .map(this::number)
+                .toList();
+        if (slot == 0 || taken.contains(slot)) {
             return Xml.NOTHING;
         }
         for (Map.Entry<Integer, Integer> bus : buses.entrySet()) {
@@ -87,7 +88,7 @@ public final class LiveLayout {
                 return pci.address(bus.getKey(), slot);
             }
         }
-        if (pci == PciBus.PC) {
+        if (pci == PciBus.PC || buses.values().stream().allMatch(bus -> bus == 0 || taken.contains(bus))) {
             throw new IllegalArgumentException("the running VM has no free slot; stop it, and plug the device in then");
         }
         return Xml.NOTHING;

@@ -110,6 +110,21 @@ class TuningTest {
     }
 
     @Test
+    void aQ35WithoutAFreePortSaysWhatToDo() throws Exception {
+        String domain = """
+                <domain><os><type machine='pc-q35-7.2'/></os><devices>
+                <controller index='0' model='pcie-root'/>
+                <controller index='1' model='pcie-root-port'><address type='pci' bus='0x00' slot='0x02' function='0x0'/></controller>
+                %s</devices></domain>""";
+        String adapter = "<interface><address type='pci' bus='0x01' slot='0x00' function='0x0'/></interface>";
+        LiveLayout full = new LiveLayout(Dom.parse(domain.formatted(adapter)));
+
+        assertThatThrownBy(() -> full.freeAddress(2)).hasMessageContaining("no free slot; stop it");
+        assertThat(new LiveLayout(Dom.parse(domain.formatted(""))).freeAddress(2).toString())
+                .isEmpty();
+    }
+
+    @Test
     void virtioBlkGetsQueuesButNoThread() {
         start.getHardwareBuilder().getTuningBuilder().setFast(true);
         start.getHardwareBuilder().getDevicesBuilder().setDiskBus(DiskBus.VIRTIO_BLK);
