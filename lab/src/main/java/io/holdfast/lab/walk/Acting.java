@@ -258,7 +258,9 @@ final class Acting {
                         backup, id(api.post(view.path(vm.key()) + "/backups", Map.of("repository", Site.REPOSITORY)))))
                 .then(() -> view.await(
                         () -> api.get("/backup-jobs/" + ledger.id(backup)),
-                        now -> !now.path("stage").asText().equals("waiting"),
+                        // Until it reads, a change of the VM may still get into it.
+                        now -> now.path("percent").asInt() > 0
+                                || now.path("stage").asText().matches("done|failed"),
                         "the backup does not begin"))
                 .accepted()
                 .then(() -> {

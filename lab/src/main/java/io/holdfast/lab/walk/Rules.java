@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 
 /** What the manual promises of each step: when it is accepted, and what the guests see afterwards. */
 final class Rules {
+    private static final int PCI_DEVICES = 5;
+
     private final Site.Storage storage;
 
     Rules(Site.Storage storage) {
@@ -41,15 +43,16 @@ final class Rules {
                 vm.running()
                         && vm.hasDisk(remount.write().disk())
                         && storage.isDirectory(vm.disk(remount.write().disk()).datastore());
-            case Step.Guard _ -> vm.firewall() == 0;
+            case Step.Guard _ -> vm.firewall() == 0 && (vm.onPortGroup() || hasFreeSlot(vm));
             case Step.Playbook playbook -> fits(model, playbook.byHand());
-            case Step.PlugCard _, Step.Snapshot _, Step.Backup _ -> true;
+            case Step.PlugCard _ -> hasFreeSlot(vm);
+            case Step.Snapshot _, Step.Backup _ -> true;
             case Step.Start _, Step.Template _, Step.Delete _ -> !vm.running();
             case Step.Stop _, Step.Move _, Step.Maintenance _, Step.PowerCut _, Step.Write _ -> vm.running();
             case Step.Rename rename -> model.isFree(rename.name());
             case Step.ReuseName reuse ->
                 reuse.former() != vm.key() && model.vms().containsKey(reuse.former()) && model.isFree(reuse.spare());
-            case Step.PlugDisk plug -> !vm.hasSize(plug.mebibytes());
+            case Step.PlugDisk plug -> !vm.hasSize(plug.mebibytes()) && (vm.hardware().scsi() || hasFreeSlot(vm));
             case Step.UnplugDisk unplug ->
                 vm.hasDisk(unplug.disk())
                         && vm.disks().getFirst().key() != unplug.disk()
@@ -86,6 +89,12 @@ final class Rules {
                 && !storage.isDirectory(disk.datastore())
                 && storage.isDirectory(target);
         return disk.datastore() != target && vm.snapshots().isEmpty() && !discardsIntoFile;
+    }
+
+    /** The manual's limit for hot-adding PCI devices. */
+    private static boolean hasFreeSlot(Vm vm) {
+        int devices = vm.cards().size() + (vm.hardware().scsi() ? 1 : vm.disks().size());
+        return !vm.running() || devices < PCI_DEVICES;
     }
 
     /** A name means the latest backup of the VM that has it. A free one: that of the one deleted VM that had it. */
@@ -232,11 +241,18 @@ final class Rules {
 
     /** Whether both orders of the two give one model. Then it does not matter which of them the manager hears first. */
     boolean commute(Model model, Step one, Step other) {
-        return fits(model, one)
+        return !restoresWhereADiskLeaves(one, other)
+                && !restoresWhereADiskLeaves(other, one)
+                && fits(model, one)
                 && fits(model, other)
                 && fits(after(model, one), other)
                 && fits(after(model, other), one)
                 && after(after(model, one), other).equals(after(after(model, other), one));
+    }
+
+    /** A restored disk goes to the datastore that its VM had when the step was drawn, so the later step wins. */
+    private static boolean restoresWhereADiskLeaves(Step one, Step other) {
+        return one instanceof Step.RestoreDisk && other instanceof Step.MoveDisk && one.vm() == other.vm();
     }
 
     /** Whether the step may be refused for now, because of the other one that is under way. */
