@@ -35,6 +35,7 @@ import org.pcollections.TreePSet;
  * @param brakeReleasedNanos when the operator released the brake; 0: never
  * @param hung VMs whose guest has stopped answering
  * @param resets when a VM was reset because its guest hung, within the last hour; forgotten by a new leader
+ * @param resetting VMs that do not run again yet after such a reset, and when it began
  * @param leftOnIoError VMs that left a host because their guest stayed paused on an I/O error, and when they last had
  *     such an error or were started; forgotten once they have run well for a while
  * @param letIns hosts being let in again, by host/datastore
@@ -64,6 +65,7 @@ public record LeaderMemory(
         long brakeReleasedNanos,
         PSortedSet<VmId> hung,
         PSortedMap<VmId, PVector<Long>> resets,
+        PSortedMap<VmId, Long> resetting,
         PSortedMap<VmId, Long> leftOnIoError,
         PSortedMap<String, LetIn> letIns,
         PSortedMap<HostId, Claim> claims,
@@ -92,6 +94,7 @@ public record LeaderMemory(
                 false,
                 0,
                 TreePSet.empty(),
+                TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),

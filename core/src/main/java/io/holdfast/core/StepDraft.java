@@ -72,6 +72,7 @@ public final class StepDraft extends StepView {
     public long brakeReleasedNanos;
     public PSortedSet<VmId> hung;
     public PSortedMap<VmId, PVector<Long>> resets;
+    public PSortedMap<VmId, Long> resetting;
     public PSortedMap<VmId, Long> leftOnIoError;
     public PSortedMap<String, LeaderMemory.LetIn> letIns;
     public PSortedMap<HostId, LeaderMemory.Claim> claims;
@@ -116,6 +117,7 @@ public final class StepDraft extends StepView {
         brakeReleasedNanos = state.working.brakeReleasedNanos();
         hung = state.working.hung();
         resets = state.working.resets();
+        resetting = state.working.resetting();
         leftOnIoError = state.working.leftOnIoError();
         letIns = state.working.letIns();
         claims = state.working.claims();
@@ -147,6 +149,7 @@ public final class StepDraft extends StepView {
                 brakeReleasedNanos,
                 hung,
                 resets,
+                resetting,
                 leftOnIoError,
                 letIns,
                 claims,

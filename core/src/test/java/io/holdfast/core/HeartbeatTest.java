@@ -183,6 +183,9 @@ class HeartbeatTest {
                 .as("by the ordinary proof")
                 .anyMatch(proof -> proof.vm().equals(World.vm(1)) && proof.run() == run);
         world.run(2_000);
+        assertThat(world.database.timeline)
+                .map(line -> line.message().english(line.arguments()))
+                .containsOnlyOnce("vm1 was restarted by HA: its guest stopped answering. Down for 1 s.");
         assertThat(world.state.alarms()).isEmpty();
         assertThat(world.state.recoveries()).isEmpty();
     }

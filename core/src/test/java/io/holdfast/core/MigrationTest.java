@@ -67,6 +67,11 @@ class MigrationTest {
         assertThat(world.state.failovers()).isEmpty();
         assertThat(world.sent(Command.StopVm.class)).isEmpty();
         assertThat(world.state.liveOn(from)).isEmpty();
+        assertThat(world.database.timeline)
+                .map(TimelineEntry::message)
+                .as("nothing reads like a crash")
+                .contains(Message.VM_HANDED_OVER)
+                .doesNotContain(Message.VM_PROVEN, Message.VM_RESTARTED_BY_HA);
     }
 
     private void newLeaderHasNotExaminedTheTarget() {

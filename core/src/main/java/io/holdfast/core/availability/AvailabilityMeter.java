@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Failover;
+import io.holdfast.core.recovery.RestartLine;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
@@ -79,11 +80,9 @@ public final class AvailabilityMeter {
 
     /** Takes a failover, open or closed, once, and after all lines. */
     public void read(Failover failover) {
-        // A host that is only cut off from the manager may have been suspect for hours, while its VMs ran well.
         long since = switch (failover.verdict()) {
-            case PARTITIONED, AGENT_DOWN, VM_ENDED -> failover.openedWallMillis();
             case DEAD, REBOOTED -> lastSign(failover.suspectedWallMillis());
-            default -> failover.suspectedWallMillis();
+            default -> RestartLine.downSince(failover);
         };
         for (VmOutcome outcome : failover.vms()) {
             if (outcome.result() == VmOutcome.Result.KEPT) {

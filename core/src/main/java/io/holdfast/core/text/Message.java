@@ -117,6 +117,18 @@ public enum Message implements Wording {
     VM_PROVEN("The former run {1} of {0} has no writer any more: {2}.", "{0} 的第 {1} 次运行已确认不再写盘：{2}。"),
     VM_PLACED("{0} is started on host {1}.", "正在主机 {1} 上启动 {0}。"),
     VM_RUNNING("{0} is running on {1}.", "{0} 已在主机 {1} 上运行。"),
+    VM_RESTARTED_BY_HA(WARNING, "{0} was restarted by HA: {1}. Down for {2}.", "{0} 已由高可用重启：{1}。停机 {2}。"),
+    WHY_HOST_FAILED("{0} failed", "{0} 发生故障"),
+    WHY_STORAGE_LOST("{0} lost its storage", "{0} 失去了存储"),
+    WHY_NETWORK_LOST("{0} lost its network", "{0} 失去了网络"),
+    WHY_CRASHED("it crashed on {0}", "它在 {0} 上崩溃"),
+    WHY_DRILLED("a drill killed it", "故障演练终止了它"),
+    WHY_HUNG("its guest stopped answering", "其客户机不再应答"),
+    DOWN_SECONDS("{0} s", "{0} 秒"),
+    DOWN_MINUTES("{0} min", "{0} 分钟"),
+    VM_HANDED_OVER("Live migration of {0}: host {1} has handed it over.", "{0} 的热迁移：主机 {1} 已完成移交。"),
+    VM_TARGET_RELEASED(
+            "Live migration of {0}: host {1} has released what it had prepared.", "{0} 的热迁移：主机 {1} 已释放为其准备的资源。"),
     VM_START_FAILED(WARNING, "Starting {0} on host {1} failed: {2}", "在主机 {1} 上启动 {0} 失败：{2}"),
     VM_STOP_WAITS("{0} is stopped when HA resumes; HA is paused (freeze).", "高可用已暂停（freeze），{0} 将在恢复后停止。"),
     VM_WAITS(WARNING, "{0} is down and waits: {1}", "{0} 未运行，正在等待：{1}"),
@@ -679,6 +691,18 @@ public enum Message implements Wording {
     ALARM_SERVICE_UNSEEN(WARNING, "Service {0} can't be probed: {1}.", "无法探测服务 {0}：{1}。"),
     ALARM_RECOVERY_TIME(
             WARNING, "A service of cluster {0} would miss its recovery time. {1}", "集群 {0} 中有服务将无法达到恢复时间目标。{1}"),
+    ALARM_HOST_CPU(WARNING, "Host {0} has reached its threshold of {1} % CPU usage.", "主机 {0} 的 CPU 使用率已达到阈值 {1}%。"),
+    ALARM_HOST_MEMORY(
+            WARNING, "Host {0} has reached its threshold of {1} % memory usage.", "主机 {0} 的内存使用率已达到阈值 {1}%。"),
+    ALARM_VM_CPU(WARNING, "{0} has reached its threshold of {1} % CPU usage.", "{0} 的 CPU 使用率已达到阈值 {1}%。"),
+    ALARM_VM_MEMORY(WARNING, "{0} has reached its threshold of {1} % memory usage.", "{0} 的内存使用率已达到阈值 {1}%。"),
+    ALARM_VM_FILE_SYSTEM(
+            WARNING,
+            "File system {2} of {0} has reached its threshold of {1} % used space.",
+            "{0} 的文件系统 {2} 的空间使用率已达到阈值 {1}%。"),
+    ALARM_DATASTORE_SPACE(
+            WARNING, "Datastore {0} has reached its threshold of {1} % used space.", "数据存储 {0} 的空间使用率已达到阈值 {1}%。"),
+    ALARM_SNAPSHOT_AGE(WARNING, "Snapshot {2} of {0} is older than {1} days.", "{0} 的快照 {2} 已保留超过 {1} 天。"),
     ALARM_DRILL(WARNING, "The last drill of {0} did not pass. {1}", "{0} 的最近一次故障演练未通过。{1}"),
     ALARM_RESERVE(
             WARNING,

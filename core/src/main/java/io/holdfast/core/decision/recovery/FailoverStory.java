@@ -15,6 +15,7 @@ import io.holdfast.core.isolation.ProofAttempt;
 import io.holdfast.core.recovery.Failover;
 import io.holdfast.core.recovery.FailoverId;
 import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.RestartLine;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
@@ -171,6 +172,26 @@ public final class FailoverStory {
             turn.put(failover.withVms(vms));
             closeIfDone(turn, failover.id());
         }
+    }
+
+    /** The VM runs again. If HA has done that, its history says so in one line. */
+    static void tellRestart(StepDraft turn, Recovery of, HostId host) {
+        Long reset = turn.resetting.get(of.vm());
+        turn.resetting = turn.resetting.minus(of.vm());
+        Failover failover = of.failover() == null ? null : turn.failovers.get(of.failover());
+        String cause;
+        long downMillis;
+        if (failover != null && outcomeOf(failover, of.vm()) instanceof VmOutcome outcome) {
+            cause = RestartLine.cause(failover, turn.name(outcome.fromHost()));
+            downMillis = turn.wall() - RestartLine.downSince(failover);
+        } else if (reset != null && of.leaving()) {
+            cause = Message.WHY_HUNG.asArgument();
+            downMillis = turn.now.millisSince(reset);
+        } else {
+            return;
+        }
+        About about = About.of(host, of.vm()).in(of.failover());
+        turn.tell(Message.VM_RESTARTED_BY_HA, about, turn.name(of.vm()), cause, RestartLine.duration(downMillis));
     }
 
     /** What has become of the VM of this recovery. */

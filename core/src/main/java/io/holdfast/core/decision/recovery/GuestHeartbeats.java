@@ -176,6 +176,7 @@ public final class GuestHeartbeats {
             return;
         }
         turn.resets = turn.resets.plus(vm.id(), before.plus(turn.nanos()));
+        turn.resetting = turn.resetting.plus(vm.id(), turn.nanos());
         turn.put(Recovery.begin(vm.id(), null, Stage.ISOLATING, placement.host(), turn.wall())
                 .leave());
         turn.removeMove(vm.id());

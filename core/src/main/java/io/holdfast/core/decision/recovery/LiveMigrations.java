@@ -319,12 +319,14 @@ public final class LiveMigrations {
         turn.settle(ended, proofs);
         turn.planDue = true;
         Move move = turn.moves().get(id);
-        turn.tell(
-                Message.VM_PROVEN,
-                About.of(ended.host(), id),
-                turn.name(id),
-                String.valueOf(ended.run()),
-                ProofText.of(turn, proofs.getFirst()).asArgument());
+        About about = About.of(ended.host(), id);
+        if (cause == (target ? EndCause.COMMANDED : EndCause.MIGRATED)) {
+            Message harmless = target ? Message.VM_TARGET_RELEASED : Message.VM_HANDED_OVER;
+            turn.tell(harmless, about, turn.name(id), turn.name(ended.host()));
+        } else {
+            String proof = ProofText.of(turn, proofs.getFirst()).asArgument();
+            turn.tell(Message.VM_PROVEN, about, turn.name(id), String.valueOf(ended.run()), proof);
+        }
         if (target) {
             backAtSource(turn, move, turn.placement(id));
             return;

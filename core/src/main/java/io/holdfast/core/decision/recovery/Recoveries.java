@@ -128,6 +128,7 @@ public final class Recoveries {
                 About.of(placement.host(), id).in(recovery.failover()),
                 turn.name(id),
                 turn.name(placement.host()));
+        FailoverStory.tellRestart(turn, recovery, placement.host());
         FailoverStory.outcome(turn, recovery.failover(), id, outcome -> outcome.running(turn.wall()));
     }
 
