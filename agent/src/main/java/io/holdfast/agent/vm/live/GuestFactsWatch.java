@@ -23,6 +23,7 @@ public final class GuestFactsWatch implements Runnable {
     private static final Duration WITHOUT_ADDRESS = Duration.ofSeconds(30);
 
     private static final Duration WITH_ADDRESS = Duration.ofMinutes(5);
+    private static final int ANSWER_SECONDS = 2;
 
     private record Known(long run, GuestFacts facts, long dueNanos) {}
 
@@ -68,11 +69,22 @@ public final class GuestFactsWatch implements Runnable {
 
     private GuestFacts ask(LocalRun run, GuestFacts before) {
         try {
-            return GuestAnswers.ask(hypervisor, run.uuid()).orElse(before);
+            GuestFacts facts = GuestAnswers.ask(hypervisor, run.uuid()).orElse(null);
+            return facts == null ? before : withFileSystem(run, facts);
         } catch (Hypervisor.Failure | RuntimeException e) {
             LOG.debug("the guest of VM {} can't be asked now", run.name(), e);
             return before;
         }
+    }
+
+    private GuestFacts withFileSystem(LocalRun run, GuestFacts facts) throws Hypervisor.Failure {
+        // A guest agent that is too old to name its system gives no sizes either.
+        if (facts.getSystem().isEmpty()) {
+            return facts;
+        }
+        return GuestFileSystems.fullest(hypervisor.askGuest(run.uuid(), GuestFileSystems.QUESTION, ANSWER_SECONDS))
+                .map(fullest -> facts.toBuilder().setFullestFileSystem(fullest).build())
+                .orElse(facts);
     }
 
     /** By the VM's id. Never waits. */
