@@ -2561,6 +2561,122 @@ paths:
       responses:
         '200': {description: Alarms, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Alarm'}}}}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /alarm-overview:
+    get:
+      operationId: getAlarmOverview
+      x-role: viewer
+      x-scope: group
+      summary: The most urgent alarms with their remedies, also those of management nodes
+      parameters:
+        - {name: search, in: query, required: false, schema: {type: string}, description: 'Only those whose text, code or object holds this text in any case'}
+        - {$ref: '#/components/parameters/Limit'}
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/AlarmOverview'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /alarms/{alarm}:
+    parameters: [{name: alarm, in: path, required: true, schema: {type: string}, description: 'Its key, or its code if only one alarm has it'}]
+    get:
+      operationId: getAlarm
+      x-role: viewer
+      x-scope: group
+      summary: One alarm with its remedy
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/Alarm'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /alarms/{alarm}/acknowledgement:
+    parameters: [{name: alarm, in: path, required: true, schema: {type: string}, description: 'Its key, or its code if only one alarm has it'}]
+    put:
+      operationId: acknowledgeAlarm
+      x-role: operator
+      x-scope: group
+      summary: Say that somebody looks after an alarm. That holds until the alarm ends, and hides nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewAcknowledgement'}
+            examples:
+              usual: {value: {comment: The new power supply comes on Monday}}
+      responses:
+        '200': {description: Stored, content: {application/json: {schema: {$ref: '#/components/schemas/Alarm'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: unacknowledgeAlarm
+      x-role: operator
+      x-scope: group
+      summary: Take an acknowledgement back
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /silences:
+    get:
+      operationId: listSilences
+      x-role: viewer
+      x-scope: group
+      summary: The silences that last
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Silence'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createSilence
+      x-role: operator
+      x-scope: group
+      summary: Hold back mail, webhook and SNMP for a time. It replaces a silence of the same alarm or object, and hides nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewSilence'}
+            examples:
+              usual: {value: {host: host1, minutes: 120, comment: Firmware update}}
+      responses:
+        '201': {description: Stored, content: {application/json: {schema: {$ref: '#/components/schemas/Silence'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /silences/{silence}:
+    parameters: [{name: silence, in: path, required: true, schema: {type: string}, description: Its id}]
+    delete:
+      operationId: endSilence
+      x-role: operator
+      x-scope: group
+      summary: End a silence early
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /thresholds:
+    get:
+      operationId: listThresholds
+      x-role: viewer
+      x-scope: group
+      summary: Each threshold for all objects, followed by those of single objects
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Threshold'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /thresholds/{threshold}:
+    parameters: [{name: threshold, in: path, required: true, schema: {$ref: '#/components/schemas/ThresholdName'}}]
+    patch:
+      operationId: changeThreshold
+      x-role: operator
+      x-scope: group
+      summary: Set a threshold for one object, or for all. That for all takes a global administrator.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ThresholdChange'}
+            examples:
+              usual: {value: {limit: 85, lastingMinutes: 10}}
+      responses:
+        '200': {description: Stored, content: {application/json: {schema: {$ref: '#/components/schemas/Threshold'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: resetThreshold
+      x-role: operator
+      x-scope: group
+      summary: Remove an object's own threshold, or put the one for all back to its default
+      parameters: [{name: object, in: query, required: false, schema: {type: string}, description: 'Name or id of the host, VM or datastore'}]
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
   /backup-repositories:
     get:
       operationId: listBackupRepositories
@@ -6075,6 +6191,77 @@ components:
         cluster: {type: [string, 'null']}
         host: {type: [string, 'null']}
         vm: {type: [string, 'null']}
+        object: {$ref: '#/components/schemas/AlarmObject'}
+        key: {type: string, description: 'Short, for paths and commands. This field and the following are not in the event stream.'}
+        acknowledgement: {type: object, required: [by, at, comment], properties: {by: {type: string}, at: {type: string, format: date-time}, comment: {type: string}}}
+        silencedUntil: {type: string, format: date-time}
+        remedy: {$ref: '#/components/schemas/Translations'}
+        mayChange: {type: boolean, description: 'The caller may acknowledge and silence it. Like `remedy`, which is its entry of the manual, it is not in `GET /alarms`.'}
+    AlarmObject:
+      type: object
+      required: [kind, id, name]
+      properties:
+        kind: {type: string, enum: [cluster, host, vm, datastore, node]}
+        id: {type: string}
+        name: {type: string}
+        displayName: {type: string}
+    AlarmOverview:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Alarm'}, description: 'Those without an acknowledgement first, then errors, then the newest'}
+        total: {type: integer, description: Also those beyond the limit}
+    NewAcknowledgement:
+      type: object
+      properties:
+        comment: {type: string}
+    NewSilence:
+      type: object
+      required: [minutes]
+      description: Has exactly one of `alarm`, `vm`, `host`, `datastore` and `cluster`.
+      properties:
+        alarm: {type: string, description: 'Key or code of an alarm that stands; also when it ends and comes again'}
+        vm: {type: string}
+        host: {type: string, description: Not the alarms of its VMs}
+        datastore: {type: string}
+        cluster: {type: string, description: With all that is in it}
+        minutes: {type: integer, minimum: 1, maximum: 43200}
+        comment: {type: string}
+    Silence:
+      type: object
+      required: [id, code, by, from, until, comment, mayChange]
+      properties:
+        id: {type: string}
+        code: {type: string, description: 'Of the alarm; empty: all alarms of the object'}
+        object: {$ref: '#/components/schemas/AlarmObject'}
+        by: {type: string}
+        from: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        comment: {type: string}
+        mayChange: {type: boolean}
+    ThresholdName: {type: string, enum: [host-cpu, host-memory, vm-cpu, vm-memory, vm-file-system, datastore-space, snapshot-age]}
+    Threshold:
+      type: object
+      required: [name, objectKind, enabled, limit, unit, lastingMinutes, custom, mayChange]
+      description: Without `object`, it holds for all objects that have none of their own. Its alarm's code is `alarm-` and its name.
+      properties:
+        name: {$ref: '#/components/schemas/ThresholdName'}
+        objectKind: {type: string, enum: [host, vm, datastore]}
+        object: {$ref: '#/components/schemas/AlarmObject'}
+        enabled: {type: boolean}
+        limit: {type: integer}
+        unit: {type: string, enum: [percent, days]}
+        lastingMinutes: {type: integer}
+        custom: {type: boolean, description: Somebody has set it}
+        mayChange: {type: boolean}
+    ThresholdChange:
+      type: object
+      description: What is left out stays as it holds now.
+      properties:
+        object: {type: string, description: 'Name or id of the host, VM or datastore; left out: for all'}
+        enabled: {type: boolean}
+        limit: {type: integer, minimum: 1, maximum: 3650, description: 'Percent in use, at most 100; days for `snapshot-age`'}
+        lastingMinutes: {type: integer, minimum: 0, maximum: 1440, description: So long the figure must stay at the limit or above}
     Receiver:
       type: object
       required: [name, severity, language, delivery]

@@ -35,6 +35,7 @@ import io.holdfast.cli.monitoring.PerformanceCommands;
 import io.holdfast.cli.monitoring.SearchCommand;
 import io.holdfast.cli.monitoring.StatusCommand;
 import io.holdfast.cli.monitoring.SupportCommands;
+import io.holdfast.cli.monitoring.ThresholdCommands;
 import io.holdfast.cli.monitoring.VerifyCommand;
 import io.holdfast.cli.network.PortGroupCommands;
 import io.holdfast.cli.network.SwitchCommands;
@@ -169,6 +170,7 @@ public final class Main {
         commands.put("failover", () -> new FailoverCommands(root));
         commands.put("verify", () -> new VerifyCommand(root));
         commands.put("alarm", () -> new AlarmCommands(root));
+        commands.put("threshold", () -> new ThresholdCommands(root));
         commands.put("notify", () -> new NotifyCommands(root));
         commands.put("ha", () -> new HaCommands(root));
         commands.put("backup", () -> new BackupCommands(root));

@@ -5,6 +5,7 @@ import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.People;
 import io.holdfast.manager.access.WebCertificate;
 import io.holdfast.manager.accounts.AccountsFeature;
+import io.holdfast.manager.alarms.AlarmDesk;
 import io.holdfast.manager.appliances.ApplianceRoutes;
 import io.holdfast.manager.appliances.OvaExport;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
@@ -55,6 +56,7 @@ import io.holdfast.manager.status.StatusFeature;
 import io.holdfast.manager.status.StatusRoutes;
 import io.holdfast.manager.support.SupportFeature;
 import io.holdfast.manager.tasks.rest.TaskRoutes;
+import io.holdfast.manager.thresholds.ThresholdWatch;
 import io.holdfast.manager.view.DatabaseWatch;
 import io.holdfast.manager.view.PowerMonitor;
 import io.holdfast.manager.vms.ScreenRoutes;
@@ -125,6 +127,7 @@ record Features(
         OvaExport.add(frame);
         DiskExportRoutes exports = DiskExportRoutes.add(frame);
         PerformanceFeature.add(frame, performance);
+        ThresholdWatch.add(frame);
         RulesFeature.add(frame);
         ServicesFeature.add(frame, readiness);
         RecordRoutes.add(frame, records);
@@ -138,7 +141,7 @@ record Features(
         QualifyFeature.add(frame, readiness, arbiter, ceph);
         SupportFeature.add(frame, readiness, status, management, story, records);
         // After all sources of alarms: one that is not listed yet would count as ended.
-        NotifyFeature.add(frame, story, management::status);
+        NotifyFeature.add(frame, AlarmDesk.add(frame, story, management::status));
         if (settings.fourEyes()) {
             FourEyesFeature.add(frame, people, backups.settings());
         }

@@ -1,6 +1,7 @@
 package io.holdfast.manager;
 
 import io.holdfast.core.Alarm;
+import io.holdfast.core.State;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.access.People;
@@ -53,6 +54,7 @@ import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.tasks.Tasks;
+import io.holdfast.manager.view.AlarmObjects;
 import io.holdfast.manager.view.DatabaseWatch;
 import io.holdfast.manager.view.EventHub;
 import io.holdfast.manager.view.InventoryView;
@@ -382,7 +384,13 @@ public final class Manager implements AutoCloseable {
     }
 
     private void tell(Alarm alarm, boolean active) {
-        clusters.states().stream().findFirst().ifPresent(state -> live.alarm(state, alarm, active));
+        List<State> states = clusters.states();
+        if (active && !states.isEmpty()) {
+            live.alarm(AlarmObjects.home(states, alarm), alarm, true);
+        } else {
+            // Its object may be gone, and with it the way to its cluster.
+            states.forEach(state -> live.alarm(state, alarm, false));
+        }
     }
 
     /** Every operation of the management interface. */

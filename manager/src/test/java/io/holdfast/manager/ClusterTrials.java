@@ -188,6 +188,16 @@ final class ClusterTrials {
         trials.type("failover save --out $here", "$record");
         trials.type("verify $here/$record.hfr", "vm1");
         trials.type("alarm list", "$host");
+        trials.type("alarm acknowledge alarm-host-down --comment 'new board'", "alarm-host-down");
+        trials.type("alarm silence --host $host --for 2h");
+        trials.type("alarm show alarm-host-down", "$host", "new board", "holdfast failover show");
+        trials.keep("silence", "/silences", "/items/0/id");
+        trials.type("alarm silences", "$silence", "$host");
+        trials.type("alarm unsilence $silence", "$silence");
+        trials.type("alarm unacknowledge alarm-host-down", "alarm-host-down");
+        trials.type("threshold set vm-cpu vm1 --limit 77 --lasting 10m", "vm1", "77");
+        trials.type("threshold list", "snapshot-age", "vm1");
+        trials.type("threshold reset vm-cpu vm1", "vm1");
         trials.type("event list", "$host");
         trials.type("availability", "vm1");
         trials.type("status", "manager-1");

@@ -20,10 +20,14 @@ public record SnapshotPlan(VmId vm, int everyMinutes, int keep) {
         return new SnapshotId(OWN + unique);
     }
 
+    /** Whether a plan has taken it. */
+    public static boolean planned(Snapshot snapshot) {
+        return snapshot.id().value().startsWith(OWN);
+    }
+
     private List<Snapshot> own(Collection<Snapshot> all) {
         return all.stream()
-                .filter(snapshot ->
-                        snapshot.vm().equals(vm) && snapshot.id().value().startsWith(OWN))
+                .filter(snapshot -> snapshot.vm().equals(vm) && planned(snapshot))
                 .sorted(Snapshot.IN_ORDER)
                 .toList();
     }

@@ -70,6 +70,16 @@ public final class Permissions {
             administrator     PATCH  /tasks/{task}                                            one
             operator          POST   /tasks/{task}/actions/cancel                    group    one
             viewer            GET    /alarms                                         group
+            viewer            GET    /alarm-overview                                 group
+            viewer            GET    /alarms/{alarm}                                 group
+            operator          PUT    /alarms/{alarm}/acknowledgement                 group    one
+            operator          DELETE /alarms/{alarm}/acknowledgement                 group    one
+            viewer            GET    /silences                                       group
+            operator          POST   /silences                                       group    one
+            operator          DELETE /silences/{silence}                             group    one
+            viewer            GET    /thresholds                                     group
+            operator          PATCH  /thresholds/{threshold}                         group    one
+            operator          DELETE /thresholds/{threshold}                         group    one
             viewer            GET    /readiness                                      cluster
             viewer            GET    /failovers                                      cluster
             viewer            GET    /failovers/{failover}                           cluster

@@ -18,6 +18,7 @@ import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.TimelineQuery;
 import io.holdfast.manager.store.TimelineRecord;
+import io.holdfast.manager.view.AlarmObjects;
 import io.holdfast.manager.view.DatabaseWatch;
 import io.holdfast.manager.view.PowerMonitor;
 import io.holdfast.manager.view.StoryView;
@@ -61,8 +62,7 @@ public final class StoryRoutes {
         return List.of(
                 Route.get("/failovers", this::failovers),
                 Route.get("/failovers/{failover}", this::failover),
-                Route.get("/events", this::events),
-                Route.get("/alarms", this::alarms));
+                Route.get("/events", this::events));
     }
 
     private record Story(State state, Failover failover) {}
@@ -132,22 +132,17 @@ public final class StoryRoutes {
                         .next(more ? lines.getLast().id() : null));
     }
 
-    private void alarms(Context context) {
-        ArrayNode items = JsonNodeFactory.instance.arrayNode();
-        Directory.asked(context, clusters, directory)
-                .forEach(state -> alarms(state).forEach(items::add));
-        Answers.json(context, Answers.items(items));
-    }
-
     /** The alarms that stand in a cluster, as far as the caller sees them. */
     public List<ObjectNode> alarms(State state) {
         List<ObjectNode> result = new ArrayList<>();
         state.alarms().values().forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
         monitor.alarms(state).forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
         database.alarms(state).forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
-        // What belongs to no cluster stands with the first one.
-        if (clusters.states().getFirst().cluster().id().equals(state.cluster().id())) {
-            ofManager.get().forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
+        List<State> states = clusters.states();
+        for (Alarm alarm : ofManager.get()) {
+            if (AlarmObjects.home(states, alarm).cluster().id().equals(state.cluster().id())) {
+                result.add(StoryView.alarm(state, alarm, true));
+            }
         }
         result.removeIf(alarm -> !Rights.present().seesAlarm(state, alarm));
         return result;

@@ -53,6 +53,12 @@ public record Rights(
         });
     }
 
+    /** The caller's rights for an operation that takes this role, on whatever scope. */
+    public Rights asking(Role role) {
+        return new Rights(
+                held, held.stream().filter(grant -> grant.role().covers(role)).toList(), refusal, folders);
+    }
+
     /** Whether the operation is allowed everywhere. */
     public boolean global() {
         return enough.stream().anyMatch(grant -> grant.spans(Scope.GLOBAL));
@@ -184,6 +190,7 @@ public record Rights(
         String id = alarm.path("id").asText();
         boolean ofCluster = alarm.hasNonNull("host")
                 || alarm.hasNonNull("vm")
+                || alarm.at("/object/kind").asText().equals("datastore")
                 || state.alarms().containsKey(id.substring(id.indexOf('/') + 1));
         return ofCluster && seesLine(state, alarm);
     }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class Notifier {
     private final Listener listener;
     private final Map<String, Alarm> raised = new TreeMap<>();
     private Supplier<Optional<List<Notice>>> standing = Optional::empty;
+    private Predicate<String> silenced = _ -> false;
     private long loadedEpoch = NOT_LOADED;
 
     /** A receiver with what it has been told. Guarded by the notifier. */
@@ -88,6 +90,11 @@ public final class Notifier {
     public void start(Workers workers, Supplier<Optional<List<Notice>>> allStanding) {
         standing = allStanding;
         workers.every("notifier", Duration.ofMillis(LOOK_MILLIS), () -> round(workers));
+    }
+
+    /** Before the start. @param ids of the standing alarms that no receiver is told of now */
+    void holdBack(Predicate<String> ids) {
+        silenced = ids;
     }
 
     private void round(Workers workers) {
@@ -149,7 +156,9 @@ public final class Notifier {
                     // Its own trouble would be the first thing that it hears when it is over.
                     .filter(notice -> !notice.id().endsWith("/ALARM_RECEIVER/" + box.receiver.name()))
                     .toList();
-            box.outbox = box.outbox.observe(wanted, now, pace);
+            // What is on its way has been told.
+            Outbox known = box.sending ? box.outbox : box.outbox.withoutUntold(silenced);
+            box.outbox = known.observe(known.audible(wanted, silenced), now, pace);
             store(box);
             if (!box.sending && box.outbox.due(now, pace)) {
                 box.sending = true;

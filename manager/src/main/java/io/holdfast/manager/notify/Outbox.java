@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * What one receiver has been told, and what it has yet to be told. Stored with every change, so the next leader goes on
@@ -81,6 +82,21 @@ public record Outbox(
         boolean first = news().isEmpty() && next.values().stream().anyMatch(Entry::news);
         long at = first ? Math.max(nextMillis, nowMillis + pace.gather()) : nextMillis;
         return new Outbox(next, failures, problem, problemSinceMillis, at, deliveredMillis);
+    }
+
+    /** Without the news of these alarms. They are news again if they stand when their silence is over. */
+    Outbox withoutUntold(Predicate<String> silenced) {
+        Map<String, Entry> next = new LinkedHashMap<>(entries);
+        return next.values().removeIf(entry -> !entry.told() && silenced.test(entry.notice().id()))
+                ? new Outbox(next, failures, problem, problemSinceMillis, nextMillis, deliveredMillis)
+                : this;
+    }
+
+    /** A silenced alarm that the receiver knows still stands for it: it is told of the end when that is true. */
+    List<Notice> audible(List<Notice> standing, Predicate<String> silenced) {
+        return standing.stream()
+                .filter(notice -> !silenced.test(notice.id()) || entries.containsKey(notice.id()))
+                .toList();
     }
 
     /** What is to be told. */

@@ -469,6 +469,8 @@ public enum ProblemText implements ProblemKind {
             Map.entry("cluster", "集群"),
             Map.entry("host", "主机"),
             Map.entry("rack", "机架"),
+            Map.entry("silence", "静默"),
+            Map.entry("threshold", "阈值"),
             Map.entry("network", "网络"),
             Map.entry("datastore", "数据存储"),
             Map.entry("repository", "备份仓库"),

@@ -86,6 +86,15 @@ public final class Records {
         }
     }
 
+    /** The same for a worker, which tries again: the database and the leadership have alarms of their own. */
+    public void storeInBackground(List<AccessRecord> rows) {
+        try {
+            store(rows);
+        } catch (ProblemException notNow) {
+            throw new StorageException("Records are not stored now", notNow);
+        }
+    }
+
     private void keep(RecordKind<?> kind, AccessRecord row) {
         String content = row.content();
         of(kind).compute(row.id(), (_, _) -> content == null ? null : kind.value(content));

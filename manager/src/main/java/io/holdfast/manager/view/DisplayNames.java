@@ -60,6 +60,13 @@ public final class DisplayNames {
         return text;
     }
 
+    /** One line that a person adds to what they do; empty when it is left out. */
+    public static String note(Fields fields, String name) {
+        String text = composed(fields.text(name, "")).strip();
+        require(fields.path(name), text, LONGEST_DESCRIPTION);
+        return text;
+    }
+
     private static void require(String field, String text, int longest) {
         int length = text.codePointCount(0, text.length());
         if (length > longest) {

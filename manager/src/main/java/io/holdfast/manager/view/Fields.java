@@ -147,6 +147,16 @@ public final class Fields {
         return narrow(name, number(name, otherwise));
     }
 
+    /** A whole number from the least to the most. */
+    public int within(String name, int least, int most) {
+        long value = number(name);
+        if (value < least || value > most) {
+            throw ProblemException.about(
+                    path(name), ProblemText.FIELD_VALUE, path(name), Long.toString(value), least + " … " + most);
+        }
+        return (int) value;
+    }
+
     private int narrow(String name, long value) {
         if (value != (int) value) {
             throw ProblemException.about(

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the hosts have last said of their guests: use, addresses and system. It is kept in memory, and only shown. */
+/** What the hosts have last said of their guests: use, addresses and system. It is kept in memory. */
 public final class LastSamples {
     /** A guest may say anything, and so may an agent. */
     private static final int MOST_ADDRESSES = 32;
@@ -22,6 +22,7 @@ public final class LastSamples {
     private record Sample(long run, @Nullable Usage usage, GuestFacts guest) {}
 
     private final Map<HostId, Map<VmId, Sample>> byHost = new ConcurrentHashMap<>();
+    private final Map<HostId, Usage> ofHosts = new ConcurrentHashMap<>();
 
     /** Takes the place of the host's last one. Figures about a VM that is not placed there are dropped. */
     public void sampled(State state, HostId host, UsageSample sample) {
@@ -35,6 +36,21 @@ public final class LastSamples {
             }
         }
         byHost.put(host, samples);
+        ofHosts.put(host, sample.getHost());
+    }
+
+    /** Of the host itself. Null: it has sent none yet. */
+    public @Nullable Usage usage(HostId host) {
+        return ofHosts.get(host);
+    }
+
+    /** Null: its present run has not been measured. */
+    public @Nullable Usage usage(State state, VmId vm) {
+        return of(state, vm) instanceof Sample sample ? sample.usage() : null;
+    }
+
+    public GuestFacts guest(State state, VmId vm) {
+        return of(state, vm) instanceof Sample sample ? sample.guest() : GuestFacts.getDefaultInstance();
     }
 
     /** Null: the VM does not run, or its present run has not been measured yet. */

@@ -329,6 +329,7 @@ public final class StoryView {
                 .cluster(cluster.value())
                 .host(state.hosts().containsKey(new HostId(host)) ? host : null)
                 .vm(state.vms().containsKey(new VmId(alarm.subject())) ? alarm.subject() : null)
+                .object(AlarmObjects.of(state, alarm))
                 .json();
     }
 

@@ -88,6 +88,20 @@ class OutboxTest {
     }
 
     @Test
+    void aSilenceHoldsNewsBackAndEndsNoAlarm() {
+        Outbox box = Outbox.EMPTY.observe(List.of(notice("told")), 0, PACE);
+        List<Notice> standing = List.of(notice("told"), notice("waiting"), notice("new"));
+        box = box.delivered(box.news(), "", 10, PACE).observe(standing.subList(0, 2), 11, PACE);
+
+        box = box.withoutUntold(_ -> true);
+        box = box.observe(box.audible(standing, _ -> true), 12, PACE);
+
+        assertThat(box.news()).isEmpty();
+        assertThat(ids(box.observe(box.audible(standing, _ -> false), 13, PACE)))
+                .containsExactly("waiting", "new");
+    }
+
+    @Test
     void aClockThatWasSetBackHoldsNothingUp() {
         Outbox box = Outbox.EMPTY.observe(List.of(notice("a")), 1_000_000, PACE);
 
