@@ -316,6 +316,45 @@ const answers = {
       ...store,
     })),
   },
+  "/alarm-overview": {
+    total: 2,
+    items: [
+      {
+        id: "c1/ALARM_HOST_DOWN/h2",
+        key: "5f0c2a91be",
+        code: "alarm-host-down",
+        severity: "error",
+        since: ago(1),
+        text: { en: "Host host2 is down.", zh: "主机 host2 已宕机。" },
+        remedy: { en: "Read `holdfast failover show`, and repair the host.", zh: "请查看 `holdfast failover show`，并修复主机。" },
+        object: { kind: "host", ...hosts[1] },
+        mayChange: true,
+      },
+      {
+        id: "c1/ALARM_SNAPSHOT_AGE/v1",
+        key: "c41d7e0863",
+        code: "alarm-snapshot-age",
+        severity: "warning",
+        since: ago(30),
+        text: { en: "Snapshot patch of billing is older than 7 days.", zh: "billing 的快照 patch 已保留超过 7 天。" },
+        remedy: { en: "Delete it when nobody needs it.", zh: "如不再需要，请将其删除。" },
+        object: { kind: "vm", ...vms[0] },
+        acknowledgement: { by: "li.na", at: ago(5), comment: "Until the audit is over" },
+        silencedUntil: ago(-48),
+        mayChange: true,
+      },
+    ],
+  },
+  "/silences": {
+    items: [{ id: "s1", code: "", object: { kind: "vm", ...vms[0] }, by: "li.na", from: ago(5), until: ago(-48), mayChange: true }],
+  },
+  "/thresholds": {
+    items: [
+      { name: "host-cpu", objectKind: "host", limit: 90, unit: "percent" },
+      { name: "host-cpu", objectKind: "host", limit: 70, unit: "percent", object: { kind: "host", ...hosts[0] }, custom: true },
+      { name: "snapshot-age", objectKind: "vm", limit: 7, unit: "days" },
+    ].map((threshold) => ({ ...threshold, enabled: true, lastingMinutes: 30, mayChange: true })),
+  },
   "/receivers": {
     items: [
       {

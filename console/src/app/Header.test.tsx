@@ -40,5 +40,6 @@ describe("the header", () => {
     fireEvent.click(screen.getByRole("button", { name: "1 alarm" }));
     expect(await screen.findByText("Host host2 is dead")).toBeTruthy();
     expect(screen.queryByText(/epoch/)).toBeNull();
+    expect(screen.getByText("All alarms and their remedies").getAttribute("href")).toBe("/alarms");
   });
 });

@@ -1,5 +1,7 @@
 import { BellOutlined, MoonOutlined, SunOutlined } from "@ant-design/icons";
+import { Link } from "@tanstack/react-router";
 import { Badge, Button, Popover, Tooltip } from "antd";
+import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { AccountMenu } from "../access/AccountMenu";
 import { useConnection } from "../api/connection";
@@ -10,6 +12,9 @@ import { useFormats } from "../i18n/format";
 import type { Alarm } from "../model/types";
 import { Search } from "../search/Search";
 import { choose, usePreferences } from "./preferences";
+
+/** In the popover. The page has the others. */
+const mostAlarms = 50;
 
 export function Header() {
   const { t } = useTranslation();
@@ -67,6 +72,7 @@ function ConnectionState() {
 function Alarms() {
   const { t } = useTranslation();
   const { alarms } = useLive();
+  const [isOpen, setOpen] = useState(false);
   const label = alarms.length ? t("header.alarms", { count: alarms.length }) : t("header.noAlarms");
   const isError = alarms.some((alarm) => alarm.severity === "error");
   return (
@@ -74,7 +80,16 @@ function Alarms() {
       trigger="click"
       placement="bottomRight"
       title={t("header.alarmsTitle")}
-      content={<AlarmList alarms={alarms} />}
+      open={isOpen}
+      onOpenChange={setOpen}
+      content={
+        <>
+          <AlarmList alarms={alarms.slice(0, mostAlarms)} />
+          <Link to="/alarms" className="alarm-all" onClick={() => setOpen(false)}>
+            {t("alarms.all")}
+          </Link>
+        </>
+      }
     >
       <Button type="text" aria-label={label} className="alarm-button" data-testid="alarms">
         <Badge count={alarms.length} size="small" color={isError ? "var(--fault)" : "var(--degraded)"} offset={[2, -1]}>

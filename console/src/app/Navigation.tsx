@@ -11,7 +11,7 @@ export function MainEntries() {
   return (
     <ul>
       {entriesFor(useIdentity()).map((entry) => {
-        const isOnlyEvents = entry.pages.every(({ key }) => key === "events");
+        const isOnlyEvents = entry.pages.every(({ key }) => key === "events" || key === "alarms");
         const title = t(isOnlyEvents ? "page.events" : `entry.${entry.key}`);
         return (
           <li key={entry.key}>

@@ -60,6 +60,7 @@ const entries: readonly Entry[] = [
     icon: <SettingOutlined />,
     pages: [
       { to: "/events", key: "events" },
+      { to: "/alarms", key: "alarms" },
       global("/management", "management"),
       global("/notifications", "notifications"),
       global("/accounts", "accounts", "security-officer"),

@@ -101,6 +101,11 @@ const managementRoute = createRoute({
   component: lazyRouteComponent(() => import("../management/ManagementPage"), "ManagementPage"),
 });
 
+const alarmsRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/alarms",
+  component: lazyRouteComponent(() => import("../alarms/AlarmsPage"), "AlarmsPage"),
+});
 const notificationsRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/notifications",
@@ -237,6 +242,7 @@ export const router = createRouter({
     failoverRoute,
     eventsRoute,
     managementRoute,
+    alarmsRoute,
     notificationsRoute,
     readinessRoute,
     whatIfRoute,

@@ -1,5 +1,6 @@
 import { accessTexts } from "./access.en";
 import { adminEn } from "./adminTexts";
+import { alarmsEn } from "./alarmTexts";
 import { backupsEn } from "./backupTexts";
 import { datastoresEn } from "./datastoreTexts";
 import { frameEn } from "./frameTexts";
@@ -23,6 +24,7 @@ export const en = {
     volumes: "Disks and images",
     failovers: "Failovers",
     events: "Events",
+    alarms: "Alarms",
     management: "Management HA",
     notifications: "Notifications",
     readiness: "Protection check",
@@ -39,6 +41,7 @@ export const en = {
     failover: "Failover of {{host}}",
     notFound: "Page not found",
   },
+  alarms: alarmsEn,
   notifications: {
     add: "Add a receiver",
     change: "Change",

@@ -1,5 +1,6 @@
 import { accessTexts } from "./access.zh";
 import { adminZh } from "./adminTexts";
+import { alarmsZh } from "./alarmTexts";
 import { backupsZh } from "./backupTexts";
 import { datastoresZh } from "./datastoreTexts";
 import type { Texts } from "./en";
@@ -24,6 +25,7 @@ export const zh: Texts = {
     volumes: "磁盘与镜像",
     failovers: "故障切换",
     events: "事件",
+    alarms: "告警",
     management: "管理高可用",
     notifications: "告警通知",
     readiness: "保护检查",
@@ -40,6 +42,7 @@ export const zh: Texts = {
     failover: "{{host}} 的故障切换",
     notFound: "页面不存在",
   },
+  alarms: alarmsZh,
   notifications: {
     add: "添加接收者",
     change: "修改",
