@@ -326,7 +326,10 @@ const answers = {
         severity: "error",
         since: ago(1),
         text: { en: "Host host2 is down.", zh: "主机 host2 已宕机。" },
-        remedy: { en: "Read `holdfast failover show`, and repair the host.", zh: "请查看 `holdfast failover show`，并修复主机。" },
+        remedy: {
+          en: "Read `holdfast failover show`, and repair the host.",
+          zh: "请查看 `holdfast failover show`，并修复主机。",
+        },
         object: { kind: "host", ...hosts[1] },
         mayChange: true,
       },
@@ -346,12 +349,29 @@ const answers = {
     ],
   },
   "/silences": {
-    items: [{ id: "s1", code: "", object: { kind: "vm", ...vms[0] }, by: "li.na", from: ago(5), until: ago(-48), mayChange: true }],
+    items: [
+      {
+        id: "s1",
+        code: "",
+        object: { kind: "vm", ...vms[0] },
+        by: "li.na",
+        from: ago(5),
+        until: ago(-48),
+        mayChange: true,
+      },
+    ],
   },
   "/thresholds": {
     items: [
       { name: "host-cpu", objectKind: "host", limit: 90, unit: "percent" },
-      { name: "host-cpu", objectKind: "host", limit: 70, unit: "percent", object: { kind: "host", ...hosts[0] }, custom: true },
+      {
+        name: "host-cpu",
+        objectKind: "host",
+        limit: 70,
+        unit: "percent",
+        object: { kind: "host", ...hosts[0] },
+        custom: true,
+      },
       { name: "snapshot-age", objectKind: "vm", limit: 7, unit: "days" },
     ].map((threshold) => ({ ...threshold, enabled: true, lastingMinutes: 30, mayChange: true })),
   },

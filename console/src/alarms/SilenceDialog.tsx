@@ -36,7 +36,14 @@ export function SilenceDialog({ alarm, onClose }: { alarm?: Schemas["Alarm"]; on
   ];
   const title = words.t("alarms.silence");
   return (
-    <FormDialog title={title} okText={title} form={form} initial={{ kind: first, minutes: 120 }} save={save} onClose={onClose}>
+    <FormDialog
+      title={title}
+      okText={title}
+      form={form}
+      initial={{ kind: first, minutes: 120 }}
+      save={save}
+      onClose={onClose}
+    >
       <Form.Item name="kind" label={words.t(alarm ? "alarms.scope" : "alarms.kind")}>
         <Radio.Group
           options={alarm ? ofAlarm : kinds.map((value) => ({ value, label: words.t(`alarms.kinds.${value}`) }))}

@@ -28,7 +28,8 @@ export function Silences() {
     queryFn: async () => unwrap("silences", await client.GET("/silences")).items,
     refetchInterval: refreshMillis,
   });
-  if (silences.error && !silences.data) return <LoadFailure error={silences.error} onRetry={() => silences.refetch()} />;
+  if (silences.error && !silences.data)
+    return <LoadFailure error={silences.error} onRetry={() => silences.refetch()} />;
   const columns: TableColumnsType<Silence> = [
     { title: words.t("alarms.object"), key: "object", render: (_, { object }) => <ObjectLink object={object} /> },
     {

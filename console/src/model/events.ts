@@ -8,7 +8,8 @@ export interface EventFilter {
 }
 
 /** Each move and each stop has its proof. Outside a failover, only a person who asks for details wants to read it. */
-export const isDetail = (event: TimelineEvent) => ["vm-proven", "vm-handed-over", "vm-target-released"].includes(event.code) && event.failoverId === null;
+export const isDetail = (event: TimelineEvent) =>
+  ["vm-proven", "vm-handed-over", "vm-target-released"].includes(event.code) && event.failoverId === null;
 
 export function matches(event: TimelineEvent, filter: EventFilter): boolean {
   const wanted = filter.text.trim().toLowerCase();

@@ -1,7 +1,6 @@
 package io.holdfast.core.recovery;
 
 import io.holdfast.core.text.Message;
-import java.util.concurrent.TimeUnit;
 
 /** The parts of the one line that a restart by HA leaves in the history of a VM. */
 public final class RestartLine {
@@ -35,6 +34,6 @@ public final class RestartLine {
         long seconds = Math.max(1, Math.ceilDiv(millis, 1000));
         return seconds <= MOST_SECONDS
                 ? Message.DOWN_SECONDS.asArgument(String.valueOf(seconds))
-                : Message.DOWN_MINUTES.asArgument(String.valueOf(TimeUnit.SECONDS.toMinutes(seconds + 30)));
+                : Message.DOWN_MINUTES.asArgument(String.valueOf((seconds + 30) / 60));
     }
 }
