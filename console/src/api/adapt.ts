@@ -217,6 +217,7 @@ export function adaptVm(source: Schemas["Vm"]): Vm {
     isWanted: source.desired === "started",
     hasWeakProof: source.weakProof ?? false,
     isUnverified: source.unverified !== undefined,
+    isSuspended: source.suspended === true && source.state === "stopped",
     hasFenceOrder: source.fence !== undefined,
     since: instant(source.since),
   };

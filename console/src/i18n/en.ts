@@ -9,6 +9,7 @@ import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
 import { servicesEn } from "./serviceTexts";
 import { shutdownEn } from "./shutdownTexts";
+import { suspendEn } from "./suspendTexts";
 import { tasksEn } from "./taskTexts";
 import { vmCardEn } from "./vmCardTexts";
 import { vmPageEn } from "./vmPageTexts";
@@ -260,6 +261,7 @@ export const en = {
   },
   ...vmEn,
   ...vmPageEn,
+  suspend: suspendEn,
   ...adminEn,
   ...frameEn,
   shutdown: shutdownEn,

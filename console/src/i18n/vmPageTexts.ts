@@ -117,7 +117,7 @@ export const vmPageEn = {
   vmSnapshot: {
     description: "Description",
     proposal: "Snapshot {{time}}",
-    means: "A snapshot holds all disks as they are now, but not the memory.",
+    means: "A snapshot holds all disks as they are now.",
     revert: "Revert",
     revertMeans: "The disks of {{name}} go back to {{time}}. All that was written since then is lost.",
     restarts: "It is running. It is powered off at once, and started again after the revert.",
@@ -330,7 +330,7 @@ export const vmPageZh: typeof vmPageEn = {
   vmSnapshot: {
     description: "描述",
     proposal: "快照 {{time}}",
-    means: "快照保存全部磁盘此刻的内容，不包含内存。",
+    means: "快照保存全部磁盘此刻的内容。",
     revert: "还原",
     revertMeans: "{{name}} 的磁盘将还原到 {{time}}，此后写入的全部内容都会丢失。",
     settings: "同时恢复配置",

@@ -10,6 +10,7 @@ import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
 import { servicesZh } from "./serviceTexts";
 import { shutdownZh } from "./shutdownTexts";
+import { suspendZh } from "./suspendTexts";
 import { tasksZh } from "./taskTexts";
 import { vmCardZh } from "./vmCardTexts";
 import { vmPageZh } from "./vmPageTexts";
@@ -259,6 +260,7 @@ export const zh: Texts = {
   },
   ...vmZh,
   ...vmPageZh,
+  suspend: suspendZh,
   ...adminZh,
   ...frameZh,
   shutdown: shutdownZh,

@@ -110,6 +110,8 @@ export interface Vm {
   hasWeakProof: boolean;
   /** Its record comes from a backup of the manager, and is not known to fit the storage. */
   isUnverified: boolean;
+  /** It is stopped, and a start lets its guest go on from saved memory. */
+  isSuspended?: boolean;
   /** A program has ordered that its guest be ended, or that it stay down afterwards. */
   hasFenceOrder?: boolean;
   since: number | null;

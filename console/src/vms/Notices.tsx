@@ -37,6 +37,7 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
         />
       ) : null}
       {vm.reason ? <Alert type="warning" showIcon title={formats.text(vm.reason)} action={failover} /> : null}
+      {vm.isSuspended ? <Alert type="info" showIcon title={words.t("suspend.notice")} /> : null}
       {detail.withoutHugePages ? <Alert type="warning" showIcon title={words.t("tuning.withoutHugePages")} /> : null}
       {heartbeat === "hung" ? <Alert type="warning" showIcon title={words.t("vmPage.hung")} /> : null}
       {desired === "ignored" || desired === "disabled" ? (

@@ -1,4 +1,4 @@
-import { Form, Input } from "antd";
+import { Checkbox, Form, Input } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -26,18 +26,27 @@ function LabelFields() {
 export function SnapshotDialog(props: DialogProps<Vm>) {
   const words = useWords();
   const formats = useFormats();
+  const runs = props.things.some(({ state }) => state === "running");
   return (
-    <VmDialog<Vm, Labels>
+    <VmDialog<Vm, Labels & { memory?: boolean }>
       {...props}
       label={words.t("vmAction.snapshot")}
       initial={{ displayName: words.t("vmSnapshot.proposal", { time: formats.dateTime(Date.now()) }), description: "" }}
-      send={async (vm, { displayName, description }) => {
-        const body = { displayName: displayName.trim(), description };
+      send={async (vm, { displayName, description, memory }) => {
+        const withMemory = memory && vm.state !== "stopped" ? { memory } : {};
+        const body = { displayName: displayName.trim(), description, ...withMemory };
         return unwrap("snapshot", await client.POST("/vms/{vm}/snapshots", { params: { path: { vm: vm.id } }, body }));
       }}
     >
       <p>{words.t("vmSnapshot.means")}</p>
       <LabelFields />
+      <Form.Item
+        name="memory"
+        valuePropName="checked"
+        extra={words.t(runs ? "suspend.includeMeans" : "suspend.includeOff")}
+      >
+        <Checkbox disabled={!runs}>{words.t("suspend.include")}</Checkbox>
+      </Form.Item>
     </VmDialog>
   );
 }

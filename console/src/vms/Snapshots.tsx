@@ -75,6 +75,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
                 <>
                   {isBrokenRevert(snapshot) ? null : words.t(`snapshot.${snapshot.stage}`)}{" "}
                   {snapshot.frozen ? <Tag>{words.t("snapshot.frozen")}</Tag> : null}
+                  {snapshot.holdsMemory ? <Tag>{words.t("suspend.tag")}</Tag> : null}
                   {snapshot.problem ? <div className="text-fault">{formats.text(snapshot.problem.text)}</div> : null}
                 </>
               ),
@@ -113,7 +114,7 @@ function Question({ vm, deed, ...props }: { vm: Vm; deed: Deed } & DialogProps<S
     const requests = {
       revert: () =>
         client.POST("/vms/{vm}/snapshots/{snapshot}/actions/revert", {
-          params: { path, query: { restart, settings } },
+          params: { path, query: { restart: restart || snapshot.holdsMemory === true, settings } },
         }),
       giveUp: () => client.POST("/vms/{vm}/snapshots/{snapshot}/actions/give-up-revert", { params: { path } }),
       delete: () => client.DELETE("/vms/{vm}/snapshots/{snapshot}", { params: { path } }),
@@ -129,7 +130,7 @@ function Question({ vm, deed, ...props }: { vm: Vm; deed: Deed } & DialogProps<S
   );
 }
 
-function RevertFields({ snapshot: { diskChanges = [], holdsSettings } }: { snapshot: Snapshot }) {
+function RevertFields({ snapshot: { diskChanges = [], holdsSettings, holdsMemory } }: { snapshot: Snapshot }) {
   const words = useWords();
   const formats = useFormats();
   return (
@@ -137,8 +138,10 @@ function RevertFields({ snapshot: { diskChanges = [], holdsSettings } }: { snaps
       {diskChanges.map(({ text }) => (
         <Alert key={text.en} type="warning" showIcon title={formats.text(text)} />
       ))}
+      {holdsMemory ? <Alert type="info" showIcon title={words.t("suspend.revertMeans")} /> : null}
       <Form.Item
         name="settings"
+        hidden={holdsMemory}
         valuePropName="checked"
         extra={words.t(holdsSettings ? "vmSnapshot.settingsMeans" : "vmSnapshot.noSettings")}
       >

@@ -5,10 +5,11 @@ import type { Vm } from "../model/types";
 
 export function VmState({ vm }: { vm: Vm }) {
   const words = useWords();
+  const word = vm.isSuspended ? words.t("suspend.suspended") : words.vm(vm.state);
   return (
     <span className={`with-glyph text-${vmTone[vm.state]}`} data-vm-state={vm.state}>
       <VmGlyph state={vm.state} />
-      {vm.isUnverified ? <span className="text-degraded">{words.t("vm.unverified")}</span> : words.vm(vm.state)}
+      {vm.isUnverified ? <span className="text-degraded">{words.t("vm.unverified")}</span> : word}
     </span>
   );
 }

@@ -37,7 +37,17 @@ it("a role on a tag offers power, screen and snapshots, and nothing else", async
   signIn(`operator@${web1.clusterName}/shop`);
   await show(<ActionBar actions={asButtons} things={[{ ...web1, tags: ["shop"] }]} />);
   const offered = [...document.querySelectorAll("[data-action]")].map((one) => one.getAttribute("data-action"));
-  expect(offered).toEqual(["start", "shutDown", "powerOff", "reset", "fence", "screen", "serial", "snapshot"]);
+  expect(offered).toEqual([
+    "start",
+    "shutDown",
+    "powerOff",
+    "reset",
+    "suspend",
+    "fence",
+    "screen",
+    "serial",
+    "snapshot",
+  ]);
 });
 
 it("only a VM that is off is exported, by a download of the browser", async () => {

@@ -8,6 +8,7 @@ import {
   DownloadOutlined,
   EditOutlined,
   FileAddOutlined,
+  PauseCircleOutlined,
   PlayCircleOutlined,
   PoweroffOutlined,
   ReloadOutlined,
@@ -20,7 +21,7 @@ import { lazy } from "react";
 import { currentIdentity, may } from "../access/identity";
 import type { Action } from "../actions";
 import { tell } from "../actions/notices";
-import { client, unwrap } from "../api/client";
+import { client, succeed, unwrap } from "../api/client";
 import type { Words } from "../common/Words";
 import { moveToFolder } from "../folders/moveToFolder";
 import { currentLocale, i18next } from "../i18n";
@@ -37,24 +38,26 @@ const isRunning = (vm: Vm) => vm.state === "running";
 const hasGuest = (vm: Vm) => vm.hostId !== null && !isOff(vm);
 
 /** An action by the key of its text. */
-const named = (key: string) => ({ key, label: (words: Words) => words.t(`vmAction.${key}`) });
+const named = (key: string, texts = "vmAction") => ({ key, label: (words: Words) => words.t(`${texts}.${key}`) });
 
 const needs = (fits: (vm: Vm) => boolean, why: string) => (vm: Vm, words: Words) =>
   fits(vm) ? null : words.t(`vmAction.${why}`);
 
-const asks = (key: string) => (vms: readonly Vm[], words: Words) => {
-  const names = vms.slice(0, namesShown).map((vm) => vm.displayName);
-  const name = vms.length === 1 ? names[0] : words.t("vmPage.many", { number: vms.length });
-  return {
-    title: words.t(`vmAction.${key}Ask`, { name }),
-    consequences: (
-      <>
-        <p>{words.t(`vmAction.${key}Means`)}</p>
-        {vms.length > 1 ? <p className="muted">{names.join(", ") + (vms.length > namesShown ? " …" : "")}</p> : null}
-      </>
-    ),
+const asks =
+  (key: string, texts = "vmAction") =>
+  (vms: readonly Vm[], words: Words) => {
+    const names = vms.slice(0, namesShown).map((vm) => vm.displayName);
+    const name = vms.length === 1 ? names[0] : words.t("vmPage.many", { number: vms.length });
+    return {
+      title: words.t(`${texts}.${key}Ask`, { name }),
+      consequences: (
+        <>
+          <p>{words.t(`${texts}.${key}Means`)}</p>
+          {vms.length > 1 ? <p className="muted">{names.join(", ") + (vms.length > namesShown ? " …" : "")}</p> : null}
+        </>
+      ),
+    };
   };
-};
 
 export async function start({ id: vm }: { id: string }) {
   const answer = unwrap("start", await client.POST("/vms/{vm}/actions/start", { params: { path: { vm } } }));
@@ -80,9 +83,18 @@ export const powerActions: Action<Vm>[] = [
     group: "power",
     isPrimary: isOff,
     isForMany: true,
-    isShown: mayUse,
+    isShown: (vm) => mayUse(vm) && !vm.isSuspended,
     // A start also takes back a shutdown that the guest has ignored.
     whyNot: needs((vm) => !vm.isWanted, "isOn"),
+    run: start,
+  },
+  {
+    ...named("resume", "suspend"),
+    icon: <PlayCircleOutlined />,
+    group: "power",
+    isPrimary: isOff,
+    isForMany: true,
+    isShown: (vm) => mayUse(vm) && !!vm.isSuspended,
     run: start,
   },
   {
@@ -133,6 +145,26 @@ export const backUp: Action<Vm> = {
 /** All that can be done with a VM, wherever one is shown. */
 export const vmActions: Action<Vm>[] = [
   ...powerActions,
+  {
+    ...named("suspend", "suspend"),
+    icon: <PauseCircleOutlined />,
+    group: "power",
+    isForMany: true,
+    isShown: mayUse,
+    whyNot: needs(isRunning, "notRunning"),
+    ask: asks("suspend", "suspend"),
+    run: async (vm) => unwrap("suspend", await client.POST("/vms/{vm}/actions/suspend", at(vm))),
+  },
+  {
+    ...named("discardMemory", "suspend"),
+    icon: <DeleteOutlined />,
+    group: "power",
+    isDanger: true,
+    isForMany: true,
+    isShown: (vm) => mayUse(vm) && !!vm.isSuspended,
+    ask: asks("discardMemory", "suspend"),
+    run: async (vm) => succeed("discard", await client.POST("/vms/{vm}/actions/discard-memory", at(vm))),
+  },
   {
     ...named("fence"),
     icon: <StopOutlined />,

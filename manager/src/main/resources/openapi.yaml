@@ -2089,12 +2089,36 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, description: A name or a display name is needed, properties: {name: {type: string}, displayName: {$ref: '#/components/schemas/DisplayName'}, description: {type: string, maxLength: 4000}}}
+            schema: {type: object, description: A name or a display name is needed, properties: {name: {type: string}, displayName: {$ref: '#/components/schemas/DisplayName'}, description: {type: string, maxLength: 4000}, memory: {type: boolean, default: false, description: 'With the memory of the running guest, which is paused meanwhile. Only in directories and on NFS'}}}
             examples:
               take: {value: {name: before-upgrade}}
       responses:
         '201': {description: Taken, content: {application/json: {schema: {$ref: '#/components/schemas/VmSnapshot'}}}}
         '202': {description: The VM is off; a host takes it now, content: {application/json: {schema: {$ref: '#/components/schemas/VmSnapshot'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/suspend:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: suspendVm
+      x-role: operator
+      x-scope: group
+      summary: Save the memory of a running VM on its datastore, and free its host; a start resumes it
+      description: Every disk that is written must be a QCOW2 file in a directory or on NFS. The guest is paused while its memory is written, and goes on if that fails.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: The snapshot that holds the memory until the VM is resumed; follow its task, content: {application/json: {schema: {$ref: '#/components/schemas/VmSnapshot'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/discard-memory:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: discardVmMemory
+      x-role: operator
+      x-scope: group
+      summary: Give up the saved memory of a suspended VM; it then boots as after a power cut
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: A host deletes the snapshot that held it, content: {application/json: {schema: {$ref: '#/components/schemas/VmSnapshot'}}}}
+        '204': {description: A revert had left the VM suspended; that snapshot keeps its memory}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/snapshot-plan:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -3826,6 +3850,7 @@ components:
         frozen: {type: boolean, description: The guest's file systems were frozen for it}
         problem: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Text'}], description: Why the last work on it broke off}
         holdsSettings: {type: boolean, description: A revert can take the VM's settings back too. Snapshots of older versions hold none}
+        holdsMemory: {type: boolean, description: 'A revert to it takes the settings back too, and leaves the VM suspended; with `restart` its guest goes on from that instant'}
         diskChanges: {type: array, items: {$ref: '#/components/schemas/Text'}, description: Each disk that a revert to it would detach or attach now}
         warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer to a revert: each disk that it detaches or attaches'}
         taskId: {type: string, description: Only in an answer that begins a task}
@@ -5489,6 +5514,7 @@ components:
         reserveWarning: {$ref: '#/components/schemas/Text', description: Only in the answer to a start or a growth that leaves the reserve unproven}
         warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer that makes it: what a clone lacks of its original, and user data that cloud-init would ignore. Or in the answer that plugs a disk in beside a free place, or that moves it to a smaller MTU, or that takes it out of its last backup policy'}
         tuningWarning: {$ref: '#/components/schemas/Text', description: 'Only in the answer to a change: why the running guest does not have the new size or limits yet'}
+        suspended: {type: boolean, description: 'Only while its memory is saved: its state is `stopped`, and a start resumes its guest'}
         withoutHugePages: {type: boolean, description: 'Only while it runs without the huge pages that it should have'}
         cpuCores: {type: integer}
         memoryBytes: {type: integer}

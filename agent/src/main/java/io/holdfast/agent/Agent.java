@@ -74,6 +74,7 @@ import io.holdfast.agent.vm.live.Devices;
 import io.holdfast.agent.vm.live.DiskMirrors;
 import io.holdfast.agent.vm.live.GuestClocks;
 import io.holdfast.agent.vm.live.GuestFactsWatch;
+import io.holdfast.agent.vm.live.GuestMemory;
 import io.holdfast.agent.vm.live.GuestProbes;
 import io.holdfast.agent.vm.live.LiveSnapshots;
 import io.holdfast.agent.vm.live.LiveTuning;
@@ -125,6 +126,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final boolean kvm = HostFacts.kvmUsable();
     private final ExecutorService vmWorkers = Workers.bounded("vm", 8);
     private final ExecutorService diskWorkers = Workers.bounded("disk", 8);
+    private final ExecutorService memoryWorkers = Workers.bounded("memory", GuestMemory.AT_A_TIME);
     private final ExecutorService endWorkers = Workers.bounded("vm-end", 16);
     private final ExecutorService graceWorkers = Workers.bounded("vm-grace", 128);
     private final ExecutorService storageWorkers = Workers.bounded("storage", 4);
@@ -146,6 +148,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final VmCommands vms;
     private final Waking waking;
     private final LiveSnapshots snapshots;
+    private final GuestMemory saved;
     private final BackupJobs backups;
     private final Devices devices;
     private final LiveTuning tuning;
@@ -255,6 +258,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 Workers.bounded("guest", 4),
                 this::changed);
         clocks = new GuestClocks(parts, heartbeats, Workers.bounded("clock", 4));
+        saved = new GuestMemory(parts, vms, snapshots, clocks, configuration.runDirectory());
         backups = new BackupJobs(
                 parts,
                 snapshots,
@@ -363,6 +367,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("usage", new UsageSampler(localRuns, libvirt, welcomes, links.all(), space::waited, guests::all));
         daemon("backup-sweep", backups);
         daemon("thaw", snapshots.thawing());
+        daemon("unpause", saved.unpausing());
         daemon("io-errors", ioErrors);
         daemon("thin-disks", thinDisks);
         daemon("ceph-return", ceph);
@@ -459,7 +464,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     }
 
     private CommandDesk.Work work(Command command) {
-        return switch (command.getKindCase()) {
+        return switch (GuestMemory.concerns(command) ? Command.KindCase.SAVE_MEMORY : command.getKindCase()) {
+            case SAVE_MEMORY -> new CommandDesk.Work(memoryWorkers, saved::carryOut);
             // A slow repository must not hold up the starts of other VMs.
             case START_VM ->
                 command.getStartVm().getServedCount() == 0

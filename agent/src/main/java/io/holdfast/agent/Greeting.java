@@ -34,6 +34,7 @@ final class Greeting {
                             .addAllMachineTypes(MachineTypes.of(configuration.emulator()))
                             .setKnowsHardware(true)
                             .setKnowsDiskWork(true)
+                            .setKnowsMemory(true)
                             .setKnowsThinSan(true)
                             .setKnowsTuning(true)
                             .setKnowsFirmwareVolumes(true)

@@ -11,12 +11,14 @@ import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.movement.MoveWay;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something to be carried out after the changes of the same step are committed. Each is answered by an event that names
@@ -58,6 +60,7 @@ public sealed interface Command {
      * Start one run of a VM.
      *
      * @param work what the run does to the VM's disks in place of running its guest; empty: the guest runs
+     * @param memory from which the guest goes on; null: it boots
      */
     record StartVm(
             OperationId operation,
@@ -66,11 +69,24 @@ public sealed interface Command {
             Vm vm,
             long run,
             List<LeaseGeneration> generations,
-            List<Snapshot.Work> work)
+            List<Snapshot.Work> work,
+            Memory.@Nullable Load memory)
             implements ToAgent {
         public StartVm {
             generations = List.copyOf(generations);
             work = List.copyOf(work);
+        }
+
+        /** A run that loads no memory. */
+        public StartVm(
+                OperationId operation,
+                long epoch,
+                HostId host,
+                Vm vm,
+                long run,
+                List<LeaseGeneration> generations,
+                List<Snapshot.Work> work) {
+            this(operation, epoch, host, vm, run, generations, work, null);
         }
 
         /** A run of the guest. */

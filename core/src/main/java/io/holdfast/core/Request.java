@@ -22,6 +22,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.volumes.Definitions;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Volume;
@@ -174,7 +175,12 @@ public sealed interface Request {
      * Begins a snapshot of all disks of a VM at one instant. Of a VM that runs, its host takes it after this; of one
      * that is off, a run does, which the core begins.
      */
-    record AddSnapshot(SnapshotId id, VmId vm, String name, String displayName, String description) implements Request {
+    record AddSnapshot(SnapshotId id, VmId vm, String name, String displayName, String description, Memory.Wish memory)
+            implements Request {
+        public AddSnapshot(SnapshotId id, VmId vm, String name, String displayName, String description) {
+            this(id, vm, name, displayName, description, Memory.Wish.NONE);
+        }
+
         public AddSnapshot(SnapshotId id, VmId vm, String name) {
             this(id, vm, name, "", "");
         }
@@ -182,8 +188,15 @@ public sealed interface Request {
 
     record DescribeSnapshot(SnapshotId snapshot, String displayName, String description) implements Request {}
 
-    /** The host has taken it. */
-    record FinishSnapshot(SnapshotId snapshot, boolean frozen) implements Request {}
+    /** The host has taken it. With its memory, it has told the guest's {@code cpu}. */
+    record FinishSnapshot(SnapshotId snapshot, boolean frozen, String cpu) implements Request {
+        public FinishSnapshot(SnapshotId snapshot, boolean frozen) {
+            this(snapshot, frozen, "");
+        }
+    }
+
+    /** A suspended VM is to boot at its next start, as after a power cut. */
+    record DiscardMemory(VmId vm) implements Request {}
 
     /** The host could not take or delete it, or did not answer. It stays unfinished, and hinders nothing. */
     record SnapshotBrokeOff(SnapshotId snapshot, String why) implements Request {}

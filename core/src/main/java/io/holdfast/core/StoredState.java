@@ -52,6 +52,7 @@ public final class StoredState {
     private PSortedMap<VolumeId, Volume> volumes = TreePMap.empty();
     private PSortedMap<VolumeId, Volume> mirrors = TreePMap.empty();
     private PSortedMap<SnapshotId, Snapshot> snapshots = TreePMap.empty();
+    private PSortedMap<VmId, Snapshot> suspended = TreePMap.empty();
     private PSortedMap<VmId, SnapshotPlan> snapshotPlans = TreePMap.empty();
     private PSortedMap<VmId, Vm> vms = TreePMap.empty();
     private PSortedMap<RuleId, Rule> rules = TreePMap.empty();
@@ -80,6 +81,7 @@ public final class StoredState {
         volumes = other.volumes;
         mirrors = other.mirrors;
         snapshots = other.snapshots;
+        suspended = other.suspended;
         snapshotPlans = other.snapshotPlans;
         vms = other.vms;
         rules = other.rules;
@@ -146,9 +148,8 @@ public final class StoredState {
                 volumes = volumes.minus(remove.volume());
                 mirrors = mirrors.minus(remove.volume());
             }
-            case Change.PutSnapshot put ->
-                snapshots = snapshots.plus(put.snapshot().id(), put.snapshot());
-            case Change.RemoveSnapshot remove -> snapshots = snapshots.minus(remove.snapshot());
+            case Change.PutSnapshot put -> putSnapshot(put.snapshot());
+            case Change.RemoveSnapshot remove -> removeSnapshot(remove.snapshot());
             case Change.PutSnapshotPlan put ->
                 snapshotPlans = snapshotPlans.plus(put.plan().vm(), put.plan());
             case Change.RemoveSnapshotPlan remove -> snapshotPlans = snapshotPlans.minus(remove.vm());
@@ -281,6 +282,24 @@ public final class StoredState {
         return snapshots;
     }
 
+    /** By virtual machine, the snapshot from whose memory its next guest goes on. */
+    public PSortedMap<VmId, Snapshot> suspended() {
+        return suspended;
+    }
+
+    private void putSnapshot(Snapshot snapshot) {
+        removeSnapshot(snapshot.id());
+        snapshots = snapshots.plus(snapshot.id(), snapshot);
+        suspended = snapshot.due() ? suspended.plus(snapshot.vm(), snapshot) : suspended;
+    }
+
+    private void removeSnapshot(SnapshotId id) {
+        if (snapshots.get(id) instanceof Snapshot before && before.due()) {
+            suspended = suspended.minus(before.vm());
+        }
+        snapshots = snapshots.minus(id);
+    }
+
     /** Snapshots that are taken by themselves, by virtual machine. */
     public PSortedMap<VmId, SnapshotPlan> snapshotPlans() {
         return snapshotPlans;
@@ -313,7 +332,8 @@ public final class StoredState {
 
     /** What may be told about the end of this VM's guest. */
     public GuestFence fence(VmId vm) {
-        return GuestFence.of(vm, fences.get(vm), placements.get(vm));
+        // The run of a suspended guest has ended, but the guest has not.
+        return GuestFence.of(vm, fences.get(vm), suspended.containsKey(vm) ? null : placements.get(vm));
     }
 
     /** The latest placement of each VM that ever had one. */

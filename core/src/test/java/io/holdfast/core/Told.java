@@ -162,7 +162,8 @@ final class Told {
                 of.knowsGuestDevices(),
                 of.knowsFirmwareVolumes(),
                 of.machineTypes(),
-                knowsTuning);
+                knowsTuning,
+                of.knowsMemory());
     }
 
     static List<Message> alarms(World world) {

@@ -86,6 +86,45 @@ final class SnapshotTest {
         Waiting.until(() -> vm().state().equals("running"), 200, 60_000, () -> "it does not start");
     }
 
+    private static String monitor(String command) {
+        LabHost host = SharedLab.lab().host(host());
+        return host.run("virsh", "qemu-monitor-command", host.domain(VM), "--hmp", command);
+    }
+
+    /** A register of the serial port, which a boot would clear. */
+    private static void mark(String value) {
+        monitor("o /b 0x3ff " + value);
+    }
+
+    @Test
+    void guestGoesOnFromItsMemoryAfterASuspendAndAfterARevert() throws IOException {
+        Path store = Files.createDirectories(LabPaths.INSIDE.root().resolve("memory"));
+        done("datastore", "add", "folder", "--path", store.toString());
+        done("vm", "create", VM, "--cpu", "1", "--memory", "64MiB", "--disk", "folder:1GiB", "--start");
+        write(1);
+        mark("0x51");
+        done("snapshot", "create", VM, "warm", "--memory");
+        write(2);
+        mark("0x52");
+
+        done("vm", "suspend", VM);
+        assertThat(vm().suspended()).isTrue();
+        assertThat(vm().host().exists()).isFalse();
+        String disk = store.resolve(vm().disks().getFirst().volume()).toString();
+        done("vm", "resume", VM);
+        assertThat(monitor("i /b 0x3ff")).contains("0x52");
+        stop();
+        assertThat(held(disk, 2)).isTrue();
+
+        done("snapshot", "revert", VM, "warm", "--restart");
+        assertThat(monitor("i /b 0x3ff")).contains("0x51");
+        stop();
+        assertThat(held(disk, 1)).isTrue();
+        done("vm", "start", VM);
+        Waiting.until(() -> vm().state().equals("running"), 200, 60_000, () -> "it does not start");
+        assertThat(monitor("i /b 0x3ff")).as("it has booted").doesNotContain("0x51");
+    }
+
     private static boolean held(String disk, int pattern) {
         String said =
                 Shell.feed("", List.of("qemu-io", "-r", "-f", "qcow2", "-c", "read -P " + pattern + " 0 1M", disk));

@@ -97,6 +97,7 @@ final class TaskTrials {
             case SHUTDOWN -> power(world.runningVm(), "stop", "stopped");
             case MOVE -> move(variant == 0);
             case SNAPSHOT -> snapshot(variant == 0);
+            case SUSPEND -> suspend(world.runningVm());
             case SNAPSHOT_DELETION -> ofSnapshot("DELETE", "", 0);
             case REVERT -> variant == 0 ? ofSnapshot("POST", "/actions/revert", 1) : revertWithRestart();
             case COPY -> copy(variant == 0 ? world.stoppedVm() : world.runningVm());
@@ -190,6 +191,13 @@ final class TaskTrials {
                 .then(() ->
                         assertThat(world.get(path).findValuesAsText("stage")).containsExactly("ready"));
         return live ? trial.orInterrupted() : trial;
+    }
+
+    private Trial suspend(String vm) {
+        return post("/vms/" + vm + "/actions/suspend", "")
+                .then(() -> assertThat(world.get("/vms/" + vm).path("suspended").asBoolean())
+                        .isTrue())
+                .orInterrupted();
     }
 
     private Trial ofSnapshot(String method, String action, int left) {

@@ -161,6 +161,7 @@ final class TwinHost {
                     .setMachine(id)
                     .setKnowsHardware(true)
                     .setKnowsDiskWork(true)
+                    .setKnowsMemory(true)
                     .setKnowsTuning(true)
                     .setKnowsFirmwareVolumes(true)
                     .setKnowsGuestDevices(true)
@@ -414,6 +415,15 @@ final class TwinHost {
                 var work = command.getSnapshotRun().getWork();
                 world.snapshot(work);
                 result.setGuestFrozen(true);
+            }
+            case SAVE_MEMORY -> {
+                var save = command.getSaveMemory();
+                world.snapshot(save.getWork());
+                result.setSavedCpu("emulated qemu64");
+                if (save.getSuspend()) {
+                    String detail = "suspended: " + save.getWork().getTag() + " " + result.getSavedCpu();
+                    runs.end(save.getVmId(), save.getRun(), EndCause.END_CAUSE_COMMANDED, detail);
+                }
             }
             case WORK_ON_DISKS -> {
                 var vm = command.getWorkOnDisks().getVm();

@@ -99,6 +99,18 @@ final class VmTrials {
         trials.type("snapshot list web", "before");
         trials.type("snapshot revert web before --restart", "before").untilTaken();
         trials.awaitVm("web", "running");
+        trials.type("vm suspend web", "web").untilTaken();
+        trials.await("/vms/web", "/suspended", "true");
+        trials.type("vm set web --memory 128MiB", "discard-memory").exits(4);
+        trials.type("vm resume web", "web");
+        trials.type("snapshot create web warm --memory", "warm").untilTaken();
+        trials.type("snapshot revert web warm --restart", "warm").untilTaken();
+        trials.awaitVm("web", "running");
+        trials.type("snapshot delete web warm", "warm").untilTaken();
+        trials.type("vm suspend web", "web").untilTaken();
+        trials.type("vm discard-memory web", "web").untilTaken();
+        trials.type("vm start web", "web").untilTaken();
+        trials.awaitVm("web", "running");
         trials.type("snapshot plan web --hours 24 --keep 3", "24");
         trials.type("snapshot plan web", "24");
         trials.type("snapshot plan web --off", "web");

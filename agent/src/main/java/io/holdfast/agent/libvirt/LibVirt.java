@@ -17,6 +17,7 @@ import java.util.Optional;
 final class LibVirt {
     static final int EVENT_LIFECYCLE = 0;
     static final int SHUTDOWN_ACPI = 1;
+    static final int START_PAUSED = 1;
     static final int UUID_TEXT_BYTES = 37;
     static final int AGENT_SECONDS = 2;
     static final int XML_MIGRATABLE = 8;
@@ -95,6 +96,7 @@ final class LibVirt {
     static final MethodHandle ABORT_JOB = integer("virDomainAbortJob", ADDRESS);
     static final MethodHandle JOB = integer("virDomainGetJobInfo", ADDRESS, ADDRESS);
     static final MethodHandle RESET = integer("virDomainReset", ADDRESS, JAVA_INT);
+    static final MethodHandle SUSPEND = integer("virDomainSuspend", ADDRESS);
     static final MethodHandle RESUME = integer("virDomainResume", ADDRESS);
     static final MethodHandle UPDATE_DEVICE = integer("virDomainUpdateDeviceFlags", ADDRESS, ADDRESS, JAVA_INT);
     static final MethodHandle ATTACH_DEVICE = integer("virDomainAttachDeviceFlags", ADDRESS, ADDRESS, JAVA_INT);

@@ -230,8 +230,14 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
 
     @Override
     public void create(String xml) throws Failure {
+        create(xml, false);
+    }
+
+    @Override
+    public void create(String xml, boolean paused) throws Failure {
+        int flags = paused ? LibVirt.START_PAUSED : 0;
         use("start", (borrowed, arena) -> {
-            MemorySegment domain = (MemorySegment) LibVirt.CREATE.invokeExact(borrowed, arena.allocateFrom(xml), 0);
+            MemorySegment domain = (MemorySegment) LibVirt.CREATE.invokeExact(borrowed, arena.allocateFrom(xml), flags);
             if (domain.address() == 0) {
                 throw failure("start the VM", borrowed);
             }
@@ -443,6 +449,14 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
     @Override
     public Pause pause(String uuid) throws Failure {
         return useDomain("ask", uuid, DomainStates::pause);
+    }
+
+    @Override
+    public void suspend(String uuid) throws Failure {
+        useDomain("pause", uuid, (borrowed, domain, arena) -> {
+            check((int) LibVirt.SUSPEND.invokeExact(domain), "pause the VM", borrowed);
+            return true;
+        });
     }
 
     @Override

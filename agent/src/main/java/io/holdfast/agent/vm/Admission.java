@@ -93,7 +93,8 @@ public final class Admission {
         parts.drivers().open(start.getDisksList(), environment.datastores());
         if (phase == RunJournal.Phase.STARTING) {
             parts.drivers().takeOver(start.getDisksList(), environment.datastores());
-            diskWork.grow(localRun, start.getDisksList());
+            // Saved memory knows the disks at their former size.
+            diskWork.grow(localRun, start.hasMemory() ? List.of() : start.getDisksList());
         }
         FirmwareStart.prepare(start, phase != RunJournal.Phase.STARTING, environment.datastores(), parts.hypervisor());
         if (start.getHardware().getTuning().getHugePages()

@@ -68,6 +68,19 @@ public interface Hypervisor {
     /** Starts a transient domain. */
     void create(String xml) throws Failure;
 
+    /** The same, with a guest that waits for {@link #resume} if {@code paused}. */
+    default void create(String xml, boolean paused) throws Failure {
+        if (paused) {
+            throw new Failure("guests can't be paused here", false, false);
+        }
+        create(xml);
+    }
+
+    /** Pauses a guest until {@link #resume}. */
+    default void suspend(String uuid) throws Failure {
+        throw new Failure("guests can't be paused here", false, false);
+    }
+
     /** Asks the guest by ACPI. */
     void shutdown(String uuid) throws Failure;
 

@@ -19,6 +19,7 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.StartVm;
@@ -31,7 +32,9 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,7 +118,27 @@ public final class VmCommands {
 
     /** @param obstacle why the run can't start here, as found beforehand; it ends the run as any failed start does */
     public CommandResult start(Command command, @Nullable String obstacle) {
-        return start(command, command.getStartVm(), obstacle, (localRun, xml) -> launch(command, localRun, xml));
+        return start(command, command.getStartVm(), obstacle, (localRun, xml) -> launch(command, localRun, xml, null));
+    }
+
+    /**
+     * A start whose QEMU is paused at first.
+     *
+     * @param definition changes the domain
+     * @param goOn lets the guest run, or ends the run
+     */
+    public CommandResult startPaused(
+            Command command, UnaryOperator<String> definition, Function<LocalRun, CommandResult> goOn) {
+        return start(command, command.getStartVm(), null, (localRun, xml) -> {
+            String changed;
+            try {
+                changed = definition.apply(xml);
+            } catch (IllegalArgumentException e) {
+                return launchFailed(
+                        command, localRun, new Hypervisor.Failure(String.valueOf(e.getMessage()), false, false));
+            }
+            return launch(command, localRun, changed, goOn);
+        });
     }
 
     /** A run that works on the VM's disks and has no guest. */
@@ -188,13 +211,14 @@ public final class VmCommands {
                 .isPresent();
     }
 
-    private CommandResult launch(Command command, LocalRun localRun, String xml) {
+    private CommandResult launch(
+            Command command, LocalRun localRun, String xml, @Nullable Function<LocalRun, CommandResult> goOn) {
         parts.localRuns().change(localRun.vmId(), localRun.run(), r -> r.commandedAt(System.nanoTime()));
         parts.changed().run();
         try {
             Overlays.requireBackups(
                     command.getStartVm(), parts.environment().get().datastores());
-            create(xml);
+            create(xml, goOn != null);
         } catch (Hypervisor.Failure e) {
             return launchFailed(command, localRun, e);
         } catch (InterruptedException e) {
@@ -206,6 +230,10 @@ public final class VmCommands {
                 parts.adoption().found(localRun, process);
             }
         }
+        CommandResult result = goOn == null ? Results.done(command.getOperationId()) : goOn.apply(localRun);
+        if (result.getOutcome() != Outcome.DONE) {
+            return result;
+        }
         parts.adoption().guestRuns(localRun);
         boolean here = parts.localRuns()
                 .find(localRun.vmId())
@@ -215,20 +243,20 @@ public final class VmCommands {
             parts.ends().gone(localRun);
         }
         parts.changed().run();
-        return Results.done(command.getOperationId());
+        return result;
     }
 
     /** Libvirt may need a moment to notice that a killed domain of the same VM is gone. */
-    private void create(String xml) throws Hypervisor.Failure, InterruptedException {
+    private void create(String xml, boolean paused) throws Hypervisor.Failure, InterruptedException {
         long deadline = System.nanoTime() + (ALREADY_THERE_MILLIS + parts.ends().lingeringMillis()) * 1_000_000;
         while (true) {
             try {
-                parts.hypervisor().create(xml);
+                parts.hypervisor().create(xml, paused);
                 return;
             } catch (Hypervisor.Failure e) {
                 if (!e.outcomeUnknown() && IoXml.refusedCardLimits(String.valueOf(e.getMessage()), xml)) {
                     LOG.error("a VM starts without the limit of its network: {}", e.getMessage());
-                    create(IoXml.withoutCardLimits(xml));
+                    create(IoXml.withoutCardLimits(xml), paused);
                     return;
                 }
                 if (!e.alreadyThere() || System.nanoTime() > deadline) {
@@ -442,6 +470,11 @@ public final class VmCommands {
         AcknowledgeEnded end = command.getAcknowledgeEnded();
         parts.journal().acknowledged(end.getVmId(), end.getRun());
         return Results.done(command.getOperationId());
+    }
+
+    /** False: its process has outlived a kill. */
+    public boolean awaitEnd(LocalRun killed) throws InterruptedException {
+        return awaitEnd(killed.vmId(), killed.run(), killedMillis());
     }
 
     private boolean awaitEnd(String vmId, long run, long millis) throws InterruptedException {

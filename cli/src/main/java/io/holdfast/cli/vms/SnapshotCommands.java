@@ -45,13 +45,14 @@ public final class SnapshotCommands implements Runnable {
     int list(@Parameters(paramLabel = "VM", description = "Name or id") String vm) {
         Session session = root.session();
         return session.show(session.api().get(of(vm)), Api.ListSnapshotsAnswer::new, answer -> {
-            Table table = session.table("name", "time", "stage", "frozen", "problem", "description");
+            Table table = session.table("name", "time", "stage", "frozen", "memory", "problem", "description");
             for (Api.VmSnapshot snapshot : answer.items()) {
                 table.row(
                         Names.both(snapshot.name(), snapshot.displayName()),
                         Cell.of(View.instant(snapshot.takenAt())),
                         View.code(session, snapshot.stage()),
                         View.yesNo(session, snapshot.frozen()),
+                        View.yesNo(session, snapshot.holdsMemory()),
                         Cell.of(session.words().text(snapshot.problem())),
                         Cell.of(snapshot.description().replaceAll("\\s+", " ")));
             }
@@ -66,9 +67,14 @@ public final class SnapshotCommands implements Runnable {
     int create(
             @Parameters(paramLabel = "VM", description = "Name or id") String vm,
             @Parameters(paramLabel = "NAME", description = Names.OF_NEW) String name,
-            @Option(names = "--description", paramLabel = "TEXT") @Nullable String description) {
+            @Option(names = "--description", paramLabel = "TEXT") @Nullable String description,
+            @Option(names = "--memory", description = "With the memory of the guest, which is paused meanwhile")
+                    boolean memory) {
         Session session = root.session();
         ObjectNode body = Json.object().put(Names.field(name), name);
+        if (memory) {
+            body.put("memory", true);
+        }
         if (description != null) {
             body.put("description", description);
         }
@@ -139,7 +145,8 @@ public final class SnapshotCommands implements Runnable {
                     session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
         }
         String answer = session.api().post(actions + "revert" + (settings ? "?settings=true" : ""), null);
-        return whenDone(session, answer, vm, "snapshot.reverted", name);
+        boolean memory = Json.parse(answer, Api.VmSnapshot::new).holdsMemory();
+        return whenDone(session, answer, vm, memory ? "snapshot.revertedSuspended" : "snapshot.reverted", name);
     }
 
     /** Asks only if the VM would lose or get a disk. */

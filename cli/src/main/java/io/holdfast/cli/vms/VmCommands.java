@@ -28,11 +28,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast vm …}. */
-@Command(name = "vm", description = "Virtual machines: where they run, and their recovery")
+@Command(
+        name = "vm",
+        description = "Virtual machines: where they run, and their recovery",
+        subcommands = {VmSuspension.Suspend.class, VmSuspension.Resume.class, VmSuspension.Discard.class})
 public final class VmCommands implements Runnable {
     private static final String ALLOW_REPLACED = "A volume may be the old copy that a migration has left";
 
-    private final Holdfast root;
+    final Holdfast root;
 
     public VmCommands(Holdfast root) {
         this.root = root;
@@ -41,7 +44,7 @@ public final class VmCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, start, stop, schedule, reset, fence, ended, release, console, guest, disc, move, export, accept or delete");
+                "say what to do with VMs: list, show, create, set, plug, unplug, start, stop, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, export, accept or delete");
     }
 
     @Command(name = "list", description = "All VMs")
@@ -82,7 +85,7 @@ public final class VmCommands implements Runnable {
                         Names.both(vm.name(), vm.displayName()),
                         vm.hasUnverified()
                                 ? Cell.of(session.words().of("vm.unverified"))
-                                : View.code(session, vm.state()),
+                                : View.code(session, VmSuspension.state(vm)),
                         View.value(vm.host().name()),
                         View.value(vm.run()),
                         View.value(vm.cpuCores()),

@@ -93,7 +93,7 @@ final class VmDetails {
                 .add("id", vm.id())
                 .add("cluster", vm.cluster().name())
                 .add("folder", vm.folder().path())
-                .add("state", View.code(session, vm.state()))
+                .add("state", View.code(session, VmSuspension.state(vm)))
                 .add("since", View.instant(vm.since()))
                 .add("desired", View.code(session, vm.desired()))
                 .add("host", vm.host().name())

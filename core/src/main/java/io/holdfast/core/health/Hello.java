@@ -18,6 +18,7 @@ import java.util.Set;
  * @param knowsGuestDevices it knows disk buses and models of network cards
  * @param machineTypes of its QEMU, such as pc-q35-7.2; none: the agent knows neither machine versions nor slots
  * @param knowsTuning it knows tuning, limits, NFS exports, and moves in several streams
+ * @param knowsMemory it saves the memory of a guest, and lets a guest go on from it
  */
 public record Hello(
         String bootId,
@@ -35,7 +36,8 @@ public record Hello(
         boolean knowsGuestDevices,
         boolean knowsFirmwareVolumes,
         Set<String> machineTypes,
-        boolean knowsTuning) {
+        boolean knowsTuning,
+        boolean knowsMemory) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -67,6 +69,7 @@ public record Hello(
                 true,
                 true,
                 Set.of(),
+                true,
                 true);
     }
 
@@ -97,7 +100,8 @@ public record Hello(
                 knowsGuestDevices,
                 knowsFirmwareVolumes,
                 types,
-                knowsTuning);
+                knowsTuning,
+                knowsMemory);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -125,6 +129,7 @@ public record Hello(
                 false,
                 false,
                 Set.of(),
+                false,
                 false);
     }
 }

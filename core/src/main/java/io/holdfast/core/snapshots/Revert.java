@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
@@ -62,7 +63,17 @@ public record Revert(Vm vm, Snapshot snapshot) {
                     new Disk(freeId(disks, disk.id()), disk.datastore(), disk.volume(), size, false, disk.format()));
         }
         Vm whole = vm.withDisks(disks);
-        return settings && snapshot.settings() instanceof Snapshot.Settings then ? set(whole, then) : whole;
+        return (settings || snapshot.holdsMemory()) && snapshot.settings() instanceof Snapshot.Settings then
+                ? set(whole, then)
+                : whole;
+    }
+
+    /** The VM with its devices where this memory expects them, on the machine version of that time. */
+    public Vm fitting(Memory memory) {
+        Vm placed = vm.withSlots(memory.slots());
+        return snapshot.settings() instanceof Snapshot.Settings then
+                ? placed.runningOn(then.hardware().machineVersion())
+                : placed;
     }
 
     /** The VM when its disks are back. The places of those that go stay free for them. */

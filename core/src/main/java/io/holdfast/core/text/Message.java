@@ -149,6 +149,12 @@ public enum Message implements Wording {
     VM_STOPPED("{0} is stopped.", "{0} 已停止。"),
     SNAPSHOT_TAKEN("Snapshot {1} of {0} was taken.", "已为 {0} 创建快照 {1}。"),
     SNAPSHOT_REVERTED("{0} is back at snapshot {1}.", "{0} 已还原到快照 {1}。"),
+    VM_SUSPENDED("{0} is suspended. Its memory is saved on the datastore.", "{0} 已挂起，其内存已保存到数据存储。"),
+    VM_RESUMED("{0} has resumed from its saved memory.", "{0} 已从保存的内存继续运行。"),
+    VM_MEMORY_SHELVED(
+            WARNING,
+            "{0} will not resume, but boot: its guest may have run since its memory was saved, or a program has asked for its end. A revert to snapshot {1} brings that memory back, if the snapshot is still whole. Else delete the snapshot.",
+            "{0} 不会继续运行，而将重新启动：其客户机在保存内存后可能运行过，或有程序要求结束它。如果快照 {1} 仍然完整，还原到该快照可找回这份内存；否则请删除该快照。"),
     SNAPSHOT_DISK_DETACHED(
             WARNING,
             "Disk {2} of {0} is not in snapshot {1}, so the revert has detached it. Its volume {3} is kept.",

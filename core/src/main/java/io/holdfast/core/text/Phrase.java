@@ -261,6 +261,8 @@ public enum Phrase implements Wording {
     DID_ADOPT("adopted what runs in cluster", "接管正在运行的虚拟机：集群"),
     DID_COMPARE_VM("compared with the storage: virtual machine", "与存储核对：虚拟机"),
     DID_ACCEPT_VM("accepted the record of virtual machine", "确认记录：虚拟机"),
+    DID_SUSPEND("began to suspend", "开始挂起"),
+    DID_DISCARD_MEMORY("discarded the saved memory of", "丢弃了已保存的内存："),
     DID_GIVE_UP_REVERT("gave up the revert to snapshot", "放弃还原到快照"),
     DID_ADD_HOST("added host", "添加主机"),
     DID_CHANGE_HOST("changed host", "修改主机"),

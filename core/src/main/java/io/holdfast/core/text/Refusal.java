@@ -241,6 +241,24 @@ public enum Refusal implements Text {
     REJECT_SNAPSHOT_NO_SETTINGS(
             "Snapshot {0} of {1} holds no settings: an older version took it, or it was found on the storage. Revert only the disks.",
             "{1} 的快照 {0} 不含配置：它由旧版本创建，或是在存储上发现的。请只还原磁盘。"),
+    REJECT_VM_SUSPENDED(
+            "{0} is suspended, and its saved memory needs the disks, the hardware and the snapshot as they are. Resume it first, or discard the memory: \"holdfast vm discard-memory {0}\".",
+            "{0} 已挂起，其保存的内存要求磁盘、硬件和快照保持不变。请先让它继续运行，或丢弃该内存：\"holdfast vm discard-memory {0}\"。"),
+    REJECT_NOT_SUSPENDED("{0} is not suspended, so it has no saved memory.", "{0} 未挂起，没有已保存的内存。"),
+    REJECT_MEMORY_IN_USE(
+            "{0} is being resumed, or its disks are worked on. Wait for that, or power it off first.",
+            "{0} 正在继续运行，或其磁盘正在处理中。请等待完成，或先关闭其电源。"),
+    REJECT_MEMORY_SAVING("The memory of {0} is being saved. Try again afterwards.", "正在保存 {0} 的内存，请稍后重试。"),
+    REJECT_MEMORY_OFF("{0} does not run, so it has no memory to save.", "{0} 未在运行，没有可保存的内存。"),
+    REJECT_MEMORY_DATASTORE(
+            "The memory of {0} can't be saved: it has a disk on {1}, and only directories and NFS keep memory. Move the disk, or take a snapshot without memory.",
+            "无法保存 {0} 的内存：它有磁盘位于 {1}，而只有目录和 NFS 能保存内存。请迁移该磁盘，或创建不含内存的快照。"),
+    REJECT_MEMORY_AGENT(
+            "The agent of {1} is too old to save the memory of {0}. Update it, or migrate the VM.",
+            "{1} 的代理版本过旧，无法保存 {0} 的内存。请更新代理，或迁移该虚拟机。"),
+    REJECT_MEMORY_ROOM(
+            "Datastore {1} has too little free space for the memory of {0}. Delete volumes or snapshots, or enlarge it.",
+            "数据存储 {1} 的可用空间不足以保存 {0} 的内存。请删除卷或快照，或进行扩容。"),
     REJECT_SNAPSHOT_NEEDS(
             "Volume {0} holds a disk of snapshot {1} of {2}. Delete that snapshot first.",
             "卷 {0} 保存着 {2} 的快照 {1} 中的一块磁盘。请先删除该快照。"),

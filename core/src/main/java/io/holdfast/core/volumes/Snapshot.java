@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param displayName its name as people write it; empty: it has only its name
  * @param rank orders the snapshots of a VM, also where a wrong clock has dated one; 0: its date does
  * @param settings of its VM when it was taken; null: an older version took it, or it was found on the storage
+ * @param memory of its guest; null: it holds only the disks
  */
 public record Snapshot(
         SnapshotId id,
@@ -38,7 +39,8 @@ public record Snapshot(
         String displayName,
         String description,
         long rank,
-        @Nullable Settings settings) {
+        @Nullable Settings settings,
+        @Nullable Memory memory) {
     /** Its id follows this in its {@link #tag}. */
     public static final String TAG_PREFIX = "holdfast-";
 
@@ -63,7 +65,7 @@ public record Snapshot(
             String problem,
             String displayName,
             String description) {
-        this(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, 0, null);
+        this(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, 0, null, null);
     }
 
     private long rankOrDate() {
@@ -91,7 +93,8 @@ public record Snapshot(
                 displayName,
                 description,
                 next,
-                settings);
+                settings,
+                memory);
     }
 
     /** This snapshot with the settings that its VM has now. */
@@ -110,7 +113,47 @@ public record Snapshot(
                 displayName,
                 description,
                 rank,
-                now);
+                now,
+                memory);
+    }
+
+    /** This snapshot with another word about its memory. */
+    public Snapshot with(@Nullable Memory other) {
+        return new Snapshot(
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                displayName,
+                description,
+                rank,
+                settings,
+                other);
+    }
+
+    /** A guest can go on from it. */
+    public boolean holdsMemory() {
+        return memory != null && !memory.cpu().isEmpty();
+    }
+
+    /** Its VM is suspended: the next guest goes on from its memory. */
+    public boolean due() {
+        return stage == Stage.READY && memory != null && memory.dueAfterRun() > 0;
+    }
+
+    /** It was asked for to suspend its VM. */
+    public boolean suspends() {
+        return memory != null && memory.suspend();
+    }
+
+    /** This snapshot as an ordinary one, whose memory no start loads by itself. */
+    public Snapshot shelved() {
+        return memory == null ? this : with(memory.shelved());
     }
 
     /** The computer that the guest saw. */
@@ -181,7 +224,8 @@ public record Snapshot(
                 otherName,
                 otherText,
                 rank,
-                settings);
+                settings,
+                memory);
     }
 
     /** Begins to be something else. */
@@ -199,7 +243,8 @@ public record Snapshot(
                 displayName,
                 description,
                 rank,
-                settings);
+                settings,
+                memory);
     }
 
     /** It can be gone back to. */
@@ -217,7 +262,8 @@ public record Snapshot(
                 displayName,
                 description,
                 rank,
-                settings);
+                settings,
+                memory);
     }
 
     /** It lies in these disks alone. */
@@ -235,7 +281,8 @@ public record Snapshot(
                 displayName,
                 description,
                 rank,
-                settings);
+                settings,
+                memory);
     }
 
     /** Says why the work on it fails. */
@@ -253,7 +300,8 @@ public record Snapshot(
                 displayName,
                 description,
                 rank,
-                settings);
+                settings,
+                memory);
     }
 
     /** The work on it broke off. */
@@ -271,6 +319,7 @@ public record Snapshot(
                 displayName,
                 description,
                 rank,
-                settings);
+                settings,
+                memory);
     }
 }

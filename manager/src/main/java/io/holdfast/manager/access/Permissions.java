@@ -249,6 +249,8 @@ public final class Permissions {
             operator          POST   /vms/{vm}/screen                                group    one
             operator          POST   /vms/{vm}/console                               group    one
             viewer            GET    /vms/{vm}/snapshots                             group
+            operator          POST   /vms/{vm}/actions/suspend                       group    one
+            operator          POST   /vms/{vm}/actions/discard-memory                group    two
             viewer            GET    /vms/{vm}/snapshot-plan                         group
             operator          PUT    /vms/{vm}/snapshot-plan                         group    two-if
             operator          DELETE /vms/{vm}/snapshot-plan                         group    one

@@ -59,6 +59,7 @@ public final class Stakes {
             entry("DELETE /hosts/{host}", "host remove {host}"),
             entry("DELETE /datastores/{datastore}", "datastore remove {datastore}"),
             entry("DELETE /vms/{vm}", "vm delete {vm}"),
+            entry("POST /vms/{vm}/actions/discard-memory", "vm discard-memory {vm}"),
             entry("POST /vms/{vm}/actions/accept", "vm accept {vm}"),
             entry(
                     "POST /vms/{vm}/snapshots/{snapshot}/actions/give-up-revert",

@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.Boot;
@@ -39,6 +40,7 @@ import io.holdfast.protocol.agent.ProbePeer;
 import io.holdfast.protocol.agent.ReleaseLeases;
 import io.holdfast.protocol.agent.ResumeVm;
 import io.holdfast.protocol.agent.SanLun;
+import io.holdfast.protocol.agent.SavedMemory;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.Slot;
@@ -78,7 +80,13 @@ public final class AgentCommands {
         switch (command) {
             case Command.StartVm start -> {
                 StartVm vm = start(start.vm(), start.run(), start.generations());
-                if (start.work().isEmpty()) {
+                if (start.memory() instanceof Memory.Load load) {
+                    result.setStartVm(vm.toBuilder()
+                            .setMemory(SavedMemory.newBuilder()
+                                    .setTag(load.tag())
+                                    .setCpu(load.cpu())
+                                    .setOnce(load.once())));
+                } else if (start.work().isEmpty()) {
                     result.setStartVm(vm);
                 } else {
                     // A command of its own: an agent that does not know it must not start the guest instead.

@@ -77,7 +77,8 @@ public final class AgentReports {
                 hello.getKnowsGuestDevices(),
                 hello.getKnowsFirmwareVolumes(),
                 Set.copyOf(hello.getMachineTypesList()),
-                hello.getKnowsTuning());
+                hello.getKnowsTuning(),
+                hello.getKnowsMemory());
     }
 
     /** A report. */

@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.snapshots.Revert;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
@@ -73,6 +74,8 @@ public final class SnapshotRoutes {
         return List.of(
                 Route.get("/vms/{vm}/snapshots", this::list),
                 Route.post("/vms/{vm}/snapshots", this::create),
+                Route.post("/vms/{vm}/actions/suspend", this::suspend),
+                Route.post("/vms/{vm}/actions/discard-memory", this::discardMemory),
                 Route.get("/vms/{vm}/snapshot-plan", this::showPlan),
                 Route.put("/vms/{vm}/snapshot-plan", this::putPlan),
                 Route.delete("/vms/{vm}/snapshot-plan", this::removePlan),
@@ -108,16 +111,58 @@ public final class SnapshotRoutes {
                         .filter(other -> other.vm().equals(vm) && !other.id().equals(id))
                         .map(Snapshot::name));
         Request.AddSnapshot add = new Request.AddSnapshot(
-                id, vm, name, DisplayNames.read(fields, "", name), DisplayNames.description(fields, ""));
+                id,
+                vm,
+                name,
+                DisplayNames.read(fields, "", name),
+                DisplayNames.description(fields, ""),
+                fields.flag("memory", false) ? Memory.Wish.SAVE : Memory.Wish.NONE);
         fields.end();
-        firmware.convert(context, loop, found.thing());
-        String title = add.displayName().isEmpty() ? name : add.displayName();
-        NewTask task = SnapshotTask.of(TaskKind.SNAPSHOT, found.thing().id(), loop.state(), id, title)
-                .withId(id.value());
+        take(context, loop, found.thing(), add, TaskKind.SNAPSHOT);
+    }
+
+    /** A suspend is a snapshot with memory, after which the run ends. */
+    private void suspend(Context context) {
+        if (writes.replayed(context)) {
+            return;
+        }
+        var found = directory.vm(context.pathParam("vm"));
+        Fields.of(context.body()).end();
+        SnapshotId id = new SnapshotId(Writes.id(context));
+        String name = "suspended-" + id.value().substring(0, 8);
+        var add = new Request.AddSnapshot(id, found.thing().id(), name, "", "", Memory.Wish.SUSPEND);
+        take(context, found.loop(), found.thing(), add, TaskKind.SUSPEND);
+    }
+
+    private void discardMemory(Context context) {
+        if (writes.replayed(context)) {
+            return;
+        }
+        var found = directory.vm(context.pathParam("vm"));
+        Fields.of(context.body()).end();
+        VmId vm = found.thing().id();
+        Snapshot due = found.loop().state().stored().suspended().get(vm);
+        boolean deletes = due != null && due.suspends();
+        writes.submit(
+                context,
+                found.loop(),
+                WriteRequest.of(
+                                "DiscardMemory",
+                                _ -> List.of(new Request.DiscardMemory(vm)),
+                                state -> due != null && deletes ? rendered(state, due.id(), 202) : new Answer(204, ""))
+                        .begins(state ->
+                                due != null && deletes ? SnapshotTask.of(TaskKind.SNAPSHOT_DELETION, state, due) : null));
+    }
+
+    private void take(Context context, ClusterLoop loop, Vm vm, Request.AddSnapshot add, TaskKind kind) {
+        SnapshotId id = add.id();
+        firmware.convert(context, loop, vm);
+        String title = add.displayName().isEmpty() ? add.name() : add.displayName();
+        NewTask task = SnapshotTask.of(kind, vm.id(), loop.state(), id, title).withId(id.value());
         SnapshotWorks.Store store = store(context, loop, Request.AddSnapshot.class, task);
         boolean taken =
                 SnapshotTask.taking(tasks, id, () -> works.take(loop, store, add, later(context, loop, id.value())));
-        answer(context, loop, id, taken ? 201 : 202, task);
+        answer(context, loop, id, taken && kind == TaskKind.SNAPSHOT ? 201 : 202, task);
         // Ends the task now. If the snapshot is deleted before the next look, that look would call it failed.
         var _ = tasks.get(id.value());
     }
@@ -252,7 +297,8 @@ public final class SnapshotRoutes {
         Fields.of(context.body()).end();
         SnapshotId id = found.thing().id();
         boolean restart = Boolean.TRUE.equals(Page.flag(context, "restart"));
-        var revert = new Request.RevertToSnapshot(id, Boolean.TRUE.equals(Page.flag(context, "settings")));
+        boolean memory = found.thing().holdsMemory();
+        var revert = new Request.RevertToSnapshot(id, Boolean.TRUE.equals(Page.flag(context, "settings")) || memory);
         State seen = found.loop().state();
         List<Api.Text> warnings = seen.vms().get(found.thing().vm()) instanceof Vm vm
                 ? SnapshotView.diskChanges(seen, new Revert(vm, found.thing()))
@@ -264,7 +310,7 @@ public final class SnapshotRoutes {
                         .toString());
         if (restart
                 && found.loop().state().placements().get(found.thing().vm()) instanceof Placement placement
-                && placement.live()) {
+                && (placement.live() || memory)) {
             var work = new RevertWithRestart(
                     found.loop(), workers, admission, found.thing(), revert, Doorkeeper.name(context));
             work.requireRoom();

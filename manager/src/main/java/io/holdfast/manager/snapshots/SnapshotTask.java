@@ -56,7 +56,7 @@ final class SnapshotTask implements Follower {
         if (snapshot == null) {
             return kind == TaskKind.SNAPSHOT_DELETION ? Progress.DONE : Progress.failed(TaskText.GONE.of(name));
         }
-        if (kind == TaskKind.SNAPSHOT && snapshot.stage() != Snapshot.Stage.CREATING) {
+        if ((kind == TaskKind.SNAPSHOT || kind == TaskKind.SUSPEND) && snapshot.stage() != Snapshot.Stage.CREATING) {
             return snapshot.stage() == Snapshot.Stage.DELETING
                     ? Progress.failed(TaskText.GONE.of(name))
                     : Progress.DONE;

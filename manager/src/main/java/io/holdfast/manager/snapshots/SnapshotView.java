@@ -51,6 +51,7 @@ public final class SnapshotView {
                 .stage(Texts.code(failedRevert ? Snapshot.Stage.REVERTING : snapshot.stage()))
                 .frozen(snapshot.frozen())
                 .holdsSettings(snapshot.settings() != null)
+                .holdsMemory(snapshot.holdsMemory())
                 .diskChanges(diskChanges(state, new Revert(owner, snapshot)))
                 .problem(problem);
     }

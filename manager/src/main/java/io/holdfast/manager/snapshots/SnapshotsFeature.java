@@ -12,7 +12,7 @@ public final class SnapshotsFeature {
 
     public static void add(Frame frame, VolumesFeature volumes, AdmissionControl admission) {
         SnapshotTimer.start(frame.clusters(), volumes.snapshots(), frame.workers(), frame.tasks());
-        List.of(TaskKind.SNAPSHOT, TaskKind.SNAPSHOT_DELETION, TaskKind.REVERT)
+        List.of(TaskKind.SNAPSHOT, TaskKind.SUSPEND, TaskKind.SNAPSHOT_DELETION, TaskKind.REVERT)
                 .forEach(kind -> frame.tasks().follow(kind, new SnapshotTask()));
         frame.serve(new SnapshotRoutes(
                         frame.directory(),

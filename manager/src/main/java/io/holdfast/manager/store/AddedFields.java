@@ -59,6 +59,7 @@ final class AddedFields {
             Field.of(Snapshot.class, "description", "\"\""),
             Field.of(Snapshot.class, "rank", "0"),
             Field.of(Snapshot.class, "settings", "null"),
+            Field.of(Snapshot.class, "memory", "null"),
             Field.of(Hardware.class, "machineVersion", "\"\""),
             Field.of(Hardware.class, "bootDisks", "[]"),
             Field.of(

@@ -11,6 +11,7 @@ public enum TaskKind {
     SHUTDOWN(Scope.GROUP, null, "Stop {0}", "停止 {0}"),
     MOVE(Scope.GROUP, null, "Migrate {0} to host {1}", "将 {0} 迁移到主机 {1}"),
     SNAPSHOT(Scope.GROUP, null, "Take snapshot {1} of {0}", "为 {0} 创建快照 {1}"),
+    SUSPEND(Scope.GROUP, null, "Suspend {0}", "挂起 {0}"),
     SNAPSHOT_DELETION(Scope.GROUP, null, "Delete snapshot {1} of {0}", "删除 {0} 的快照 {1}"),
     REVERT(Scope.GROUP, null, "Revert {0} to snapshot {1}", "将 {0} 还原到快照 {1}"),
     COPY(Scope.GROUP, "POST /volumes", "Copy the data of {0}", "复制 {0} 的数据"),

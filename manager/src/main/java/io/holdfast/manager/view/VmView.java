@@ -98,12 +98,17 @@ public final class VmView {
         result.displayName(vm.title())
                 .folder(References.folder(folders.get(), state, vm.folder()))
                 .shutdown(shutdown(vm.shutdown()))
+                .suspended(suspended(state, vm) ? true : null)
                 .heartbeat(heartbeat(state, vm, placement))
                 .weakProof(weakProof(state, placement))
                 .withoutHugePages(withoutHugePages(state, vm, placement) ? true : null)
                 .unverified(unverified == null ? null : Texts.of(unverified.message(), unverified.arguments()));
         samples.addTo(result, state, vm.id());
         return json;
+    }
+
+    private static boolean suspended(State state, Vm vm) {
+        return state.stored().suspended().containsKey(vm.id());
     }
 
     private static List<Api.Disk> disks(State state, Vm vm, Slots slots) {
@@ -167,6 +172,7 @@ public final class VmView {
                 word,
                 sightings.since(vm.id() + "/vm", word),
                 heartbeat(state, vm, placement),
+                suspended(state, vm),
                 protection.apply(state, vm),
                 Unverified.mark(state.stored(), vm.id()),
                 state.stored().fences().get(vm.id()));
@@ -198,6 +204,7 @@ public final class VmView {
             String word,
             long sinceWallMillis,
             String heartbeat,
+            boolean suspended,
             Protection protection,
             @Nullable Alarm unverified,
             @Nullable GuestFence fence) {
@@ -210,6 +217,7 @@ public final class VmView {
                     && move == other.move
                     && unverified == other.unverified
                     && fence == other.fence
+                    && suspended == other.suspended
                     && word.equals(other.word)
                     && sinceWallMillis == other.sinceWallMillis
                     && heartbeat.equals(other.heartbeat)

@@ -18,6 +18,7 @@ import io.holdfast.manager.link.LongCall;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.SaveMemory;
 import io.holdfast.protocol.agent.SnapshotRun;
 import java.time.Duration;
 import java.util.List;
@@ -138,11 +139,17 @@ public final class SnapshotWorks {
         try {
             frozen = frozen(loop.state(), snapshot, work);
         } catch (ProblemException failed) {
+            if (loop.state().snapshots().get(snapshot.id()) instanceof Snapshot now && now.due()) {
+                return; // The answer was lost, but the host has reported the suspend.
+            }
             boolean untouched = firstTry && work instanceof HostCalls.Work.Failed refusal && refusal.refused();
             discard(loop, store, snapshot.id(), failed, untouched);
             throw failed;
         }
-        store.carryOut("FinishSnapshot", new Request.FinishSnapshot(snapshot.id(), frozen));
+        if (!snapshot.suspends()) {
+            String cpu = work instanceof HostCalls.Work.Done done ? done.result().getSavedCpu() : "";
+            store.carryOut("FinishSnapshot", new Request.FinishSnapshot(snapshot.id(), frozen, cpu));
+        }
     }
 
     /**
@@ -250,6 +257,17 @@ public final class SnapshotWorks {
                         .setVmId(vm.id().value())
                         .setRun(placement.servingRun())
                         .setWork(AgentCommands.work(snapshot.work(vm))));
+        if (snapshot.stage() == Snapshot.Stage.CREATING && snapshot.memory() != null) {
+            command.setSaveMemory(SaveMemory.newBuilder()
+                    .setVmId(vm.id().value())
+                    .setRun(placement.servingRun())
+                    .setWork(AgentCommands.work(snapshot.work(vm)))
+                    .setSuspend(snapshot.suspends())
+                    .setCpuCores(vm.cpuCores())
+                    .setMemoryBytes(vm.memoryBytes())
+                    .setDisks(vm.guestDisks().size())
+                    .setNics(vm.nics().size()));
+        }
         List<Datastore> datastores = vm.writableDatastores().stream()
                 .map(each -> Objects.requireNonNull(state.datastores().get(each)))
                 .toList();

@@ -96,6 +96,12 @@ public final class GuestClocks implements Runnable {
         }
     }
 
+    /** The guest of this run goes on from memory that was saved at that instant. */
+    void resumed(LocalRun run, Instant saved, long nanos) {
+        long age = Math.max(0, Duration.between(saved, wall.instant()).toNanos());
+        byVm.put(run.vmId(), new Standstill(run.run(), nanos - age, nanos, nanos));
+    }
+
     void round(long nanos) {
         byVm.entrySet()
                 .removeIf(entry -> localRuns

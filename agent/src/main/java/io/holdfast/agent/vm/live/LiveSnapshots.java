@@ -24,12 +24,14 @@ import io.holdfast.protocol.agent.SnapshotWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +45,15 @@ public final class LiveSnapshots {
      */
     private static final long MOST_CLUSTERS = 1L << 22;
 
+    private static final int DELETIONS_KEPT = 4096;
+
     private final VmCommands.Parts parts;
     private final GuestFreeze freeze;
     /** One at a time for each VM: a late deletion must find what it is to delete. */
     private final Map<String, Object> turns = new ConcurrentHashMap<>();
+
+    /** The last tags that were deleted. A save that has waited for a worker meanwhile is wanted no more. */
+    private final SequencedSet<String> deleted = new LinkedHashSet<>();
 
     /** @param runDirectory holds what the next agent process must know of this boot */
     public LiveSnapshots(VmCommands.Parts parts, Path runDirectory) throws IOException {
@@ -97,6 +104,29 @@ public final class LiveSnapshots {
         }
     }
 
+    /** Keeps other snapshots, backups and moves away from a VM during some work. */
+    CommandResult alone(String vmId, Supplier<CommandResult> work) {
+        String uuid = DomainXml.uuid(vmId);
+        synchronized (turns.computeIfAbsent(vmId, vm -> new Object())) {
+            try {
+                freeze.announce(uuid);
+                return work.get();
+            } finally {
+                freeze.thaw(uuid);
+            }
+        }
+    }
+
+    private synchronized void noteDeleted(String tag) {
+        if (deleted.add(tag) && deleted.size() > DELETIONS_KEPT) {
+            deleted.removeFirst();
+        }
+    }
+
+    synchronized boolean wasDeleted(String tag) {
+        return deleted.contains(tag);
+    }
+
     /** Takes or deletes a snapshot, or gives a disk more room. */
     public CommandResult carryOut(Command command) {
         return command.hasGrowDisk() ? grow(command) : snapshot(command);
@@ -134,7 +164,7 @@ public final class LiveSnapshots {
         }
     }
 
-    private @Nullable LocalRun running(String vmId, long run) {
+    @Nullable LocalRun running(String vmId, long run) {
         return parts.localRuns()
                 .find(vmId)
                 .filter(r -> r.run() == run && r.lasting() && r.pid() != 0)
@@ -142,7 +172,7 @@ public final class LiveSnapshots {
                 .orElse(null);
     }
 
-    private static CommandResult notHere(String id, long run) {
+    static CommandResult notHere(String id, long run) {
         return Results.refused(id, "not-here", "run " + run + " of the VM isn't on this host");
     }
 
@@ -160,6 +190,7 @@ public final class LiveSnapshots {
                 return switch (asked.getWork().getAction()) {
                     case SNAPSHOT_CREATE -> take(id, run, asked.getWork(), nodes);
                     case SNAPSHOT_DELETE -> {
+                        noteDeleted(asked.getWork().getTag());
                         if (firmware(run, asked.getWork()) instanceof RunFirmware firmware) {
                             firmware.deleteSnapshot(asked.getWork().getTag());
                         }
@@ -177,7 +208,7 @@ public final class LiveSnapshots {
     }
 
     /** QEMU does not have the firmware volume. Null: the work does not concern one. */
-    private @Nullable RunFirmware firmware(LocalRun run, SnapshotWork work) throws IOException {
+    @Nullable RunFirmware firmware(LocalRun run, SnapshotWork work) throws IOException {
         return FirmwareVolume.among(work.getDisksList()).isEmpty()
                 ? null
                 : parts.firmware()
@@ -186,17 +217,24 @@ public final class LiveSnapshots {
     }
 
     /** A disk as QEMU calls it. */
-    private record Node(String name, String file, long sizeBytes, long clusters, Set<String> snapshots) {}
+    record Node(String name, String file, long sizeBytes, long clusters, Map<String, Inside> snapshots) {
+        boolean tooLarge() {
+            return clusters > MOST_CLUSTERS;
+        }
+    }
+
+    /** A snapshot as QEMU lists it. */
+    record Inside(long memoryBytes, long takenSeconds) {}
 
     private CommandResult take(String id, LocalRun run, SnapshotWork work, List<Node> nodes)
             throws Hypervisor.Failure, IOException {
         String tag = work.getTag();
         String uuid = run.uuid();
-        if (nodes.stream().allMatch(node -> node.snapshots().contains(tag))) {
+        if (nodes.stream().allMatch(node -> node.snapshots().containsKey(tag))) {
             return Results.done(id);
         }
         for (Node node : nodes) {
-            if (node.clusters() > MOST_CLUSTERS) {
+            if (node.tooLarge()) {
                 return Results.refused(
                         id,
                         "disk-large",
@@ -243,9 +281,9 @@ public final class LiveSnapshots {
                 : Results.failed(id, error);
     }
 
-    private CommandResult delete(String id, String uuid, String tag, List<Node> nodes) throws Hypervisor.Failure {
+    CommandResult delete(String id, String uuid, String tag, List<Node> nodes) throws Hypervisor.Failure {
         for (Node node : nodes) {
-            if (!node.snapshots().contains(tag)) {
+            if (!node.snapshots().containsKey(tag)) {
                 continue;
             }
             String error = error(ask(uuid, "blockdev-snapshot-delete-internal-sync", snapshot(node, tag)));
@@ -263,7 +301,7 @@ public final class LiveSnapshots {
         return data;
     }
 
-    private List<Node> nodes(String uuid, List<Disk> disks) throws Hypervisor.Failure {
+    List<Node> nodes(String uuid, List<Disk> disks) throws Hypervisor.Failure {
         JsonArray devices = ask(uuid, "query-block", new JsonObject()).getAsJsonArray("return");
         List<Node> result = new ArrayList<>();
         for (Disk disk : disks) {
@@ -296,17 +334,20 @@ public final class LiveSnapshots {
         throw new IllegalArgumentException("the VM's QEMU doesn't have " + file);
     }
 
-    private static Set<String> snapshots(JsonObject image) {
-        Set<String> names = new HashSet<>();
-        JsonArray all = image.getAsJsonArray("snapshots");
-        if (all != null) {
-            all.forEach(
-                    snapshot -> names.add(snapshot.getAsJsonObject().get("name").getAsString()));
+    private static Map<String, Inside> snapshots(JsonObject image) {
+        Map<String, Inside> byName = new HashMap<>();
+        for (JsonElement each : image.has("snapshots") ? image.getAsJsonArray("snapshots") : new JsonArray()) {
+            JsonObject snapshot = each.getAsJsonObject();
+            byName.put(
+                    snapshot.get("name").getAsString(),
+                    new Inside(
+                            snapshot.get("vm-state-size").getAsLong(),
+                            snapshot.get("date-sec").getAsLong()));
         }
-        return names;
+        return byName;
     }
 
-    private JsonObject ask(String uuid, String what, JsonObject arguments) throws Hypervisor.Failure {
+    JsonObject ask(String uuid, String what, JsonObject arguments) throws Hypervisor.Failure {
         JsonObject command = new JsonObject();
         command.addProperty("execute", what);
         command.add("arguments", arguments);
@@ -315,7 +356,7 @@ public final class LiveSnapshots {
     }
 
     /** What QEMU said against it; empty: nothing. */
-    private static String error(JsonObject answer) {
+    static String error(JsonObject answer) {
         JsonObject error = answer.getAsJsonObject("error");
         return error == null ? "" : error.get("desc").getAsString();
     }

@@ -82,6 +82,14 @@ class GuestClocksTest {
     }
 
     @Test
+    void clockIsSetAfterAWeekOfSuspension() {
+        lagSeconds = 7 * 86_400;
+        clocks.resumed(runs.find("vm").orElseThrow(), Instant.EPOCH.plusNanos(nanos - lagSeconds * S), nanos);
+        pass(1);
+        assertThat(lagSeconds).isZero();
+    }
+
+    @Test
     void clockThatIsRightOrAheadOrWrongByDesignIsLeft() {
         for (long wrong : new long[] {-60, -500, 86_400}) {
             lagSeconds = wrong;

@@ -183,6 +183,7 @@ public final class HostCapacity {
         boolean work = !turn.snapshots().isEmpty()
                 && turn.snapshots().values().stream()
                         .anyMatch(snapshot -> snapshot.vm().equals(vm.id()) && snapshot.inRun());
+        boolean memory = !work && turn.stored().suspended().containsKey(vm.id());
         if (formats || hardware || work) {
             for (HostHealth health : turn.health.values()) {
                 Hello hello = health.hello();
@@ -191,6 +192,7 @@ public final class HostCapacity {
                                 || (hardware && !hello.knowsHardware())
                                 || (devices && !hello.knowsGuestDevices())
                                 || (firmware && !hello.knowsFirmwareVolumes())
+                                || (memory && !hello.knowsMemory())
                                 || (work && !hello.knowsDiskWork()))) {
                     result.add(health.host());
                 }

@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +98,7 @@ public final class DiskWork {
         if (cause == EndCause.DISKS_DONE) {
             for (Snapshot snapshot : unfinished(turn, vm.id())) {
                 done(turn, vm, snapshot);
-                off = snapshot.stage() == Snapshot.Stage.REVERTING ? withoutNewerDisks(turn, off, snapshot) : off;
+                off = snapshot.stage() == Snapshot.Stage.REVERTING ? reverted(turn, off, snapshot) : off;
             }
         }
         if (!off.equals(vm)) {
@@ -106,6 +107,17 @@ public final class DiskWork {
         }
         RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_STOPPED.asArgument());
         return true;
+    }
+
+    /** A snapshot with memory leaves its VM suspended, as the computer that the memory knows. */
+    private static Vm reverted(StepDraft turn, Vm vm, Snapshot snapshot) {
+        Vm back = withoutNewerDisks(turn, vm, snapshot);
+        if (!snapshot.holdsMemory() || !(snapshot.memory() instanceof Memory memory)) {
+            return back;
+        }
+        long last = turn.placement(vm.id()).highestRun();
+        turn.change(new Change.PutSnapshot(snapshot.ready(false).with(memory.shelved().dueAfter(last))));
+        return new Revert(back, snapshot).fitting(memory);
     }
 
     /** In the step that lets the VM start again, so that no guest sees disks of two instants. */
@@ -142,7 +154,7 @@ public final class DiskWork {
         unfinished(turn, vm).forEach(snapshot -> breakOff(turn, snapshot, Message.WHY_DISKS_STOPPED));
     }
 
-    private static void breakOff(StepDraft turn, Snapshot snapshot, Message otherwise) {
+    static void breakOff(StepDraft turn, Snapshot snapshot, Message otherwise) {
         String why = snapshot.problem().isEmpty() ? otherwise.asArgument() : snapshot.problem();
         turn.change(new Change.PutSnapshot(snapshot.brokenOff(why)));
         turn.tell(Message.SNAPSHOT_BROKE_OFF, About.of(snapshot.vm()), turn.name(snapshot.vm()), snapshot.name(), why);
@@ -162,6 +174,7 @@ public final class DiskWork {
      * would cost what has been written since.
      */
     public static void forget(StepDraft turn, VmId vm) {
+        Suspensions.shelve(turn, vm);
         for (Snapshot snapshot : turn.snapshots().values()) {
             if (snapshot.vm().equals(vm) && (snapshot.inRun() || snapshot.stage() == Snapshot.Stage.REVERTING)) {
                 turn.change(new Change.PutSnapshot(

@@ -41,8 +41,8 @@ public final class GuestFences {
     /** The run of the guest that lives or lived last. Work on disks has none. */
     public static long guestRun(StepDraft turn, VmId vm) {
         return turn.placements().get(vm) instanceof Placement placement
-                        && placement.live()
-                        && !DiskWork.underWay(turn, vm)
+                        && (turn.stored().suspended().containsKey(vm)
+                                || (placement.live() && !DiskWork.underWay(turn, vm)))
                 ? placement.servingRun()
                 : of(turn, vm).lastRun();
     }

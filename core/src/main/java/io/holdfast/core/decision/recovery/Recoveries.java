@@ -107,6 +107,7 @@ public final class Recoveries {
 
     /** The agent says that the run lives. */
     public static void running(StepDraft turn, Placement placement) {
+        Suspensions.running(turn, placement);
         VmId id = placement.vm();
         Recovery recovery = turn.recoveries.get(id);
         if (recovery == null || recovery.stage() != Stage.STARTING) {
@@ -193,7 +194,9 @@ public final class Recoveries {
     public static void tellReasons(StepDraft turn) {
         for (Recovery recovery : turn.recoveries.values()) {
             boolean told = recovery.failover() != null
-                    || (WaitLimits.startOverdue(turn, recovery) && !DiskWork.underWay(turn, recovery.vm()));
+                    || (WaitLimits.startOverdue(turn, recovery)
+                            && !DiskWork.underWay(turn, recovery.vm())
+                            && !turn.stored().suspended().containsKey(recovery.vm()));
             Waiting why = recovery.waiting() != null || !told ? null : reason(turn, recovery);
             if (why != null) {
                 tell(turn, recovery, why);
@@ -258,7 +261,8 @@ public final class Recoveries {
                     ClusterCpus.asStartedOn(turn, vm, placement.host()),
                     placement.run(),
                     placement.generations(),
-                    DiskWork.of(turn, id)));
+                    DiskWork.of(turn, id),
+                    Suspensions.load(turn, id)));
         }
     }
 

@@ -52,7 +52,8 @@ public final class RunEnds {
         EndCause cause = obeyed ? EndCause.COMMANDED : told;
         Placement present = turn.placements().get(vm);
         boolean moving = present != null && present.migrating();
-        GuestFences.ended(turn, placement, proofs, !moving);
+        Suspensions.ended(turn, placement, cause);
+        GuestFences.ended(turn, placement, proofs, !moving && !turn.stored().suspended().containsKey(vm));
         if (moving) {
             LiveMigrations.settled(turn, placement, proofs, cause);
             return;
@@ -73,7 +74,10 @@ public final class RunEnds {
     private static void applyWaitingChanges(StepDraft turn, VmId vm) {
         Vm changing = turn.vms().get(vm);
         // After a failure it comes back as it was: a larger one might find no host.
-        if (changing != null && changing.next() != null && changing.requested() != RequestedState.STARTED) {
+        if (changing != null
+                && changing.next() != null
+                && changing.requested() != RequestedState.STARTED
+                && !turn.stored().suspended().containsKey(vm)) {
             turn.put(changing.atNextStart());
         }
     }

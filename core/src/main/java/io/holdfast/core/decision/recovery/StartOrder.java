@@ -183,7 +183,14 @@ final class StartOrder {
         turn.put(recovery.start(hostId, operation, turn.wall()));
         turn.startsSent = turn.startsSent.plus(vm.id(), turn.nanos());
         turn.commands.add(new Command.StartVm(
-                operation, turn.epoch(), hostId, ClusterCpus.asStartedOn(turn, vm, hostId), run, generations, work));
+                operation,
+                turn.epoch(),
+                hostId,
+                ClusterCpus.asStartedOn(turn, vm, hostId),
+                run,
+                generations,
+                work,
+                Suspensions.load(turn, vm.id())));
         turn.tell(
                 Message.VM_PLACED,
                 About.of(hostId, vm.id()).in(recovery.failover()),

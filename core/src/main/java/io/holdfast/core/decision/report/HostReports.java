@@ -23,6 +23,7 @@ import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.decision.recovery.StorageLoss;
+import io.holdfast.core.decision.recovery.Suspensions;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.Hello;
@@ -375,6 +376,9 @@ public final class HostReports {
             case REFUSED, FAILED -> {
                 if (event.nothingRunning()) {
                     boolean refused = event.outcome() == Event.Outcome.REFUSED;
+                    if (!event.message().startsWith(Suspensions.NOT_RUN)) {
+                        Suspensions.mayHaveRun(turn, placement); // A repeated start is refused after its run, too.
+                    }
                     Recoveries.startFailed(turn, placement, refused, event.message());
                 } else {
                     // The outcome is unknown: the run is ended for certain before another one begins.

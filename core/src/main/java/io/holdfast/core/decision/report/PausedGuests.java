@@ -5,6 +5,7 @@ import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.MemoryHolds;
 import io.holdfast.core.text.Message;
 import java.util.List;
 
@@ -16,7 +17,7 @@ final class PausedGuests {
     private PausedGuests() {}
 
     static void reported(StepDraft turn, Placement placement, VmStatus status) {
-        if (overdue(status)) {
+        if (overdue(status) && !MemoryHolds.saving(turn.stored(), placement.vm())) {
             VmId vm = placement.vm();
             turn.raise(Message.ALARM_GUEST_PAUSED, vm.value(), List.of(turn.name(vm), turn.name(placement.host())));
         }

@@ -15,6 +15,7 @@ import io.holdfast.core.decision.recovery.ParkedRuns;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Shutdowns;
+import io.holdfast.core.decision.recovery.Suspensions;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
@@ -197,6 +198,7 @@ public final class RunReports {
 
     /** The agent says that the process has been reaped. */
     static void ended(StepDraft turn, Placement placement, EndCause cause, String detail) {
+        Suspensions.told(turn, placement, cause, detail);
         VmId vm = placement.vm();
         HostId host = placement.host();
         Recovery recovery = turn.recoveries.get(vm);

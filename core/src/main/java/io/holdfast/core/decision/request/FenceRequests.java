@@ -4,7 +4,9 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Unverified;
+import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.GuestFences;
+import io.holdfast.core.decision.recovery.Suspensions;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
@@ -21,6 +23,10 @@ final class FenceRequests {
         Vm vm = turn.vms().get(asked.vm());
         if (vm == null) {
             return Rejected.unknown(asked.vm());
+        }
+        boolean present = asked.run() == 0 || asked.run() > GuestFences.of(turn, vm.id()).lastRun();
+        if (present && (turn.live(vm.id()) == null || DiskWork.underWay(turn, vm.id()))) {
+            Suspensions.shelve(turn, vm.id());
         }
         GuestFence fence = GuestFences.of(turn, vm.id());
         long guest = GuestFences.guestRun(turn, vm.id());

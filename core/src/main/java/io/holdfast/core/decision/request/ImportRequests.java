@@ -6,6 +6,7 @@ import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.recovery.Suspensions;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostId;
@@ -99,6 +100,7 @@ final class ImportRequests {
             if (snapshot.vm().equals(found.id()) && !turn.snapshots().containsKey(snapshot.id())) {
                 boolean whole = snapshot.stage() == Snapshot.Stage.READY;
                 turn.change(new Change.PutSnapshot(whole ? snapshot : snapshot.brokenOff("its manager was lost")));
+                Suspensions.shelve(turn, found.id()); // The definitions may be older than the disks.
             }
         }
         if (machine.plan() != null && machine.plan().vm().equals(found.id())) {

@@ -24,7 +24,9 @@ final class LeftoverSnapshots {
         for (Snapshot snapshot : turn.snapshots().values()) {
             if (snapshot.vm().equals(vm)) {
                 turn.change(new Change.PutSnapshot(
-                        snapshot.to(Snapshot.Stage.DELETING, false).brokenOff(Message.WHY_REMOVED.asArgument())));
+                        snapshot.shelved()
+                        .to(Snapshot.Stage.DELETING, false)
+                        .brokenOff(Message.WHY_REMOVED.asArgument())));
             }
         }
     }

@@ -6,6 +6,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Phrase;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 
@@ -75,6 +76,8 @@ record RequestText(Phrase what, String subject, About about) {
                 new RequestText(Phrase.DID_DELETE_VOLUME, VolumeRequests.name(turn, delete.volume()));
             case Request.ForgetVolume forget ->
                 new RequestText(Phrase.DID_FORGET_VOLUME, VolumeRequests.name(turn, forget.volume()));
+            case Request.AddSnapshot add when add.memory() == Memory.Wish.SUSPEND ->
+                of(turn, Phrase.DID_SUSPEND, add.vm());
             case Request.AddSnapshot add -> of(turn, Phrase.DID_ADD_SNAPSHOT, add.id());
             case Request.DescribeSnapshot words -> of(turn, Phrase.DID_DESCRIBE_SNAPSHOT, words.snapshot());
             case Request.FinishSnapshot finish -> of(turn, Phrase.DID_FINISH_SNAPSHOT, finish.snapshot());
@@ -84,6 +87,7 @@ record RequestText(Phrase what, String subject, About about) {
             case Request.ForgetLeftover forget -> of(turn, Phrase.DID_FORGET_SNAPSHOT, forget.snapshot());
             case Request.RevertToSnapshot revert -> of(turn, Phrase.DID_REVERT, revert.snapshot());
             case Request.GiveUpRevert giveUp -> of(turn, Phrase.DID_GIVE_UP_REVERT, giveUp.snapshot());
+            case Request.DiscardMemory discard -> of(turn, Phrase.DID_DISCARD_MEMORY, discard.vm());
             case Request.PutSnapshotPlan put ->
                 of(turn, Phrase.DID_PLAN_SNAPSHOTS, put.plan().vm());
             case Request.RemoveSnapshotPlan remove -> of(turn, Phrase.DID_UNPLAN_SNAPSHOTS, remove.vm());

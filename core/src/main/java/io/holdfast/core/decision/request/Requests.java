@@ -8,6 +8,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Removals;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.StoredState;
 import io.holdfast.core.datastores.InUse;
 import io.holdfast.core.decision.movement.BalancingMoves;
 import io.holdfast.core.decision.movement.ClusterShutdown;
@@ -23,6 +24,7 @@ import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.HaMode;
+import io.holdfast.core.snapshots.MemoryHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
@@ -47,7 +49,9 @@ public final class Requests {
         // What is removed has a name only before.
         String removed = Removals.idOf(request);
         RequestText before = removed == null ? null : RequestText.of(turn, request);
+        StoredState former = turn.stored();
         Rejected rejected = apply(turn, actor, request);
+        rejected = rejected != null ? rejected : MemoryHolds.broken(former, turn.stored(), request);
         if (rejected == null) {
             RequestText text = before != null ? before : RequestText.of(turn, request);
             String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);
@@ -102,6 +106,7 @@ public final class Requests {
             case Request.ForgetLeftover forget -> LeftoverSnapshots.forget(turn, forget);
             case Request.RevertToSnapshot revert -> SnapshotRequests.revert(turn, revert.snapshot(), revert.settings());
             case Request.GiveUpRevert giveUp -> SnapshotRequests.giveUp(turn, giveUp.snapshot());
+            case Request.DiscardMemory discard -> SnapshotRequests.discardMemory(turn, discard.vm());
             case Request.PutSnapshotPlan put -> SnapshotRequests.plan(turn, put.plan());
             case Request.RemoveSnapshotPlan remove -> SnapshotRequests.removePlan(turn, remove.vm());
             case Request.SnapshotPlanFailed failed -> SnapshotRequests.planFailed(turn, failed);

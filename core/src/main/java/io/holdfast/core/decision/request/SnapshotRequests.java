@@ -9,16 +9,21 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.DiskWork;
+import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.MemoryHolds;
 import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
@@ -48,6 +53,7 @@ final class SnapshotRequests {
                 busy(turn, vm),
                 start(turn, vm),
                 unfit(turn, vm));
+        wrong = wrong != null || add.memory() == Memory.Wish.NONE ? wrong : unfitForMemory(turn, vm);
         if (wrong != null) {
             return wrong;
         }
@@ -74,8 +80,41 @@ final class SnapshotRequests {
                 "",
                 add.displayName(),
                 add.description());
+        if (add.memory() != Memory.Wish.NONE) {
+            taken = taken.with(new Memory("", Slots.of(vm).all(), add.memory() == Memory.Wish.SUSPEND, 0));
+        }
         begin(turn, vm, taken.withSettingsOf(vm).after(turn.snapshots().values()), Snapshot.Stage.CREATING);
         return null;
+    }
+
+    private static @Nullable Rejected unfitForMemory(StepDraft turn, Vm vm) {
+        Rejected unfit = MemoryHolds.unfit(turn, vm);
+        if (unfit != null || !(turn.live(vm.id()) instanceof Placement live)) {
+            return unfit;
+        }
+        if (turn.health(live.host()).hello() instanceof Hello hello && !hello.knowsMemory()) {
+            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_AGENT, vm.name(), turn.name(live.host()));
+        }
+        DatastoreId first = MemoryHolds.datastore(vm);
+        return DatastoreSpace.refuses(turn, first, MemoryHolds.bytesToCome(turn, first) + vm.memoryBytes())
+                ? reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_ROOM, vm.name(), turn.name(first))
+                : null;
+    }
+
+    static @Nullable Rejected discardMemory(StepDraft turn, VmId id) {
+        Vm vm = turn.vms().get(id);
+        if (vm == null) {
+            return Rejected.unknown(id);
+        }
+        if (!(turn.stored().suspended().get(id) instanceof Snapshot due)) {
+            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_NOT_SUSPENDED, vm.name());
+        }
+        if (turn.live(id) != null || vm.requested() == RequestedState.STARTED) {
+            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_IN_USE, vm.name());
+        }
+        turn.change(new Change.PutSnapshot(due.shelved()));
+        turn.put(vm.atNextStart());
+        return due.suspends() ? delete(turn, due.id()) : null;
     }
 
     static @Nullable Rejected describe(StepDraft turn, Request.DescribeSnapshot words) {
@@ -92,8 +131,10 @@ final class SnapshotRequests {
         if (snapshot == null) {
             return unknown(finish.snapshot());
         }
-        if (snapshot.stage() == Snapshot.Stage.CREATING && !snapshot.inRun()) {
-            turn.change(new Change.PutSnapshot(snapshot.ready(finish.frozen())));
+        // Only the end of its run finishes a suspend.
+        if (snapshot.stage() == Snapshot.Stage.CREATING && !snapshot.inRun() && !snapshot.suspends()) {
+            Memory memory = snapshot.memory() instanceof Memory asked ? asked.saved(finish.cpu()) : null;
+            turn.change(new Change.PutSnapshot(snapshot.ready(finish.frozen()).with(memory)));
         }
         return null;
     }

@@ -108,7 +108,8 @@ final class VmRequests {
                     && before.hardware().devices().equals(vm.hardware().devices())
                     && before.hardware().tuning().fast()
                             == vm.hardware().tuning().fast();
-            Vm changed = PowerSchedules.written(turn, live == null ? vm : vm.waitingFor(before))
+            boolean off = live == null && !turn.stored().suspended().containsKey(vm.id());
+            Vm changed = PowerSchedules.written(turn, off ? vm : vm.waitingFor(before))
                     .withSlots((same ? before : Slots.fixed(before).withNics(vm.nics())).slots())
                     .withOwnershipIndex(before.ownershipIndex())
                     .withShutdown(before.shutdown())
@@ -289,7 +290,9 @@ final class VmRequests {
             turn.notBefore = turn.notBefore.minus(vm.id());
         } else if (turn.live(vm.id()) == null) {
             Vm starting = turn.vms().get(vm.id());
-            if (starting != null && starting.next() != null) {
+            if (starting != null
+                    && starting.next() != null
+                    && !turn.stored().suspended().containsKey(vm.id())) {
                 turn.put(starting.atNextStart());
             }
             Placement last = turn.placements().get(vm.id());

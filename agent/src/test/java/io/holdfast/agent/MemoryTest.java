@@ -1,0 +1,368 @@
+package io.holdfast.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.holdfast.agent.testing.AgentProcess;
+import io.holdfast.agent.testing.FakeManager;
+import io.holdfast.agent.testing.TestAuthority;
+import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.testing.TestNetwork;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.CopyVolume;
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.FirmwareSource;
+import io.holdfast.protocol.agent.GuestDevices;
+import io.holdfast.protocol.agent.Hardware;
+import io.holdfast.protocol.agent.LeaseGeneration;
+import io.holdfast.protocol.agent.LeaseProfile;
+import io.holdfast.protocol.agent.Machine;
+import io.holdfast.protocol.agent.Network;
+import io.holdfast.protocol.agent.Nic;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.Peer;
+import io.holdfast.protocol.agent.ProbeDatastore;
+import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.SaveMemory;
+import io.holdfast.protocol.agent.SavedMemory;
+import io.holdfast.protocol.agent.SharedPath;
+import io.holdfast.protocol.agent.SnapshotAction;
+import io.holdfast.protocol.agent.SnapshotRun;
+import io.holdfast.protocol.agent.SnapshotWork;
+import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.agent.StopVm;
+import io.holdfast.protocol.agent.TuneVm;
+import io.holdfast.protocol.agent.Tuning;
+import io.holdfast.protocol.agent.VirtualMachine;
+import io.holdfast.protocol.agent.VmState;
+import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.agent.WorkOnDisks;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Suspends and snapshots with memory on two real hosts with a shared directory. The guest counts in its memory, from 0
+ * at each boot, and writes each number to its disk.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MemoryTest {
+    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final String VM = "7a9619ff-8b86-4d01-b42d-00c04fc964ee";
+    private static final String NOT_RUN = "the guest has not run: ";
+
+    @TempDir(factory = DiskDirectory.class)
+    static Path directory;
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private Side one;
+    private Side two;
+    private Side runsOn;
+    private long run;
+    private UnaryOperator<StartVm.Builder> computer;
+
+    private record Side(FakeManager manager, TestHost host, AgentProcess agent) {
+        CommandResult ask(Command.Builder command) {
+            return manager.ask(command, SOON);
+        }
+
+        CommandResult done(Command.Builder command) {
+            CommandResult result = ask(command);
+            assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
+            return result;
+        }
+
+        long generation() {
+            return manager.awaitReport(
+                            "ready",
+                            SOON,
+                            r -> r.getInventoryComplete() && r.getLeasesCount() == 1 && r.getLeases(0).getHeld())
+                    .getLeases(0)
+                    .getGeneration();
+        }
+    }
+
+    @BeforeAll
+    void twoHosts() throws Exception {
+        TestAuthority authority = new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1");
+        authority.issueAgent("host-2");
+        TestNetwork network = open(new TestNetwork(directory.resolve("net"), "guest.bin"));
+        one = side(1, authority, network);
+        two = side(2, authority, network);
+    }
+
+    @BeforeEach
+    void newDisks() throws Exception {
+        computer = vm -> vm;
+        one.host().run("qemu-img", "convert", "-f", "raw", "-O", "qcow2", file("disk.img"), file("first"));
+        one.host().run("qemu-img", "create", "-q", "-f", "qcow2", file("second"), "8M");
+    }
+
+    @AfterEach
+    void powerOff() {
+        runsOn.done(Command.newBuilder()
+                .setStopVm(StopVm.newBuilder().setVmId(VM).setRun(run).setForce(true)));
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        for (AutoCloseable each : opened.reversed()) {
+            each.close();
+        }
+    }
+
+    @Test
+    void suspendedGuestGoesOnAtAnotherHostAndOnlyOnce() throws Exception {
+        computer = vm -> vm.addNics(Nic.newBuilder().setNetwork("net").setMac("52:54:00:00:00:01"))
+                .setHardware(Hardware.newBuilder()
+                        .setMachine(Machine.Q35)
+                        .setDrive(true)
+                        .setTuning(Tuning.newBuilder().setFast(true))
+                        .setDevices(GuestDevices.newBuilder().setDiskBus(GuestDevices.DiskBus.VIRTIO_SCSI)));
+        one.done(boot(one));
+        long before = countsBeyond(20);
+        mark("0x5a");
+        String cpu = one.done(save("s", true)).getSavedCpu();
+        assertThat(ended().getDetail()).isEqualTo("suspended: s " + cpu);
+        assertThat(one.host().qemu()).isEmpty();
+
+        for (String unfit : List.of(cpu.replace("emulated", "GenuineIntel"), cpu + " +avx512f")) {
+            assertThat(two.ask(load(two, "s", unfit, true)).getMessage()).startsWith(NOT_RUN);
+        }
+        Command.Builder resume = load(two, "s", cpu, true);
+        two.done(resume.clone());
+        assertThat(count()).isGreaterThanOrEqualTo(before);
+        assertThat(marked()).contains("0x5a");
+        countsBeyond(count());
+        assertThat(snapshots("first") + snapshots("second")).isEmpty();
+
+        powerOff();
+        CommandResult repeated = two.ask(resume);
+        assertThat(repeated.getNothingRunning()).isTrue();
+        assertThat(repeated.getMessage()).doesNotStartWith(NOT_RUN);
+        byte[] disk = Files.readAllBytes(Path.of(file("first")));
+        assertThat(one.ask(load(one, "s", cpu, true)).getMessage()).contains("no disk holds it");
+        assertThat(ended().getEndCause()).isEqualTo(EndCause.END_CAUSE_START_FAILED);
+        assertThat(Files.readAllBytes(Path.of(file("first")))).isEqualTo(disk);
+        assertThat(one.host().run("qemu-img", "check", file("first"))).contains("No errors were found");
+    }
+
+    @Test
+    void uefiGuestWithATpmIsRevertedToItsMemoryAndSuspended() throws Exception {
+        one.generation();
+        one.done(Command.newBuilder()
+                .setCopyVolume(CopyVolume.newBuilder()
+                        .setDatastore(store())
+                        .setSourceDatastore(store())
+                        .setFile("fw")
+                        .setFirmware(FirmwareSource.newBuilder().setVmId(VM))));
+        computer = vm -> vm.setMemoryBytes(128L << 20)
+                .addDisks(disk("fw").setDiskId("firmware").setFormat(DiskFormat.DISK_FIRMWARE))
+                .setHardware(Hardware.newBuilder().setMachine(Machine.Q35_TPM).setUefi(true));
+        one.done(boot(one));
+        mark("0x51");
+        String cpu = one.done(save("u", false)).getSavedCpu();
+        assertThat(monitor("info status")).contains("running");
+        mark("0x52");
+        powerOff();
+
+        two.done(Command.newBuilder()
+                .setWorkOnDisks(WorkOnDisks.newBuilder()
+                        .setVm(next(two))
+                        .addWork(work("u").setAction(SnapshotAction.SNAPSHOT_REVERT))));
+        assertThat(ended().getEndCause()).isEqualTo(EndCause.END_CAUSE_DISKS_DONE);
+        two.done(load(two, "u", cpu, false));
+        assertThat(marked()).contains("0x51");
+
+        mark("0x53");
+        two.done(save("v", true));
+        one.done(load(one, "v", cpu, true));
+        assertThat(marked()).contains("0x53");
+        assertThat(monitor("info status")).contains("running");
+        assertThat(snapshots("first") + snapshots("fw")).contains(" u ").doesNotContain(" v ");
+    }
+
+    @Test
+    void suspendThatCannotWorkLeavesTheGuestRunning() throws Exception {
+        computer = vm -> vm.setDisks(1, disk("second").setReadOnly(true))
+                .setHardware(Hardware.newBuilder().setTuning(Tuning.newBuilder().setMaxCpuCores(2)));
+        one.done(boot(one));
+        one.done(Command.newBuilder()
+                .setSnapshotRun(SnapshotRun.newBuilder()
+                        .setVmId(VM)
+                        .setRun(run)
+                        .setWork(work("late").setAction(SnapshotAction.SNAPSHOT_DELETE))));
+        assertThat(one.ask(save("late", true)).getMessage()).contains("given up");
+
+        Command.Builder other = save("other", true);
+        other.getSaveMemoryBuilder().setNics(1);
+        assertThat(one.ask(other).getMessage()).contains("differ");
+
+        // QEMU itself refuses the disk that is only read, when the guest is paused already.
+        assertThat(one.ask(save("failed", true)).getOutcome()).isEqualTo(Outcome.FAILED);
+        countsBeyond(count());
+
+        one.done(Command.newBuilder()
+                .setTuneVm(TuneVm.newBuilder().setVmId(VM).setRun(run).setCpuCores(2).setMemoryBytes(32L << 20)));
+        assertThat(one.ask(save("grown", true)).getMessage()).contains("hot-added");
+        assertThat(snapshots("first")).isEmpty();
+    }
+
+    @Test
+    void nextAgentLetsAGuestRunThatItsForerunnerHadPaused() throws Exception {
+        one.done(boot(one));
+        countsBeyond(0);
+        one.host().run("virsh", "suspend", VM);
+        one.agent().kill();
+        Files.writeString(directory.resolve("a1/run/paused/" + VM + "." + run), "");
+        one.manager().forgetReport();
+        one.agent().start();
+        countsBeyond(count());
+        one.generation();
+    }
+
+    private static String file(String name) {
+        return directory.resolve("net").resolve(name).toString();
+    }
+
+    private static Disk.Builder disk(String name) {
+        return Disk.newBuilder().setDiskId(name).setDatastoreId("store").setVolume(name).setFormat(DiskFormat.DISK_QCOW2);
+    }
+
+    private StartVm.Builder definition() {
+        return computer.apply(StartVm.newBuilder()
+                .setVmId(VM)
+                .setVmName("vm1")
+                .setCpuCores(1)
+                .setMemoryBytes(32L << 20)
+                .addDisks(disk("first"))
+                .addDisks(disk("second")));
+    }
+
+    private StartVm.Builder next(Side side) {
+        runsOn = side;
+        return definition()
+                .setRun(++run)
+                .addGenerations(LeaseGeneration.newBuilder().setDatastoreId("store").setGeneration(side.generation()));
+    }
+
+    private Command.Builder boot(Side side) {
+        return Command.newBuilder().setStartVm(next(side));
+    }
+
+    private Command.Builder load(Side side, String tag, String cpu, boolean once) {
+        return Command.newBuilder()
+                .setStartVm(next(side).setMemory(SavedMemory.newBuilder().setTag(tag).setCpu(cpu).setOnce(once)));
+    }
+
+    private SnapshotWork.Builder work(String tag) {
+        return SnapshotWork.newBuilder().setTag(tag).addAllDisks(definition().getDisksList());
+    }
+
+    private Command.Builder save(String tag, boolean suspend) {
+        return Command.newBuilder()
+                .setSaveMemory(SaveMemory.newBuilder()
+                        .setVmId(VM)
+                        .setRun(run)
+                        .setWork(work(tag))
+                        .setSuspend(suspend)
+                        .setCpuCores(1)
+                        .setMemoryBytes(definition().getMemoryBytes())
+                        .setDisks(2)
+                        .setNics(definition().getNicsCount()));
+    }
+
+    private VirtualMachine ended() {
+        Report report = runsOn.manager()
+                .awaitReport(
+                        "the end of run " + run,
+                        SOON,
+                        r -> r.getVmsList().stream()
+                                .anyMatch(vm -> vm.getRun() == run && vm.getState() == VmState.VM_ENDED));
+        return report.getVmsList().stream().filter(vm -> vm.getRun() == run).findFirst().orElseThrow();
+    }
+
+    private String monitor(String command) throws Exception {
+        return runsOn.host().run("virsh", "qemu-monitor-command", VM, "--hmp", command);
+    }
+
+    /** A register of the second DMA controller's pages, which no firmware uses and a boot would clear. */
+    private void mark(String value) throws Exception {
+        monitor("o /b 0x8b " + value);
+    }
+
+    private String marked() throws Exception {
+        return monitor("i /b 0x8b");
+    }
+
+    private long count() throws Exception {
+        return Long.parseLong(monitor("xp /1wu 0x8000").replaceFirst(".*:", "").strip());
+    }
+
+    private long countsBeyond(long number) throws Exception {
+        await("the guest counts").atMost(SOON).pollInterval(Duration.ofMillis(500)).until(() -> count() > number);
+        return count();
+    }
+
+    private String snapshots(String name) throws Exception {
+        return one.host().run("qemu-img", "snapshot", "-U", "-l", file(name));
+    }
+
+    private <T extends AutoCloseable> T open(T part) {
+        opened.add(part);
+        return part;
+    }
+
+    private static Datastore store() {
+        return Datastore.newBuilder()
+                .setDatastoreId("store")
+                .setSharedPath(SharedPath.newBuilder().setPath(directory.resolve("net").toString()))
+                .build();
+    }
+
+    private Side side(int number, TestAuthority authority, TestNetwork network) throws Exception {
+        Welcome welcome = Welcome.newBuilder()
+                .setClusterId("cluster-1")
+                .setLeaseSlot(number)
+                .addPeers(Peer.newBuilder().setHostId("host-" + (3 - number)).setLeaseSlot(3 - number))
+                .setReportIntervalMillis(200)
+                .setLease(LeaseProfile.newBuilder()
+                        .setRenewMillis(500)
+                        .setLossMillis(40_000)
+                        .setKillMillis(500)
+                        .setWatchdogMillis(3000)
+                        .setInFlightMillis(1000)
+                        .setExpiryMillis(60_000)
+                        .setClockRateErrorPpm(10_000))
+                .addDatastores(store())
+                .addNetworks(Network.newBuilder().setName("net").setBridge("vmbr0"))
+                .build();
+        FakeManager manager = open(new FakeManager(authority, "127.0.0.1", welcome));
+        TestHost host = open(new TestHost(directory.resolve("h" + number), manager.port(), network, number));
+        AgentProcess agent = new AgentProcess(
+directory.resolve("a" + number), authority, "host-" + number, 7443, host.enter());
+        if (number == 2) {
+            agent.with("tls.certificate", authority.file("host-2.pem").toString())
+                    .with("tls.key", authority.file("host-2.key").toString());
+        }
+        Side side = new Side(manager, host, open(agent.start()));
+        manager.awaitReport("linked", SOON, r -> r.getLeasesCount() == 1);
+        side.done(Command.newBuilder()
+                .setProbeDatastore(ProbeDatastore.newBuilder().setDatastore(store()).setInitialise(true)));
+        return side;
+    }
+}
