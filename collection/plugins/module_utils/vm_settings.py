@@ -53,6 +53,8 @@ SETTINGS = {
     "boot_order": Setting("hardware.bootOrder", "list", ("disk", "cdrom", "network")),
     "priority": Setting("priority", choices=("highest", "high", "medium", "low", "lowest", "never")),
     "nested_virtualization": Setting("nestedVirtualization", "bool"),
+    "cpu_shares": Setting("cpuShares", "int"),
+    "cpu_reservation_millicores": Setting("cpuReservationMillicores", "int"),
     "live_migration": Setting("liveMigration", "bool"),
     "hung_action": Setting("hungAction", choices=("alarm", "reset")),
     "shutdown_grace_millis": Setting("shutdownGraceMillis", "int"),

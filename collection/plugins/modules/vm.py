@@ -42,6 +42,8 @@ options:
     type: str
     choices: [highest, high, medium, low, lowest, never]
   nested_virtualization: {description: "Its guest can be a hypervisor, from its next start on.", type: bool}
+  cpu_shares: {description: Its weight against the other VMs of a busy host., type: int}
+  cpu_reservation_millicores: {description: Thousandths of a core that it gets on a busy host., type: int}
   live_migration: {description: It can be moved while it runs., type: bool}
   hung_action: {description: When its guest hangs., type: str, choices: [alarm, reset]}
   shutdown_grace_millis: {description: How long its guest may take to shut down., type: int}

@@ -1,4 +1,4 @@
-"""Add and remove a network card of a virtual machine."""
+"""Add, change and remove a network adapter of a virtual machine."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from ..module_utils.task import Task, given, run
 
 DOCUMENTATION = r"""
 module: vm_nic
-short_description: Add and remove a network card of a virtual machine
+short_description: Add, change and remove a network adapter of a virtual machine
 author: The Holdfast authors
 extends_documentation_fragment: holdfast.cluster.manager
 description: It works while the VM runs. A card is known by its MAC address, or else by its network.
@@ -17,7 +17,8 @@ options:
     type: str
     required: true
   network: {description: The name of its network. Needed for C(present)., type: str}
-  mac: {description: Needed for a second card in one network., type: str}
+  mac: {description: "Needed for a second card in one network, and to change the network of a card.", type: str}
+  connected: {description: Whether the guest sees a link. It stays if this is left out., type: bool}
   state: {description: Whether the VM has the card., type: str, choices: [present, absent], default: present}
 """
 
@@ -36,6 +37,7 @@ OPTIONS: Json = {
     "vm": {"type": "str", "required": True},
     "network": {"type": "str"},
     "mac": {"type": "str"},
+    "connected": {"type": "bool"},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
 
@@ -45,14 +47,21 @@ def work(task: Task) -> Json:
     network, mac = task.options["network"], task.options["mac"]
     field, value = ("mac", mac.lower().replace("-", ":")) if mac else ("network", network)
     cards = [nic for nic in vm["nics"] if nic[field] == value]
-    if cards and network not in (None, cards[0]["network"]):
-        raise Refusal(f"The card {mac} is in the network {cards[0]['network']}. Write that, or remove it first.")
-    if task.options["state"] == "present" and not cards:
+    wanted = given(network=network, connected=task.options["connected"])
+    changes = {name: new for name, new in wanted.items() if any(card.get(name) != new for card in cards)}
+    present = task.options["state"] == "present"
+    if len(cards) > 1 and (changes or not present):
+        raise Refusal(f"{vm['name']} has several cards in {network}. Say which one, with the option mac.")
+    if present and not cards:
         task.differs(value, "absent", "present")
-        task.write("POST", path("vms", vm["id"], "nics"), given(network=network, mac=mac))
-    elif task.options["state"] == "absent" and cards:
-        if len(cards) > 1:
-            raise Refusal(f"{vm['name']} has several cards in {network}. Say which one, with the option mac.")
+        task.write("POST", path("vms", vm["id"], "nics"), {**wanted, **given(mac=mac)})
+    elif present and changes:
+        for name, new in changes.items():
+            task.differs(name, cards[0].get(name), new)
+        task.write("PATCH", path("vms", vm["id"], "nics", cards[0]["mac"]), changes)
+    elif not present and cards:
+        if "network" in changes:
+            raise Refusal(f"The card {mac} is in the network {cards[0]['network']}. Write that, or leave it out.")
         task.differs(value, "present", "absent")
         task.write("DELETE", path("vms", vm["id"], "nics", cards[0]["mac"]))
     return {"nics": task.manager.get(path("vms", vm["id"]))["nics"]}

@@ -124,6 +124,7 @@ function BackupActions({ repository, backup, onJob }: { repository: string; back
           { name: "disk", kind: backup.disks.map((disk) => disk.id) },
           { name: "datastore", kind: [...new Set(datastores)] },
           { name: "network", kind: networks },
+          { name: "disconnected", kind: "flag" },
           ...cluster,
           { name: "startAtOnce", kind: "flag" },
           ...(backup.verified ? [] : [{ name: "unverified", kind: "flag" } as const]),

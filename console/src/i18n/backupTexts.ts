@@ -63,6 +63,7 @@ export const backupsEn = {
   read: "Read",
   restore: "Restore",
   restoredName: "{{name}} (restored)",
+  disconnected: "Disconnect its network adapters",
   startAtOnce: "Start at once, while the data are copied back",
   restoreHint:
     "The restore makes new volumes and overwrites nothing. If the original still exists, choose another name.",
@@ -190,6 +191,7 @@ export const backupsZh = {
   read: "读取量",
   restore: "恢复",
   restoredName: "{{name}}（恢复）",
+  disconnected: "断开其网卡",
   startAtOnce: "立即启动，同时拷回数据",
   restoreHint: "恢复会创建新卷，不会覆盖任何数据。如果原虚拟机仍然存在，请改用其他名称。",
   testHint: "将启动一个不联网的副本，客户机代理应答即为通过，随后自动删除副本。",

@@ -3,6 +3,7 @@ import { adminEn } from "./adminTexts";
 import { alarmsEn } from "./alarmTexts";
 import { backupsEn } from "./backupTexts";
 import { datastoresEn } from "./datastoreTexts";
+import { devicesEn } from "./deviceTexts";
 import { frameEn } from "./frameTexts";
 import { networksEn, policyEn } from "./networkTexts";
 import { performanceEn } from "./performanceTexts";
@@ -266,6 +267,7 @@ export const en = {
   ...frameEn,
   shutdown: shutdownEn,
   tasks: tasksEn,
+  devices: devicesEn,
   vmCard: vmCardEn,
   screen: {
     title: "Console of {{name}}",

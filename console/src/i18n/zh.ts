@@ -3,6 +3,7 @@ import { adminZh } from "./adminTexts";
 import { alarmsZh } from "./alarmTexts";
 import { backupsZh } from "./backupTexts";
 import { datastoresZh } from "./datastoreTexts";
+import { devicesZh } from "./deviceTexts";
 import type { Texts } from "./en";
 import { frameZh } from "./frameTexts";
 import { networksZh, policyZh } from "./networkTexts";
@@ -265,6 +266,7 @@ export const zh: Texts = {
   ...frameZh,
   shutdown: shutdownZh,
   tasks: tasksZh,
+  devices: devicesZh,
   vmCard: vmCardZh,
   screen: {
     title: "{{name}} 的控制台",

@@ -14,6 +14,7 @@ interface Wanted extends Guest {
   datastore?: string;
   renew?: boolean;
   newTpm?: boolean;
+  disconnected?: boolean;
 }
 
 /** Makes an image of the VM's first disk. New VMs can begin with it. */
@@ -38,6 +39,7 @@ export async function makeClone(vm: Pick<Vm, "id" | "clusterId">, wanted: Wanted
     copyOf: vm.id,
     ...(wanted.datastore ? { datastore: wanted.datastore } : {}),
     ...(wanted.renew ? { cloudInit: cloudInit(wanted) } : {}),
+    ...(wanted.disconnected ? { disconnected: true } : {}),
     ...(wanted.newTpm ? { tpmState: "new" as const } : {}),
   };
   return unwrap("vm", await client.POST("/vms", { body }));
@@ -63,6 +65,9 @@ export function CloneDialog(props: DialogProps<Vm>) {
           placeholder={words.t("vmPage.asOriginal")}
           options={stores.map((store) => ({ value: store.id, label: store.name }))}
         />
+      </Form.Item>
+      <Form.Item name="disconnected" valuePropName="checked">
+        <Checkbox>{words.t("devices.startDisconnected")}</Checkbox>
       </Form.Item>
       <CloneGuest vm={vm.id} />
     </VmDialog>

@@ -116,11 +116,22 @@ interface NewDisk {
   allowReplaced?: boolean;
 }
 
+/** A running VM's host must reach the datastore, and below 5 % of free space nothing new is made there. */
+function takesDisk(vm: VmDetail, { id, hosts, space }: Partial<Schemas["Datastore"]>, isNew: boolean) {
+  const isReached =
+    !vm.host ||
+    !hosts ||
+    vm.disks.some((disk) => disk.datastore.id === id) ||
+    hosts.some(({ host, state }) => host.id === vm.host?.id && (state === "ok" || state === "degraded"));
+  return isReached && !(isNew && space && space.freeBytes < 0.05 * space.capacityBytes);
+}
+
 function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
   const words = useWords();
   const formats = useFormats();
   const [isNew, setNew] = useState(true);
-  const { stores } = useSupplies(vm.folder?.id, vm.cluster.id);
+  const supplies = useSupplies(vm.folder?.id, vm.cluster.id);
+  const stores = supplies.stores?.filter((store) => takesDisk(vm, store, isNew));
   const [chosenId, setChosenId] = useState<string>();
   const volumes = useUnusedVolumes(!isNew);
   const unused = (volumes.data ?? []).filter((volume) => stores?.some(({ id }) => id === volume.datastore.id));
@@ -141,7 +152,6 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
     return unwrap("disk", await client.POST("/vms/{vm}/disks", { params: { path: { vm: vm.id } }, body }));
   };
   if (!stores) return null;
-  // A running VM takes a disk only on a datastore that it uses already.
   const usual = stores.find(({ id }) => id === vm.disks[0]?.datastore.id) ?? stores[0];
   return (
     <VmDialog

@@ -11,7 +11,7 @@ import { HardwareFields } from "./HardwareFields";
 import { mayChange } from "./rights";
 import { SettingsForm } from "./SettingsForm";
 import { bytesOf, gib, sizeRules } from "./sizes";
-import { LimitsForm, TuningForm } from "./TuningForms";
+import { CpuForm, LimitsForm, TuningForm } from "./TuningForms";
 import type { VmDetail } from "./useVmDetail";
 
 export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
@@ -62,6 +62,7 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
         {hardware?.tuning ? <TuningForm vm={detail} may={may} tuning={hardware.tuning} /> : null}
         {detail.limits ? <LimitsForm vm={detail} may={may} limits={detail.limits} /> : null}
       </div>
+      {detail.cpuShares ? <CpuForm vm={detail} may={may} /> : null}
       {hardware ? (
         <SettingsForm<Pick<Schemas["VmChange"], "hardware" | "nestedVirtualization">>
           vm={detail}

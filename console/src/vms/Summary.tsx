@@ -114,6 +114,7 @@ function Resources({ detail }: Props) {
         </IfSeen>
       </div>
       <span className="muted">{nic.mac}</span>
+      {nic.connected === false ? <span>{words.t("devices.disconnected")}</span> : null}
     </div>
   ));
   return (

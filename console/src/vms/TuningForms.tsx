@@ -52,6 +52,41 @@ export function TuningForm({ vm, may, tuning }: Props & { tuning: Schemas["Tunin
   );
 }
 
+export function CpuForm({ vm, may }: Props) {
+  const words = useWords();
+  return (
+    <SettingsForm
+      vm={vm}
+      may={may}
+      name="cpu"
+      title={words.t("devices.cpu")}
+      values={{ cpuShares: vm.cpuShares, reservation: shown(vm.cpuReservationMillicores, 1000) }}
+      change={({ cpuShares, reservation }) => ({
+        cpuShares,
+        cpuReservationMillicores: Math.round((reservation ?? 0) * 1000),
+      })}
+    >
+      <div className="form-row">
+        <Form.Item
+          name="cpuShares"
+          label={words.t("devices.shares")}
+          rules={[{ required: true, type: "integer", min: 10, max: 10_000 }]}
+        >
+          <InputNumber step={50} />
+        </Form.Item>
+        <Form.Item
+          name="reservation"
+          label={words.t("devices.reservation")}
+          rules={[{ type: "number", min: 0, max: (vm.next ?? vm).cpuCores }]}
+        >
+          <InputNumber step={0.5} placeholder={words.t("devices.noReservation")} />
+        </Form.Item>
+      </div>
+      <p className="muted">{words.t("devices.cpuHelp")}</p>
+    </SettingsForm>
+  );
+}
+
 export function LimitsForm({ vm, may, limits }: Props & { limits: Schemas["IoLimits"] }) {
   const words = useWords();
   const values = {

@@ -1996,6 +1996,27 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/nics/{mac}:
     parameters: [{$ref: '#/components/parameters/Vm'}, {name: mac, in: path, required: true, schema: {type: string}, description: Its MAC address}]
+    patch:
+      operationId: changeNic
+      x-role: operator
+      x-scope: folder
+      summary: Give a network adapter another network, or disconnect or connect it, also while the VM runs
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              description: What is left out stays, and so does the MAC address
+              properties:
+                network: {type: string}
+                connected: {type: boolean}
+            examples:
+              disconnect: {value: {connected: false}}
+      responses:
+        '200': {description: The VM has the change, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
+        default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: unplugNic
       x-role: operator
@@ -3738,6 +3759,7 @@ components:
         disk: {type: string, description: 'Only this disk, as a volume'}
         datastore: {type: string, description: 'Default: the datastore of the former name'}
         network: {type: string, description: 'For all interfaces. Default: the former networks'}
+        disconnected: {type: boolean, description: All its network adapters are disconnected}
         unverified: {type: boolean, description: 'Accept a backup without a valid signature'}
         startAtOnce: {type: boolean, description: 'Start the VM from the backup while its data are copied back. Needs a shared path.'}
         displayName: {$ref: '#/components/schemas/DisplayName'}
@@ -3917,6 +3939,8 @@ components:
         numaNodes: {type: integer, minimum: 1, maximum: 8, description: The nodes that the guest sees}
         maxCpuCores: {type: integer, minimum: 0, maximum: 255, description: 'It can grow to so many cores while it runs; 0: it cannot'}
         maxMemoryBytes: {type: integer, minimum: 0, maximum: 17592186044416, description: 'The same for its memory, in steps of 128 MiB'}
+    CpuShares: {type: integer, minimum: 10, maximum: 10000, description: 'Its weight against the other VMs of a busy host. A running VM gets a change at once. Default: 100'}
+    CpuReservation: {type: integer, minimum: 0, maximum: 255000, description: 'Thousandths of a core that it gets on a busy host, up to its vCPUs. A running VM gets a change at once. Default: 0'}
     IoLimits:
       type: object
       description: 'For each disk, and for each network card in each direction; 0: no limit. In a request, what is left out stays. A running VM gets a change at once.'
@@ -5495,6 +5519,7 @@ components:
       properties:
         network: {type: string}
         mac: {type: string, description: Made up when left out}
+        connected: {type: boolean, description: 'False: the guest sees no link. Default: true'}
         address: {type: string, readOnly: true, description: 'Where the guest finds it, such as `pci-0000:01:00.0`; it stays'}
     Boot:
       type: object
@@ -5541,6 +5566,8 @@ components:
         notes: {type: string}
         contact: {type: string, description: Whom to ask about it}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
+        cpuShares: {$ref: '#/components/schemas/CpuShares'}
+        cpuReservationMillicores: {$ref: '#/components/schemas/CpuReservation'}
         schedule: {$ref: '#/components/schemas/PowerSchedule'}
         desired: {$ref: '#/components/schemas/RequestedState'}
         state:
@@ -6025,6 +6052,7 @@ components:
         folder: {type: [string, 'null'], description: 'Id or path; `/`: none. Default: that of its original; for a caller with a role on just one folder, that one'}
         cluster: {type: string, default: default}
         copyOf: {type: string, description: 'Name or id of another VM: all that is not said is as there. One that runs is copied from a snapshot, which is deleted afterwards. Its writable disks are copied, network cards get new addresses.'}
+        disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         firmwareDatastore: {type: string, description: 'For the volume with the UEFI variables and the TPM state. Default: that of the first writable disk that is no single iSCSI LUN'}
         firmwareVolume: {type: string, description: 'Name or id of a volume that was kept with `keepFirmware`. The VM begins with a copy of its UEFI variables and its TPM.'}
         tpmState: {type: string, enum: [copy, new], description: 'Whether it gets the keys in the TPM of its original. Default: `copy` for a clone, `new` with a template'}
@@ -6036,6 +6064,8 @@ components:
         boot: {$ref: '#/components/schemas/Boot'}
         hardware: {$ref: '#/components/schemas/NewHardware'}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
+        cpuShares: {$ref: '#/components/schemas/CpuShares'}
+        cpuReservationMillicores: {$ref: '#/components/schemas/CpuReservation'}
         limits: {$ref: '#/components/schemas/IoLimits'}
         cloudInit:
           type: object
@@ -6080,6 +6110,8 @@ components:
         notes: {type: string, maxLength: 4000}
         contact: {type: string, maxLength: 200, description: Whom to ask about it}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
+        cpuShares: {$ref: '#/components/schemas/CpuShares'}
+        cpuReservationMillicores: {$ref: '#/components/schemas/CpuReservation'}
         schedule: {$ref: '#/components/schemas/PowerSchedule'}
         hardware: {$ref: '#/components/schemas/HardwareChange'}
         limits: {$ref: '#/components/schemas/IoLimits'}

@@ -266,7 +266,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 configuration.runDirectory(),
                 configuration.stateDirectory());
         devices = new Devices(parts);
-        tuning = new LiveTuning(parts, new LibVirtTuning(hypervisor));
+        tuning = new LiveTuning(parts, new LibVirtTuning(hypervisor), configuration.runDirectory());
         guests = new GuestFactsWatch(localRuns, hypervisor, heartbeats::answers);
         probes = new GuestProbes(localRuns, hypervisor);
         liveUsage = new UsageMeter(localRuns, configuration.libvirtUri());
@@ -323,7 +323,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 LibC::bootNanos,
                 this::changed);
         leaderWord = new LeaderWord(welcomes, arbiter, leases, this::tellKeeper);
-        desk = new CommandDesk(epochs, command -> switches.behindFilters(work(command)));
+        desk = new CommandDesk(epochs, command -> switches.behindFilters(work(command)).after(tuning.weights()::take));
     }
 
     private LeaseMemory memory(String datastoreId) {
@@ -370,6 +370,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("unpause", saved.unpausing());
         daemon("io-errors", ioErrors);
         daemon("thin-disks", thinDisks);
+        daemon("cpu-weights", tuning.weights());
         daemon("ceph-return", ceph);
         networks.start();
         daemon("incoming", target);
@@ -505,7 +506,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case TUNE_VM -> new CommandDesk.Work(diskWorkers, tuning::carryOut);
             case PROBE_GUEST -> new CommandDesk.Work(guestWorkers, probes::carryOut);
             case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
-            case PLUG_DEVICE, UNPLUG_DEVICE, RELEASE_LEASES, RESET_VM, ASK_GUEST ->
+            case PLUG_DEVICE, UNPLUG_DEVICE, CHANGE_NIC, GUARD_RUN, RELEASE_LEASES, RESET_VM, ASK_GUEST ->
                 new CommandDesk.Work(diskWorkers, devices::carryOut);
             case OPEN_SCREEN,
                     RECEIVE_VOLUME,
@@ -592,6 +593,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         ReportContent.addVms(report, localRuns, leases, journal, heartbeats, ioErrors, thinDisks);
         source.addProgress(report);
         vms.addGuestViews(report);
+        tuning.weights().addTo(report);
         ReportContent.addLoad(report, facts);
         return report.build();
     }

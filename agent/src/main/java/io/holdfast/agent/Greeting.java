@@ -37,6 +37,7 @@ final class Greeting {
                             .setKnowsMemory(true)
                             .setKnowsThinSan(true)
                             .setKnowsTuning(true)
+                            .setKnowsLinksAndShares(true)
                             .setKnowsFirmwareVolumes(true)
                             .setKnowsGuestDevices(true))
                     .build();

@@ -37,6 +37,15 @@ import org.jspecify.annotations.Nullable;
  * ({@link Rejected}).
  */
 public sealed interface Request {
+    /** A VM that is to run takes more of its host afterwards, so admission control has a say. */
+    default boolean takesMoreRoom(State state) {
+        return this instanceof GrowVm
+                || (this instanceof ChangeVm(Vm wanted)
+                        && wanted.requested() == RequestedState.STARTED
+                        && state.vms().get(wanted.id()) instanceof Vm present
+                        && wanted.cpu().reservationMillicores() > present.cpu().reservationMillicores());
+    }
+
     /** Settings of the cluster, checked as a whole. */
     record ChangeSettings(ClusterSettings settings) implements Request {}
 
@@ -251,8 +260,21 @@ public sealed interface Request {
      * One more disk, also while it runs: its host is told afterwards, so that no proof ever misses that disk.
      *
      * @param replaces it gets the slot and the position of the disk that had its id
+     * @param guard needed where the live run has no lease on the disk's datastore
      */
-    record PlugDisk(VmId vm, Disk disk, boolean replaces) implements Request {
+    record PlugDisk(VmId vm, Disk disk, boolean replaces, @Nullable Guard guard) implements Request {
+        /**
+         * A host's word that it guards a run by one more lease.
+         *
+         * @param agentStart of the agent process that was asked
+         * @param heldUntilNanos it gives the lease back for no report that it has sent before this instant of its clock
+         */
+        public record Guard(long run, long generation, long agentStart, long heldUntilNanos) {}
+
+        public PlugDisk(VmId vm, Disk disk, boolean replaces) {
+            this(vm, disk, replaces, null);
+        }
+
         public PlugDisk(VmId vm, Disk disk) {
             this(vm, disk, false);
         }
@@ -267,6 +289,13 @@ public sealed interface Request {
 
     /** One more network interface, also while it runs; its host is told afterwards. */
     record PlugNic(VmId vm, Nic nic) implements Request {}
+
+    /**
+     * The network adapter with this MAC address gets another network or link.
+     *
+     * @param done the VM's host has carried it out, so it holds also if a migration has begun since
+     */
+    record ChangeNic(VmId vm, Nic nic, boolean done) implements Request {}
 
     /**
      * Takes a network interface away.

@@ -95,7 +95,7 @@ class DeviceTest {
         world.request(new Request.AddDatastore(
                 new Datastore(FakeHost.SECOND, "folder", new Datastore.Location.SharedPath("/srv/vm"))));
         Disk elsewhere = new Disk("data", FakeHost.SECOND, "data.raw", 1L << 30, false);
-        assertThat(ask(new Request.PlugDisk(VM, elsewhere))).isEqualTo(Refusal.REJECT_PLUG_STORE);
+        assertThat(ask(new Request.PlugDisk(VM, elsewhere))).isEqualTo(Refusal.REJECT_DISK_MOVE_NO_LEASE);
     }
 
     @Test
@@ -106,6 +106,21 @@ class DeviceTest {
         assertThat(ask(new Request.PlugNic(VM, nic))).isEqualTo(Refusal.REJECT_MAC_TAKEN);
         assertThat(ask(new Request.UnplugNic(VM, run(), nic.mac()))).isNull();
         assertThat(ask(new Request.UnplugNic(VM, run(), nic.mac()))).isEqualTo(Refusal.REJECT_UNKNOWN_DEVICE);
+    }
+
+    @Test
+    void disconnectedAdapterStaysSoAfterAFailoverAndFeelsNoFaultOfItsNetwork() {
+        Nic cut = vm().nics().getFirst().withConnected(false);
+        assertThat(ask(new Request.ChangeNic(VM, cut.withNetwork("typo"), false)))
+                .isEqualTo(Refusal.REJECT_UNKNOWN_NETWORK);
+        assertThat(ask(new Request.ChangeNic(VM, cut.withMac("52:54:00:00:77:01"), false)))
+                .isEqualTo(Refusal.REJECT_UNKNOWN_DEVICE);
+        assertThat(ask(new Request.ChangeNic(VM, cut, false))).isNull();
+        assertThat(vm().connectedNetworks()).isEmpty();
+
+        Objects.requireNonNull(world.hosts.get(world.placement(1).host())).powerOff();
+        world.until(60_000, () -> run() > 1 && world.runningOn(VM) != null);
+        assertThat(world.sent(Command.StartVm.class).getLast().vm().nics()).containsExactly(cut);
     }
 
     @Test

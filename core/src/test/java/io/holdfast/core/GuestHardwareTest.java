@@ -80,6 +80,7 @@ class GuestHardwareTest {
                 pausedMillis,
                 false,
                 false,
+                false,
                 List.of());
         Report report = new Report(
                 usual.sequence(),

@@ -110,6 +110,10 @@ final class Told {
     }
 
     static Report without(Report of, boolean hugePages, boolean networkLimit) {
+        return without(of, hugePages, networkLimit, false);
+    }
+
+    static Report without(Report of, boolean hugePages, boolean networkLimit, boolean cpuAllocation) {
         List<VmStatus> vms = of.vms().stream()
                 .map(one -> new VmStatus(
                         one.vm(),
@@ -123,6 +127,7 @@ final class Told {
                         one.pausedMillis(),
                         hugePages,
                         networkLimit,
+                        cpuAllocation,
                         one.leased()))
                 .toList();
         return new Report(
@@ -163,7 +168,8 @@ final class Told {
                 of.knowsFirmwareVolumes(),
                 of.machineTypes(),
                 knowsTuning,
-                of.knowsMemory());
+                of.knowsMemory(),
+                knowsTuning);
     }
 
     static List<Message> alarms(World world) {

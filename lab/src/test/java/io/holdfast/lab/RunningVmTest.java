@@ -46,6 +46,7 @@ final class RunningVmTest {
         done("volume", "delete", VM + "-disk0");
         holdfast("volume", "delete", VM + "-disk1");
         done("datastore", "remove", "devices");
+        holdfast("datastore", "remove", "more-devices");
     }
 
     private static Api.Vm vm() {
@@ -60,11 +61,17 @@ final class RunningVmTest {
         return host().run("virsh", "-q", "domblklist", host().domain(VM));
     }
 
+    private static String link(String mac) {
+        return host().run("virsh", "domif-getlink", host().domain(VM), mac);
+    }
+
     @Test
     void runningVmIsChangedMovedAndTalkedTo() throws Exception {
         Path store = Files.createDirectories(LabPaths.INSIDE.root().resolve("devices"));
         Path guest = SharedLab.lab().paths().guest();
         done("datastore", "add", "devices", "--path", store.toString());
+        Path second = Files.createDirectories(LabPaths.INSIDE.root().resolve("more-devices"));
+        done("datastore", "add", "more-devices", "--path", second.toString());
         done(
                 "vm",
                 "create",
@@ -79,7 +86,9 @@ final class RunningVmTest {
                 "--start");
         assertThat(heard("ACK ")).as("its serial console").contains("ACK ");
 
-        done("vm", "plug", VM, "--disk", "devices:64MiB", "--nic", "business");
+        done("vm", "plug", VM, "--disk", "more-devices:64MiB", "--nic", "business");
+        String mac = vm().nics().get(1).mac();
+        done("vm", "nic", VM, mac, "--disconnect");
         assertThat(disks()).contains("vdb");
         assertThat(holdfast("volume", "delete", VM + "-disk1").all()).contains(VM);
         done("vm", "set", VM, "--cpu", "2");
@@ -99,6 +108,9 @@ final class RunningVmTest {
                 LIMIT_MILLIS,
                 () -> "it is not on " + to + ": " + SharedLab.cluster().describe(VM));
         assertThat(disks()).as("what was plugged in travels with it").contains("vdb");
+        assertThat(link(mac)).as("a disconnected adapter stays so").contains("down");
+        done("vm", "nic", VM, mac, "--connect");
+        assertThat(link(mac)).contains("up");
         assertThat(heard("ACK ")).as("its serial console there").contains("ACK ");
 
         // A guest on a busy machine may take longer than the command waits.

@@ -30,6 +30,7 @@ import io.holdfast.manager.http.WebPort;
 import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.moves.MoveTask;
+import io.holdfast.manager.network.GuestFilters;
 import io.holdfast.manager.network.NetworkFeature;
 import io.holdfast.manager.notify.NotifyFeature;
 import io.holdfast.manager.pair.ManagementRoutes;
@@ -118,6 +119,7 @@ record Features(
                 frame,
                 volumes,
                 admission,
+                new GuestFilters(readiness.hosts().switches())::addTo,
                 () -> backupRecords.all(BackupRecords.POLICY).values());
         FolderRoutes.add(frame);
         SearchFeature.add(frame);

@@ -173,7 +173,8 @@ class NothingIsLostTest extends BackupRoutesRig {
                 {'name': 'plain', 'cpuCores': 1, 'memoryBytes': 67108864, 'nics': [{'network': 'business'}],
                  'hardware': {'machine': 'pc', 'drive': false}, 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}""");
         send(201, "POST", "/vms", """
-                {'name': 'full', 'cpuCores': 2, 'memoryBytes': 268435456, 'nics': [{'network': 'office'}], 'folder': '/Shop',
+                {'name': 'full', 'cpuCores': 2, 'memoryBytes': 268435456, 'folder': '/Shop',
+                 'nics': [{'network': 'office', 'connected': false}],
                  'disks': [{'datastore': 'shared', 'sizeBytes': 2097152}],
                  'boot': {'kernel': '/k', 'initrd': '/i', 'commandLine': 'quiet'},
                  'hardware': {'machine': 'q35', 'firmware': 'secure-boot', 'tpm': true, 'secureBoot2023': true,
@@ -186,7 +187,7 @@ class NothingIsLostTest extends BackupRoutesRig {
                  'delayMillis': 7000, 'liveMigration': false, 'heartbeatWaitMillis': 9000, 'hungAfterMillis': 77000,
                  'hungAction': 'reset', 'shutdownGraceMillis': 8000, 'mayPowerOff': true, 'patienceMillis': 4000,
                  'tags': ['shop'], 'notes': 'Ask first', 'contact': 'Anna', 'nestedVirtualization': true,
-                 'schedule': {'stop': '19:00'},
+                 'schedule': {'stop': '19:00'}, 'cpuShares': 300, 'cpuReservationMillicores': 500,
                  'limits': {'diskIops': 50, 'diskBytesPerSecond': 1000000, 'networkBytesPerSecond': 2000000}}""".formatted(!vm("plain").ha().failback()));
         send(200, "PATCH", "/vms/full/policy", "{'actions': {'ok-ok-fault': 'migrate-or-restart'}}");
         Commits.store(

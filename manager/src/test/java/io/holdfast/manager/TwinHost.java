@@ -163,6 +163,7 @@ final class TwinHost {
                     .setKnowsDiskWork(true)
                     .setKnowsMemory(true)
                     .setKnowsTuning(true)
+                    .setKnowsLinksAndShares(true)
                     .setKnowsFirmwareVolumes(true)
                     .setKnowsGuestDevices(true)
                     .build();
@@ -326,6 +327,7 @@ final class TwinHost {
         }
         switch (command.getKindCase()) {
             case CHANGE_SWITCH -> switches.carryOut(command.getChangeSwitch(), result);
+            case GUARD_RUN -> result.getGuardBuilder().setGeneration(boot).setHeldUntilNanos(Long.MAX_VALUE);
             case PROBE_GUEST -> {
                 if (world.probesFail) {
                     result.setOutcome(Outcome.FAILED).setMessage("connection refused");

@@ -76,6 +76,11 @@ final class VmTrials {
         trials.type("vm console web").reads("").verbatim();
         trials.type("vm disc web", "web");
         trials.type("vm reset web", "web");
+        trials.type("vm nic web --disconnect", "52:54:00");
+        trials.await("/vms/web", "/nics/0/connected", "false");
+        trials.type("vm nic web business --network business --connect", "52:54:00");
+        trials.type("vm set web --cpu-shares 200 --cpu-reservation 0.25", "web");
+        trials.type("vm show web", "200", "0.25");
         trials.type("volume move web disk1 --datastore second").untilTaken();
         trials.type("vm unplug web disk1", "disk1").untilTaken();
         trials.type("vm plug web --disk shared:8MiB --replaces disk1", "web");

@@ -7,6 +7,7 @@ import io.holdfast.agent.vm.Hypervisor.Failure;
 import io.holdfast.agent.vm.live.LiveTuning;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.util.Map;
 
 /** Libvirt's calls for the cores and the limits of a guest that runs. */
@@ -17,6 +18,13 @@ public record LibVirtTuning(LibVirtConnection libvirt) implements LiveTuning.Kno
             LibVirt.integer("virDomainSetBlockIoTune", ADDRESS, ADDRESS, ADDRESS, JAVA_INT, JAVA_INT);
     private static final MethodHandle LIMIT_CARD =
             LibVirt.integer("virDomainSetInterfaceParameters", ADDRESS, ADDRESS, ADDRESS, JAVA_INT, JAVA_INT);
+
+    /** It names no device, so that argument is dropped. */
+    private static final MethodHandle SCHEDULE = MethodHandles.dropArguments(
+            LibVirt.integer("virDomainSetSchedulerParametersFlags", ADDRESS, ADDRESS, JAVA_INT, JAVA_INT),
+            1,
+            MemorySegment.class);
+
     private static final MethodHandle ADD_TEXT_AS =
             LibVirt.integer("virTypedParamsAddFromString", ADDRESS, ADDRESS, ADDRESS, ADDRESS, JAVA_INT, ADDRESS);
 
@@ -43,6 +51,11 @@ public record LibVirtTuning(LibVirtConnection libvirt) implements LiveTuning.Kno
     @Override
     public void limitCard(String uuid, String mac, long kilobytes) throws Failure {
         limit(LIMIT_CARD, uuid, mac, UINT, Map.of("inbound.average", kilobytes, "outbound.average", kilobytes));
+    }
+
+    @Override
+    public void weigh(String uuid, int weight) throws Failure {
+        limit(SCHEDULE, uuid, "the CPU", ULLONG, Map.of("cpu_shares", (long) weight));
     }
 
     private void limit(MethodHandle call, String uuid, String device, int type, Map<String, Long> values)

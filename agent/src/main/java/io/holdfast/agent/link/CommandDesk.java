@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,15 @@ public final class CommandDesk {
     private static final int RESULTS_KEPT = 4000;
 
     /** How a command is carried out: where, and what is done. */
-    public record Work(Executor executor, Function<Command, CommandResult> action) {}
+    public record Work(Executor executor, Function<Command, CommandResult> action) {
+        /** The same work, with this step first. */
+        public Work after(Consumer<Command> first) {
+            return new Work(executor, command -> {
+                first.accept(command);
+                return action.apply(command);
+            });
+        }
+    }
 
     private final EpochMemory epochs;
     private final Function<Command, Work> works;

@@ -10,8 +10,10 @@ import io.holdfast.protocol.agent.ChangeSwitch;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Network;
+import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.PortGroupConfig;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.SwitchConfig;
 import io.holdfast.protocol.agent.UplinkStatus;
 import io.holdfast.protocol.agent.Welcome;
@@ -155,8 +157,15 @@ public final class Switches implements Runnable {
     /** The same work, but the filter that comes with a VM is taken first. */
     public CommandDesk.Work behindFilters(CommandDesk.Work work) {
         return new CommandDesk.Work(work.executor(), command -> {
-            filters.take(
-                    command.hasPrepareIncoming() ? command.getPrepareIncoming().getVm() : command.getStartVm());
+            StartVm start =
+                    command.hasPrepareIncoming() ? command.getPrepareIncoming().getVm() : command.getStartVm();
+            PlugDevice plug = command.hasChangeNic() ? command.getChangeNic() : command.getPlugDevice();
+            filters.take(start);
+            filters.take(StartVm.newBuilder()
+                    .setVmId(plug.getVmId())
+                    .setVmName(plug.getVmId())
+                    .addAllFilters(plug.getFiltersList())
+                    .build());
             return work.action().apply(command);
         });
     }

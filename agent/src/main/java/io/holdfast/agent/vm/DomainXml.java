@@ -238,6 +238,7 @@ public final class DomainXml {
                 .add(element("virtualport").with("type", "openvswitch").onlyIf(bridge.startsWith(PORT_GROUP_PREFIX)))
                 .add(element("source").with("bridge", bridge))
                 .add(element("model").with("type", devices.getIntelNic() ? "e1000e" : "virtio"))
+                .add(element("link").with("state", "down").onlyIf(nic.getDisconnected()))
                 .add(io.cardDriver().onlyIf(!devices.getIntelNic()), io.cardLimits());
     }
 }

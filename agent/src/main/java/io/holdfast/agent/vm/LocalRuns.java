@@ -2,6 +2,7 @@ package io.holdfast.agent.vm;
 
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.vm.LocalRun.Phase;
+import io.holdfast.protocol.agent.Disk;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,11 @@ public final class LocalRuns {
     private final Map<String, Boolean> diskLimits = new ConcurrentHashMap<>();
     private final AtomicLong deviceChanges = new AtomicLong();
     private final Map<String, Long> leasedNanos = new ConcurrentHashMap<>();
+    private final Map<String, Hold> holds = new ConcurrentHashMap<>();
     private final long startNanos = LibC.bootNanos();
+
+    /** Leases that wait for a hot-added disk. */
+    private record Hold(String volume, long untilNanos) {}
 
     /** False when another run of the VM is here already. */
     public boolean add(LocalRun localRun) {
@@ -77,14 +82,28 @@ public final class LocalRuns {
         return plugs.computeIfAbsent(vmId, _ -> new Object());
     }
 
-    /** The run of this VM is getting a lease for a disk that moves. */
+    /** The run of this VM is getting a lease for a disk that moves, or is hot-added. */
     public void leased(String vmId) {
         leasedNanos.put(vmId, LibC.bootNanos());
     }
 
+    /** It counts as getting one until this instant, or until {@link #arrived}. */
+    public void awaits(String vmId, Disk disk, long untilNanos) {
+        holds.put(vmId, new Hold(disk.getVolume(), untilNanos));
+    }
+
+    /** The manager has stored this disk, so it asks for the lease no more. It may have done so until now. */
+    public void arrived(String vmId, Disk disk) {
+        if (holds.get(vmId) instanceof Hold hold && hold.volume().equals(disk.getVolume())) {
+            leased(vmId);
+            holds.remove(vmId, hold);
+        }
+    }
+
     /** It may have got one since this instant of CLOCK_BOOTTIME, also by a former agent. */
     public boolean leasedSince(String vmId, long nanos) {
-        return leasedNanos.getOrDefault(vmId, startNanos) >= nanos;
+        return (holds.get(vmId) instanceof Hold hold && hold.untilNanos() >= nanos)
+                || leasedNanos.getOrDefault(vmId, startNanos) >= nanos;
     }
 
     /** Grows when a guest gets or loses a device. */

@@ -146,6 +146,8 @@ public final class VmBackupCommands implements Runnable {
                             defaultValue = "",
                             description = "For all network adapters. Default: the former ones")
                     String network,
+            @Option(names = "--disconnected", description = "With its network adapters disconnected")
+                    boolean disconnected,
             @Option(names = "--unverified", description = "Accept a backup without a valid signature")
                     boolean unverified,
             @Option(
@@ -161,6 +163,7 @@ public final class VmBackupCommands implements Runnable {
                 .disk(Given.text(disk))
                 .datastore(Given.text(datastore))
                 .network(Given.text(network))
+                .disconnected(Given.flag(disconnected))
                 .unverified(unverified)
                 .startAtOnce(Given.flag(atOnce));
         if (!folder.isEmpty()) {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "vm",
         description = "Virtual machines: where they run, and their recovery",
-        subcommands = {VmSuspension.Suspend.class, VmSuspension.Resume.class, VmSuspension.Discard.class})
+        subcommands = {VmAdapter.class, VmSuspension.Suspend.class, VmSuspension.Resume.class, VmSuspension.Discard.class})
 public final class VmCommands implements Runnable {
     private static final String ALLOW_REPLACED = "A volume may be the old copy that a migration has left";
 
@@ -44,7 +44,7 @@ public final class VmCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, start, stop, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, export, accept or delete");
+                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, export, accept or delete");
     }
 
     @Command(name = "list", description = "All VMs")
@@ -203,10 +203,11 @@ public final class VmCommands implements Runnable {
             @Option(names = "--datastore", paramLabel = "NAME", description = "For the copies; default: as there")
                     @Nullable
                     String datastore,
+            @Option(names = "--disconnected", description = "With its network adapters disconnected") boolean offline,
             @Mixin VmFirmware state,
             @Mixin VmGuest guest,
             @Mixin VmStart then) {
-        Api.NewVm body = naming.body(name).copyOf(model).datastore(datastore);
+        Api.NewVm body = naming.body(name).copyOf(model).datastore(datastore).disconnected(offline ? true : null);
         state.put(body);
         if (guest.image != null) {
             throw root.wrong("a clone has the disks of the other VM; leave out --image");

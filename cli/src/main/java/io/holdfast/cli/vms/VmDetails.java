@@ -10,6 +10,7 @@ import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Style;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.services.GuestEnd;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -126,6 +127,8 @@ final class VmDetails {
                 .add("guestDevices", devices(vm.hardware()))
                 .add("tuning", VmTuning.shown(session, vm.hardware().tuning()))
                 .add("limits", VmLimits.shown(session, vm.limits()))
+                .add("cpuShares", vm.hasCpuShares() ? String.valueOf(vm.cpuShares().orElse(0)) : "")
+                .add("cpuReservation", cores(vm.cpuReservationMillicores().orElse(0)))
                 .add("nextStart", nextStart(session, vm.next()))
                 .add(
                         "memoryInGuest",
@@ -160,9 +163,10 @@ final class VmDetails {
                     View.value(disk.address()));
         }
         disks.print(session.terminal(), "");
-        Table nics = session.table("network", "mac", "slot");
+        Table nics = session.table("network", "mac", "slot", "link");
         for (Api.Nic nic : vm.nics()) {
-            nics.row(View.value(nic.network()), View.value(nic.mac()), View.value(nic.address()));
+            String link = session.words().of(nic.hasConnected() && !nic.connected() ? "vm.linkDown" : "vm.linkUp");
+            nics.row(View.value(nic.network()), View.value(nic.mac()), View.value(nic.address()), View.value(link));
         }
         if (!vm.nics().isEmpty()) {
             session.terminal().line("");
@@ -244,5 +248,12 @@ final class VmDetails {
             }
         }
         return String.join(",", devices);
+    }
+
+    /** Empty: none. */
+    private static String cores(long millicores) {
+        return millicores == 0
+                ? ""
+                : BigDecimal.valueOf(millicores, 3).stripTrailingZeros().toPlainString();
     }
 }

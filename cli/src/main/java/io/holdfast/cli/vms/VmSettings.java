@@ -1,8 +1,11 @@
 package io.holdfast.cli.vms;
 
 import io.holdfast.api.Api;
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The plain fields of a VM, for {@code vm create} and {@code vm set}; those not given are not sent. */
 final class VmSettings {
@@ -100,6 +103,32 @@ final class VmSettings {
     @Nullable
     Boolean nestedVirtualization;
 
+    @Option(
+            names = "--cpu-shares",
+            paramLabel = "N",
+            description = "Its weight against the other VMs of a busy host, 10 to 10000 (default 100)")
+    @Nullable
+    Integer cpuShares;
+
+    @Option(
+            names = "--cpu-reservation",
+            paramLabel = "CORES",
+            converter = Millicores.class,
+            description = "Cores that it gets on a busy host, such as 1.5 (default 0)")
+    @Nullable
+    Integer cpuReservationMillicores;
+
+    /** From cores. */
+    static final class Millicores implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            if (!text.matches("\\d{1,3}(\\.\\d{1,3})?")) {
+                throw new TypeConversionException("write a number of cores, such as 2 or 0.5");
+            }
+            return new BigDecimal(text).movePointRight(3).intValueExact();
+        }
+    }
+
     Api.VmChange given() {
         return new Api.VmChange()
                 .priority(priority)
@@ -115,6 +144,8 @@ final class VmSettings {
                 .shutdownGraceMillis(shutdownGraceMillis)
                 .mayPowerOff(mayPowerOff)
                 .patienceMillis(patienceMillis)
+                .cpuShares(cpuShares)
+                .cpuReservationMillicores(cpuReservationMillicores)
                 .nestedVirtualization(nestedVirtualization);
     }
 }

@@ -63,7 +63,8 @@ public record RecoveryPlan(
         return former.stream()
                 .map(nic -> new Nic(
                         networks.getOrDefault(nic.network(), nic.network()),
-                        addresses.getOrDefault(nic.mac(), nic.mac())))
+                        addresses.getOrDefault(nic.mac(), nic.mac()),
+                        nic.connected()))
                 .toList();
     }
 
@@ -72,7 +73,7 @@ public record RecoveryPlan(
         return drillNetwork.isEmpty()
                 ? List.of()
                 : nics(former).stream()
-                        .map(nic -> new Nic(drillNetwork, nic.mac()))
+                        .map(nic -> nic.withNetwork(drillNetwork))
                         .toList();
     }
 }

@@ -10,7 +10,6 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -86,8 +85,8 @@ public final class PolicyPreview {
                 ? leases.stale(turn.settings().lease().lossMillis())
                 : vm.writableDatastores().stream().anyMatch(datastore -> lost(health, datastore));
         boolean business = leases != null
-                ? leases.businessFault() && !vm.nics().isEmpty()
-                : vm.nics().stream().map(Nic::network).anyMatch(health.networksDown()::containsKey);
+                ? leases.businessFault() && !vm.connectedNetworks().isEmpty()
+                : vm.connectedNetworks().stream().anyMatch(health.networksDown()::containsKey);
         return PolicyTable.index(health.suspicion() != null, storage, business);
     }
 

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param machineTypes of its QEMU, such as pc-q35-7.2; none: the agent knows neither machine versions nor slots
  * @param knowsTuning it knows tuning, limits, NFS exports, and moves in several streams
  * @param knowsMemory it saves the memory of a guest, and lets a guest go on from it
+ * @param knowsLinksAndShares it knows disconnected network adapters, CPU shares and reservations
  */
 public record Hello(
         String bootId,
@@ -37,7 +38,8 @@ public record Hello(
         boolean knowsFirmwareVolumes,
         Set<String> machineTypes,
         boolean knowsTuning,
-        boolean knowsMemory) {
+        boolean knowsMemory,
+        boolean knowsLinksAndShares) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -70,6 +72,7 @@ public record Hello(
                 true,
                 Set.of(),
                 true,
+                true,
                 true);
     }
 
@@ -101,7 +104,8 @@ public record Hello(
                 knowsFirmwareVolumes,
                 types,
                 knowsTuning,
-                knowsMemory);
+                knowsMemory,
+                knowsLinksAndShares);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -129,6 +133,7 @@ public record Hello(
                 false,
                 false,
                 Set.of(),
+                false,
                 false,
                 false);
     }

@@ -4,7 +4,6 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostMemory;
-import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.network.BridgeStatus;
 import io.holdfast.core.network.Networking;
@@ -361,8 +360,8 @@ public record HostHealth(
 
     /** A network of the VM has had no uplink here for as long as it takes to count. */
     public boolean lacksNetwork(Vm vm, long nowNanos, long limitNanos) {
-        for (Nic nic : vm.nics()) {
-            Long since = networksDown.get(nic.network());
+        for (String network : vm.connectedNetworks()) {
+            Long since = networksDown.get(network);
             if (since != null && nowNanos - since >= limitNanos) {
                 return true;
             }
@@ -396,7 +395,7 @@ public record HostHealth(
             boolean used = switch (degradation.plane()) {
                 case STORAGE ->
                     vm.datastores().stream().anyMatch(store -> store.value().equals(degradation.part()));
-                case BUSINESS -> vm.nics().stream().map(Nic::network).anyMatch(degradation.part()::equals);
+                case BUSINESS -> vm.connectedNetworks().contains(degradation.part());
                 case MANAGEMENT, POWER -> false;
             };
             if (used && which.test(degradation)) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param pausedMillis how long it has been {@link VmState#PAUSED}
  * @param withoutHugePages it should have huge pages, and its host had too few
  * @param withoutNetworkLimit it was started without the limit of its cards, which its host could not set
+ * @param withoutCpuAllocation its host can't give it its CPU shares or its reservation
  * @param leased the datastores whose leases guard it; empty also where its host can give none back
  */
 public record VmStatus(
@@ -27,6 +28,7 @@ public record VmStatus(
         long pausedMillis,
         boolean withoutHugePages,
         boolean withoutNetworkLimit,
+        boolean withoutCpuAllocation,
         List<DatastoreId> leased) {
     public VmStatus {
         leased = List.copyOf(leased);
@@ -55,6 +57,7 @@ public record VmStatus(
                 pausedMillis,
                 withoutHugePages,
                 withoutNetworkLimit,
+                withoutCpuAllocation,
                 datastores);
     }
 
@@ -67,7 +70,7 @@ public record VmStatus(
             String detail,
             GuestHeartbeat heartbeat,
             @Nullable MemoryCopy copy) {
-        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0, false, false, List.of());
+        this(vm, run, state, endCause, detail, heartbeat, copy, null, 0, false, false, false, List.of());
     }
 
     /** A run whose memory stays where it is. */

@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import io.holdfast.core.cpu.CpuAllocation;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param displayName its name as people write it; empty: it has only its name
  * @param folder id of its folder; empty, or a folder that is gone: it lies in none
  * @param limits on its disks and cards
+ * @param cpu its CPU shares and its reservation
  * @param nestedVirtualization its guest can be a hypervisor, from its next start on
  */
 public record Vm(
@@ -45,6 +47,7 @@ public record Vm(
         String displayName,
         String folder,
         IoLimits limits,
+        CpuAllocation cpu,
         boolean nestedVirtualization) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
@@ -98,6 +101,7 @@ public record Vm(
                 "",
                 "",
                 IoLimits.NONE,
+                CpuAllocation.USUAL,
                 false);
     }
 
@@ -164,6 +168,16 @@ public record Vm(
         TreeSet<DatastoreId> result = new TreeSet<>();
         disks.forEach(disk -> result.add(disk.datastore()));
         return List.copyOf(result);
+    }
+
+    /** The networks whose faults its guest feels. */
+    public List<String> connectedNetworks() {
+        return nics.stream().filter(Nic::connected).map(Nic::network).toList();
+    }
+
+    /** A network adapter of it is disconnected. */
+    public boolean disconnected() {
+        return !nics.stream().allMatch(Nic::connected);
     }
 
     /** This VM with other network interfaces. Cards that only get new addresses keep their slots. */
@@ -344,6 +358,7 @@ public record Vm(
         private String displayName;
         private String folder;
         private IoLimits limits;
+        private CpuAllocation cpu;
         private boolean nestedVirtualization;
 
         private Builder(Vm vm) {
@@ -369,6 +384,7 @@ public record Vm(
             displayName = vm.displayName;
             folder = vm.folder;
             limits = vm.limits;
+            cpu = vm.cpu;
             nestedVirtualization = vm.nestedVirtualization;
         }
 
@@ -472,6 +488,11 @@ public record Vm(
             return this;
         }
 
+        public Builder cpu(CpuAllocation other) {
+            cpu = other;
+            return this;
+        }
+
         public Builder nestedVirtualization(boolean other) {
             nestedVirtualization = other;
             return this;
@@ -501,6 +522,7 @@ public record Vm(
                     displayName,
                     folder,
                     limits,
+                    cpu,
                     nestedVirtualization);
         }
     }

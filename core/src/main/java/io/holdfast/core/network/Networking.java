@@ -44,15 +44,16 @@ public record Networking(List<BridgeStatus> bridges, List<TapStatus> taps, Strin
     /** The bridge of one of the VM's networks has been broken for so long. */
     public boolean brokenFor(Vm vm, long millis) {
         return !bridges.isEmpty()
-                && vm.nics().stream()
-                        .anyMatch(nic -> bridge(nic.network()) instanceof BridgeStatus bridge
+                && vm.connectedNetworks().stream()
+                        .anyMatch(network -> bridge(network) instanceof BridgeStatus bridge
                                 && bridge.broken()
                                 && bridge.faultMillis() >= millis);
     }
 
-    /** A bridge or a tap keeps this guest from a network. */
+    /** A bridge, a tap or a disconnected adapter keeps this guest from a network. */
     public boolean cutsOff(Vm vm) {
-        return brokenFor(vm, 0)
+        return vm.disconnected()
+                || brokenFor(vm, 0)
                 || taps.stream().anyMatch(tap -> tap.broken() && tap.vm().equals(vm.id()));
     }
 

@@ -382,6 +382,10 @@ public enum Message implements Wording {
             WARNING,
             "{0} runs without huge pages, because host {1} had too few. Migrate it, or start it anew.",
             "主机 {1} 的大页不足，{0} 正在不使用大页的情况下运行。请迁移或重新启动该虚拟机。"),
+    ALARM_NO_CPU_SHARES(
+            WARNING,
+            "Host {1} can't give {0} its CPU shares or its reservation. The agent's log says why.",
+            "主机 {1} 无法保证 {0} 的 CPU 份额或预留。原因见代理日志。"),
     ALARM_NO_NETWORK_LIMIT(
             WARNING,
             "{0} runs without the limit of its network, because the kernel of host {1} lacks modules for traffic control.",

@@ -303,6 +303,8 @@ public enum Phrase implements Wording {
     DID_REVERT("reverted to snapshot", "还原到快照"),
     DID_ADD_VM("added virtual machine", "添加虚拟机"),
     DID_CHANGE_VM("changed virtual machine", "修改虚拟机"),
+    DID_CONNECT_NIC("connected the network adapter of", "连接网卡："),
+    DID_DISCONNECT_NIC("disconnected the network adapter of", "断开网卡："),
     DID_REMOVE_VM("removed virtual machine", "移除虚拟机"),
     DID_START_VM("started virtual machine", "启动虚拟机"),
     DID_STOP_VM("stopped virtual machine", "停止虚拟机"),

@@ -320,8 +320,8 @@ public enum Refusal implements Text {
             "Virtual machine {0} keeps no free place of a disk {1}. Remove that disk first, or add the new one without replacing.",
             "虚拟机 {0} 没有磁盘 {1} 空出的位置。请先移除该磁盘，或直接添加新磁盘而不替换。"),
     REJECT_PLUG_STORE(
-            "Virtual machine {0} runs, and has no writable disk on datastore {1}. Use a datastore that it has, or stop it first.",
-            "虚拟机 {0} 正在运行，且在数据存储 {1} 上没有可写磁盘。请使用它已有磁盘的数据存储，或先停止虚拟机。"),
+            "The running virtual machine {0} has not got the lease of datastore {1} in time. Nothing is changed. Try again.",
+            "运行中的虚拟机 {0} 未能及时取得数据存储 {1} 的租约。未作任何更改。请重试。"),
     REJECT_PLUG_NETWORK(
             "Host {0}, on which it runs, has no network {1}. Attach the host to it, or migrate the virtual machine first.",
             "虚拟机所在的主机 {0} 没有接入网络 {1}。请将主机接入该网络，或先迁移虚拟机。"),
@@ -452,6 +452,20 @@ public enum Refusal implements Text {
             "While it runs, {0} can only grow, and only up to {1} vCPUs and {2} MiB, in steps of 128 MiB. Another size needs a new start.",
             "{0} 运行期间只能扩容，最多到 {1} 个 vCPU、{2} MiB，内存步长为 128 MiB。其他规格需要重新启动。"),
     REJECT_GROW_NOT_NOW("{0} can't grow now: {1}", "{0} 现在无法扩容：{1}"),
+    REJECT_CPU_RESERVATION(
+            "{0} can't reserve more cores than its {1} vCPUs. Reserve less, or give it more vCPUs.",
+            "{0} 预留的核数不能超过其 {1} 个 vCPU。请减少预留，或增加 vCPU。"),
+    REJECT_CPU_NO_ROOM(
+            "Host {1} can reserve at most {2} cores for {0}. Reserve less, or migrate a virtual machine first.",
+            "主机 {1} 最多可为 {0} 预留 {2} 核。请减少预留，或先迁移一台虚拟机。"),
+    REJECT_CPU_NO_HOST(
+            "No host can reserve more than {1} cores for {0}. Reserve less.", "没有主机能为 {0} 预留超过 {1} 核。请减少预留。"),
+    REJECT_CPU_NOT_NOW(
+            "{0} is being migrated, or its host is silent. Set its CPU shares and its reservation afterwards.",
+            "{0} 正在迁移，或其主机没有应答。请稍后再设置 CPU 份额和预留。"),
+    REJECT_CPU_OLD_AGENT(
+            "The agent on host {0} is too old for CPU shares and reservations. Upgrade it first.",
+            "主机 {0} 上的代理版本过旧，不支持 CPU 份额和预留。请先升级。"),
     REJECT_GROW_NO_ROOM(
             "Host {1} has no room for {0} to grow: {2} vCPUs and {3} MiB are free there. Migrate a virtual machine first.",
             "主机 {1} 没有供 {0} 扩容的余量：仅剩 {2} 个 vCPU、{3} MiB。请先迁移一台虚拟机。"),

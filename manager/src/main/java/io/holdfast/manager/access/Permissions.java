@@ -245,6 +245,7 @@ public final class Permissions {
             operator          POST   /vms/{vm}/disks                                 folder   one
             operator          DELETE /vms/{vm}/disks/{disk}                          cluster  one
             operator          POST   /vms/{vm}/nics                                  folder   one
+            operator          PATCH  /vms/{vm}/nics/{mac}                            folder   one
             operator          DELETE /vms/{vm}/nics/{mac}                            folder   one
             operator          POST   /vms/{vm}/screen                                group    one
             operator          POST   /vms/{vm}/console                               group    one

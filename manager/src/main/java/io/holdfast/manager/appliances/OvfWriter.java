@@ -83,7 +83,7 @@ final class OvfWriter {
                     "Address",
                     nic.mac(),
                     "AutomaticAllocation",
-                    true,
+                    nic.connected(),
                     "Connection",
                     nic.network(),
                     "ResourceSubType",

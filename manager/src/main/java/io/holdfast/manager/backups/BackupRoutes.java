@@ -251,6 +251,7 @@ public record BackupRoutes(
         String disk = fields.text("disk", "");
         String datastore = fields.text("datastore", "");
         String network = fields.text("network", "");
+        boolean disconnected = fields.flag("disconnected", false);
         boolean unverified = fields.flag("unverified", false);
         boolean atOnce = fields.flag("startAtOnce", false);
         fields.end();
@@ -271,7 +272,7 @@ public record BackupRoutes(
                 // A kernel is any file of a host, and the guest can read it.
                 Rights.present().requireAdministrator("boot");
             }
-            Vm former = connected(restored.vm(), definition.name(), network);
+            Vm former = connected(restored.vm(), definition.name(), network, disconnected);
             Vm vm = former.but()
                     .displayName(displayName.isEmpty() ? former.displayName() : displayName)
                     .folder(folder == null ? former.folder() : folder)
@@ -340,7 +341,7 @@ public record BackupRoutes(
     }
 
     /** Under its own name a VM keeps the addresses that are free. It gets no schedule: the original may still run. */
-    private Vm connected(Vm vm, String formerName, String network) {
+    private Vm connected(Vm vm, String formerName, String network, boolean disconnected) {
         Set<String> taken = tasks.clusters().states().stream()
                 .flatMap(state -> state.vms().values().stream())
                 .flatMap(other -> other.nics().stream())
@@ -352,7 +353,7 @@ public record BackupRoutes(
                     ? nic.mac()
                     : NewVm.mac(vm.id(), nics.size(), taken);
             taken.add(mac);
-            nics.add(new Nic(network.isEmpty() ? nic.network() : network, mac));
+            nics.add(new Nic(network.isEmpty() ? nic.network() : network, mac, nic.connected() && !disconnected));
         }
         return vm.withNics(nics).withSchedule(null);
     }

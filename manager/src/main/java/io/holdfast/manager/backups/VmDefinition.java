@@ -142,7 +142,9 @@ public final class VmDefinition {
         VmSettings.put(json, vm);
         json.put(DisplayNames.FIELD, vm.displayName()).put("folder", vm.folder());
         ArrayNode nics = json.putArray("nics");
-        vm.nics().forEach(nic -> nics.addObject().put("network", nic.network()).put("mac", nic.mac()));
+        for (Nic nic : vm.nics()) {
+            nics.addObject().put("network", nic.network()).put("mac", nic.mac()).put("connected", nic.connected());
+        }
         ArrayNode disks = json.putArray("disks");
         if (vm.firmwareDisk() instanceof Disk firmware) {
             json.put(
@@ -269,7 +271,7 @@ public final class VmDefinition {
             disks.add(volumes.getLast().asFirmware());
         }
         List<Nic> nics = fields.objects("nics").stream()
-                .map(nic -> new Nic(nic.text("network"), nic.text("mac")))
+                .map(nic -> new Nic(nic.text("network"), nic.text("mac"), nic.flag("connected", true)))
                 .toList();
         Boot boot = new Boot(
                 part("boot").text("kernel"),

@@ -1,6 +1,7 @@
 package io.holdfast.manager.link;
 
 import io.holdfast.core.Command;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Datastore;
@@ -206,6 +207,9 @@ public final class AgentCommands {
         if (!vm.limits().equals(IoLimits.NONE)) {
             result.setLimits(limits(vm));
         }
+        if (!vm.cpu().equals(CpuAllocation.USUAL)) {
+            result.setCpu(cpu(vm));
+        }
         if (!vm.hardware().classic()) {
             result.setHardware(hardware(vm.hardware()));
         }
@@ -277,6 +281,14 @@ public final class AgentCommands {
                 .build();
     }
 
+    /** The CPU shares and the reservation as agents know them. */
+    public static io.holdfast.protocol.agent.CpuAllocation cpu(Vm vm) {
+        return io.holdfast.protocol.agent.CpuAllocation.newBuilder()
+                .setShares(vm.cpu().shares())
+                .setReservationMillicores(vm.cpu().reservedMillicores(vm.cpuCores()))
+                .build();
+    }
+
     /** The devices as agents know them. */
     public static GuestDevices devices(io.holdfast.core.inventory.Hardware hardware) {
         return GuestDevices.newBuilder()
@@ -335,7 +347,11 @@ public final class AgentCommands {
 
     /** A network interface as agents know it. */
     public static Nic nic(io.holdfast.core.inventory.Nic nic) {
-        return Nic.newBuilder().setNetwork(nic.network()).setMac(nic.mac()).build();
+        return Nic.newBuilder()
+                .setNetwork(nic.network())
+                .setMac(nic.mac())
+                .setDisconnected(!nic.connected())
+                .build();
     }
 
     /** A slot as agents know it. */

@@ -78,7 +78,8 @@ public final class AgentReports {
                 hello.getKnowsFirmwareVolumes(),
                 Set.copyOf(hello.getMachineTypesList()),
                 hello.getKnowsTuning(),
-                hello.getKnowsMemory());
+                hello.getKnowsMemory(),
+                hello.getKnowsLinksAndShares());
     }
 
     /** A report. */
@@ -242,6 +243,7 @@ public final class AgentReports {
                 vm.getPausedMillis(),
                 vm.getWithoutHugePages(),
                 vm.getWithoutNetworkLimit(),
+                vm.getWithoutCpuAllocation(),
                 vm.getLeasedDatastoresList().stream().map(DatastoreId::new).toList());
     }
 

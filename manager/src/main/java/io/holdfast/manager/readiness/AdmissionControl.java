@@ -55,7 +55,7 @@ public final class AdmissionControl implements Admission {
     }
 
     /** The same for a running VM that takes more room. */
-    public void admit(ClusterLoop loop, Request.GrowVm growth, Consumer<Optional<Sentence>> store) {
+    public void admit(ClusterLoop loop, Request growth, Consumer<Optional<Sentence>> store) {
         String cluster = loop.state().cluster().name();
         admit(
                 loop,

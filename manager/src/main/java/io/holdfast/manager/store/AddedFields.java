@@ -16,6 +16,7 @@ import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
@@ -87,6 +88,8 @@ final class AddedFields {
             Field.of(HostFacts.class, "cpu", "null"),
             Field.of(HostFacts.class, "cpuOfThisBoot", "false"),
             Field.of(Vm.class, "nestedVirtualization", "false"),
+            Field.of(Vm.class, "cpu", "{\"shares\":100,\"reservationMillicores\":0}"),
+            Field.of(Nic.class, "connected", "true"),
             Field.of(ClusterSettings.class, "patienceMillis", "15000"),
             Field.of(ClusterSettings.class, "powerOnAfterFence", "true"),
             Field.of(HaSettings.class, "patienceMillis", "0"),

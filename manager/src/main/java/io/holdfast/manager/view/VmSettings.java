@@ -2,6 +2,7 @@ package io.holdfast.manager.view;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.PowerSchedule;
@@ -40,8 +41,15 @@ public final class VmSettings {
                 .notes(fields.text("notes", vm.notes()))
                 .contact(fields.text("contact", vm.contact()))
                 .nestedVirtualization(fields.flag("nestedVirtualization", vm.nestedVirtualization()))
+                .cpu(cpu(fields, vm.cpu()))
                 .schedule(schedule(fields.object("schedule"), vm.schedule()))
                 .build();
+    }
+
+    public static CpuAllocation cpu(Fields fields, CpuAllocation present) {
+        return new CpuAllocation(
+                fields.integer("cpuShares", present.shares()),
+                fields.integer(CpuAllocation.FIELD, present.reservationMillicores()));
     }
 
     private static List<String> tags(Fields fields, List<String> present) {
@@ -129,6 +137,8 @@ public final class VmSettings {
                 .notes(vm.notes())
                 .contact(vm.contact())
                 .nestedVirtualization(vm.nestedVirtualization())
+                .cpuShares(vm.cpu().shares())
+                .cpuReservationMillicores(vm.cpu().reservationMillicores())
                 .limits(TuningFields.view(vm.limits()))
                 .priority(Texts.code(vm.priority()))
                 .nextWhen(Texts.code(ha.nextWhen()))

@@ -137,8 +137,11 @@ public final class VmView {
     private static List<Api.Nic> nics(Vm vm, Slots slots) {
         List<Api.Nic> nics = new ArrayList<>();
         vm.nics()
-                .forEach(nic -> nics.add(
-                        new Api.Nic().network(nic.network()).mac(nic.mac()).address(slots.address(nic))));
+                .forEach(nic -> nics.add(new Api.Nic()
+                        .network(nic.network())
+                        .mac(nic.mac())
+                        .connected(nic.connected())
+                        .address(slots.address(nic))));
         return nics;
     }
 

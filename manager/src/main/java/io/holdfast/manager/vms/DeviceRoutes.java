@@ -43,7 +43,9 @@ import io.javalin.http.Context;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,7 @@ public final class DeviceRoutes {
     private final VolumeWorks works;
     private final RunChanges runs;
     private final HostCalls hosts;
+    private final RunChanges.Filters filters;
 
     public DeviceRoutes(
             Directory directory,
@@ -67,7 +70,9 @@ public final class DeviceRoutes {
             DiskLook look,
             VolumeWorks works,
             HostCalls hosts,
-            RunChanges runs) {
+            RunChanges runs,
+            RunChanges.Filters filters) {
+        this.filters = filters;
         this.runs = runs;
         this.directory = directory;
         this.writes = writes;
@@ -83,6 +88,7 @@ public final class DeviceRoutes {
                 Route.post("/vms/{vm}/disks", this::plugDisk),
                 Route.delete("/vms/{vm}/disks/{disk}", this::unplugDisk),
                 Route.post("/vms/{vm}/nics", this::plugNic),
+                Route.patch("/vms/{vm}/nics/{mac}", this::changeNic),
                 Route.delete("/vms/{vm}/nics/{mac}", this::unplugNic),
                 Route.get("/vms/{vm}/guest", this::guest),
                 Route.post("/vms/{vm}/actions/reset", this::reset));
@@ -168,15 +174,17 @@ public final class DeviceRoutes {
         Disk asked = more.disk(replaces ? fields.text("replaces") : "disk" + free(state, vm), fields);
         Set<Volume> fresh = more.made().keySet();
         fresh.forEach(volume -> refuse(state, new Request.AddVolume(volume)));
-        refuse(withMade(state, fresh), new Request.PlugDisk(vm.id(), asked, replaces));
-        loop.previewLimits(List.of(new Request.PlugDisk(vm.id(), asked, replaces)));
+        Request preview = new Request.PlugDisk(vm.id(), asked, replaces, RunGuards.expected(state, vm, asked));
+        refuse(withMade(state, fresh), preview);
+        loop.previewLimits(List.of(preview));
         RunChanges.requireAnswering(state, vm);
         Disk disk = look.plugged(state, vm.id(), asked, more.files());
         fresh.forEach(
                 volume -> writes.carryOut(context, loop, "FinishVolume", works.make(context, loop, volume, Map.of())));
         try {
             synchronized (runs.turn(vm.id())) {
-                writes.carryOut(context, loop, "PlugDisk", new Request.PlugDisk(vm.id(), disk, replaces));
+                Request.PlugDisk.Guard guard = new RunGuards(hosts).ask(loop.state(), vm, disk);
+                writes.carryOut(context, loop, "PlugDisk", new Request.PlugDisk(vm.id(), disk, replaces, guard));
                 plug(context, loop, vm, disk);
             }
         } catch (ProblemException refused) {
@@ -256,12 +264,29 @@ public final class DeviceRoutes {
         found.loop().state().vms().values().forEach(other -> other.nics().forEach(nic -> taken.add(nic.mac())));
         Nic asked = new Nic(
                 fields.text("network"),
-                fields.text("mac", NewVm.mac(vm.id(), vm.nics().size(), taken)));
+                fields.text("mac", NewVm.mac(vm.id(), vm.nics().size(), taken)),
+                fields.flag("connected", true));
         fields.end();
         String mac = NetworkAddress.mac(asked.mac());
-        Nic nic = mac == null ? asked : new Nic(asked.network(), mac);
-        runs.plug(context, found.loop(), vm.id(), nic);
+        Nic nic = mac == null ? asked : asked.withMac(mac);
+        runs.plug(context, found.loop(), vm.id(), nic, filters);
         answer(context, found.loop(), "PlugNic", vm.id(), 201);
+    }
+
+    private void changeNic(Context context) {
+        if (writes.replayed(context)) {
+            return;
+        }
+        var found = directory.vm(context.pathParam("vm"));
+        String typed = context.pathParam("mac");
+        Fields fields = Fields.of(context.body());
+        UnaryOperator<Nic> change = nic ->
+                new Nic(fields.text("network", nic.network()), nic.mac(), fields.flag("connected", nic.connected()));
+        Nic unused = change.apply(new Nic("", typed));
+        fields.end();
+        String mac = Objects.requireNonNullElse(NetworkAddress.mac(typed), typed);
+        runs.change(context, found.loop(), found.thing().id(), mac, change, filters);
+        answer(context, found.loop(), "ChangeNic", found.thing().id(), 200);
     }
 
     private void unplugNic(Context context) {

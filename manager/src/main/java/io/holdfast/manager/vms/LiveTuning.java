@@ -3,6 +3,7 @@ package io.holdfast.manager.vms;
 import io.holdfast.api.Api;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Tuning;
@@ -26,7 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of a running VM's size or limits. Everything is stored before the host is told: so the room of a growth is
+ * One change of a running VM's size, limits or CPU shares. Everything is stored before the host is told: so the room of a growth is
  * kept, and a run that begins meanwhile has the change from its start. A size that the run can't take waits for the
  * next start.
  */
@@ -50,6 +51,8 @@ final class LiveTuning {
     static boolean concerns(Fields body, Vm present) {
         Tuning tuning = present.hardware().tuning();
         return body.has("limits")
+                || body.has("cpuShares")
+                || body.has(CpuAllocation.FIELD)
                 || (body.has("cpuCores") && tuning.maxCpuCores() > 0)
                 || (body.has("memoryBytes") && tuning.maxMemoryBytes() > 0);
     }
@@ -61,12 +64,14 @@ final class LiveTuning {
     Api.Vm carryOut(Fields body, Vm seen, Function<State, List<Request>> change) {
         synchronized (runs.turn(seen.id())) {
             AtomicReference<State> turn = new AtomicReference<>(loop.state());
-            writes.carryOut(context, loop, "ChangeVm", state -> {
-                turn.set(state);
-                List<Request> requests = change.apply(state);
-                requests.forEach(request -> requireSteady(state, request));
-                return requests;
-            });
+            admitted(
+                    change,
+                    () -> writes.carryOut(context, loop, "ChangeVm", state -> {
+                        turn.set(state);
+                        List<Request> requests = change.apply(state);
+                        requests.forEach(request -> requireSteady(state, request));
+                        return requests;
+                    }));
             State before = Objects.requireNonNull(turn.get());
             Vm former = before.vms().get(seen.id());
             Vm stored = loop.state().vms().get(seen.id());
@@ -77,17 +82,35 @@ final class LiveTuning {
         }
     }
 
+    /** A larger reservation is held against the cluster's reserve. */
+    private void admitted(Function<State, List<Request>> change, Runnable store) {
+        State state = loop.state();
+        change.apply(state).stream()
+                .filter(request -> request.takesMoreRoom(state))
+                .findFirst()
+                .ifPresentOrElse(
+                        request -> admission.admit(loop, request, warning -> {
+                            store.run();
+                            warning.ifPresent(why -> warnings.reserveWarning(Texts.of(why)));
+                        }),
+                        store);
+    }
+
     /** The target of a move has the former limits already. */
     private static void requireSteady(State state, Request request) {
         if (request instanceof Request.ChangeVm(Vm wanted)
                 && state.vms().get(wanted.id()) instanceof Vm present
-                && !present.limits().equals(wanted.limits())
+                && differs(present, wanted)
                 && live(state, present) instanceof Placement run) {
             RunChanges.requireAnswering(state, present);
-            if (run.migrating()) {
+            if (run.migrating() && !present.limits().equals(wanted.limits())) {
                 throw ProblemException.about("limits", HardwareProblem.LIMITS_WHILE_MOVING, present.name());
             }
         }
+    }
+
+    private static boolean differs(Vm one, Vm other) {
+        return !one.limits().equals(other.limits()) || !one.cpu().equals(other.cpu());
     }
 
     private void tune(Fields body, Vm former, Vm stored, Placement run) {
@@ -99,7 +122,7 @@ final class LiveTuning {
                 stored.canGrowTo(stored.cpuCores(), memory) ? memory : stored.memoryBytes());
         boolean larger = growth.cpuCores() > stored.cpuCores() || growth.memoryBytes() > stored.memoryBytes();
         Placement grown = larger ? store(stored, growth) : null;
-        boolean limited = !former.limits().equals(stored.limits());
+        boolean limited = differs(former, stored);
         if (grown != null) {
             if (!told(grown, stored.grownTo(growth.cpuCores(), growth.memoryBytes()))) {
                 writes.carryOut(

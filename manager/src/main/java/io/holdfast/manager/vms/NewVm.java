@@ -2,6 +2,7 @@ package io.holdfast.manager.vms;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -210,6 +211,7 @@ public final class NewVm {
                         hardware)
                 .but()
                 .limits(TuningFields.OF_REQUEST.limits(fields, model == null ? IoLimits.NONE : model.limits()))
+                .cpu(VmSettings.cpu(fields, model == null ? CpuAllocation.USUAL : model.cpu()))
                 .nestedVirtualization(
                         fields.flag("nestedVirtualization", model != null && model.nestedVirtualization()))
                 .build();
@@ -261,11 +263,15 @@ public final class NewVm {
         Set<String> taken = new HashSet<>();
         state.vms().values().forEach(other -> other.nics().forEach(nic -> taken.add(nic.mac())));
         for (Fields nic : fields.objects("nics")) {
-            nics.add(new Nic(nic.text("network"), nic.text("mac", mac(id, nics.size(), taken))));
+            nics.add(new Nic(
+                    nic.text("network"), nic.text("mac", mac(id, nics.size(), taken)), nic.flag("connected", true)));
             nic.end();
         }
         if (model != null && !fields.has("nics")) {
-            model.nics().forEach(nic -> nics.add(new Nic(nic.network(), mac(id, nics.size(), taken))));
+            model.nics().forEach(nic -> nics.add(nic.withMac(mac(id, nics.size(), taken))));
+        }
+        if (fields.flag("disconnected", false)) {
+            nics.replaceAll(nic -> nic.withConnected(false));
         }
         return nics;
     }

@@ -6,6 +6,7 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.VmView;
+import io.holdfast.manager.volumes.RunChanges;
 import io.holdfast.manager.volumes.VolumesFeature;
 import java.util.Collection;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ public final class VmsFeature {
             Frame frame,
             VolumesFeature volumes,
             AdmissionControl admission,
+            RunChanges.Filters filters,
             Supplier<Collection<BackupPolicy>> policies) {
         DiskLook look = new DiskLook(frame.calls());
         VmView view = frame.views().vms();
@@ -39,7 +41,7 @@ public final class VmsFeature {
                 .routes());
         frame.serve(new MoveTargetRoutes(frame.directory()).routes());
         frame.serve(new DeviceRoutes(
-                        frame.directory(), frame.writes(), view, look, volumes.works(), frame.calls(), volumes.runs())
+                        frame.directory(), frame.writes(), view, look, volumes.works(), frame.calls(), volumes.runs(), filters)
                 .routes());
         frame.serve(new OperatingSystemRoutes().routes());
         ScreenRoutes screens =

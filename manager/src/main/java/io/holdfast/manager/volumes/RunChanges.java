@@ -3,11 +3,13 @@ package io.holdfast.manager.volumes;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
@@ -27,6 +29,7 @@ import io.holdfast.protocol.agent.ChangeDisc;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.PlugDevice;
+import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.TuneVm;
 import io.holdfast.protocol.agent.UnplugDevice;
 import io.javalin.http.Context;
@@ -40,6 +43,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,9 @@ import org.jspecify.annotations.Nullable;
 public final class RunChanges {
     /** A host takes huge pages before it answers. The command line waits for 120 s, and may need two calls. */
     private static final Duration TUNING_LIMIT = Duration.ofSeconds(55);
+
+    /** A host may wait for the guest to let go of the adapter, and libvirt does too. */
+    private static final Duration ADAPTER_LIMIT = Duration.ofSeconds(40);
 
     private final Writes writes;
     private final HostCalls hosts;
@@ -118,26 +125,28 @@ public final class RunChanges {
         }
     }
 
-    public void plug(Context context, ClusterLoop loop, VmId id, Nic nic) {
+    /** Adds the firewall rules and bound addresses that a host may lack. */
+    public interface Filters {
+        void addTo(State state, HostId target, StartVm.Builder start);
+    }
+
+    public void plug(Context context, ClusterLoop loop, VmId id, Nic nic, Filters filters) {
         hostFirst(
                 context,
                 loop,
                 id,
                 new Request.PlugNic(id, nic),
                 new Request.PlugNic(id, nic),
-                (vm, run) -> hosts.work(
-                        loop.state(),
-                        run.host(),
-                        Command.newBuilder()
-                                .setPlugDevice(PlugDevice.newBuilder()
-                                        .setVmId(id.value())
-                                        .setRun(run.number())
-                                        .setDevices(AgentCommands.devices(vm.hardware()))
-                                        .setTuning(AgentCommands.tuning(vm.hardware()))
-                                        .setLimits(AgentCommands.limits(vm))
-                                        .setSlot(AgentCommands.slot(
-                                                Slots.of(vm).get(card(vm, nic).mac())))
-                                        .setNic(AgentCommands.nic(card(vm, nic))))),
+                (vm, run) -> {
+                    PlugDevice.Builder device = adapter(loop.state(), vm, run, card(vm, nic), filters);
+                    // An older agent refuses the newer command. By the other one it would connect the adapter.
+                    return hosts.work(
+                            loop.state(),
+                            run.host(),
+                            nic.connected()
+                                    ? Command.newBuilder().setPlugDevice(device)
+                                    : Command.newBuilder().setChangeNic(device));
+                },
                 (vm, run) -> hosts.work(
                         loop.state(),
                         run.host(),
@@ -148,6 +157,47 @@ public final class RunChanges {
                                         .setNic(AgentCommands.nic(card(vm, nic))))));
     }
 
+    /** @param change makes the adapter from what it is when its turn comes */
+    public void change(
+            Context context, ClusterLoop loop, VmId id, String mac, UnaryOperator<Nic> change, Filters filters) {
+        synchronized (turn(id)) {
+            Nic former = card(vm(loop.state(), id), new Nic("", mac));
+            Nic wanted = change.apply(former);
+            Function<Nic, BiFunction<Vm, Run, Work>> become = nic -> (vm, run) -> hosts.work(
+                    loop.state(),
+                    run.host(),
+                    Command.newBuilder().setChangeNic(adapter(loop.state(), vm, run, nic, filters)),
+                    ADAPTER_LIMIT);
+            hostFirst(
+                    context,
+                    loop,
+                    id,
+                    new Request.ChangeNic(id, wanted, false),
+                    new Request.ChangeNic(id, wanted, true),
+                    become.apply(wanted),
+                    (vm, run) -> {
+                        // The host would add an adapter that somebody has removed meanwhile.
+                        if (vm(loop.state(), id).nics().contains(former)) {
+                            Work unused = become.apply(former).apply(vm, run);
+                        }
+                    });
+        }
+    }
+
+    private static PlugDevice.Builder adapter(State state, Vm vm, Run run, Nic nic, Filters filters) {
+        StartVm.Builder start = StartVm.newBuilder().setVmId(vm.id().value()).addNics(AgentCommands.nic(nic));
+        filters.addTo(state, run.host().id(), start);
+        return PlugDevice.newBuilder()
+                .setVmId(vm.id().value())
+                .setRun(run.number())
+                .setDevices(AgentCommands.devices(vm.hardware()))
+                .setTuning(AgentCommands.tuning(vm.hardware()))
+                .setLimits(AgentCommands.limits(vm))
+                .setSlot(AgentCommands.slot(Slots.of(vm).get(nic.mac())))
+                .setNic(AgentCommands.nic(nic))
+                .addAllFilters(start.getFiltersList());
+    }
+
     /** Has this run take the size and the limits of this record. */
     public Work tune(State state, Placement placement, Vm vm) {
         TuneVm.Builder tune = TuneVm.newBuilder()
@@ -156,6 +206,9 @@ public final class RunChanges {
                 .setCpuCores(vm.cpuCores())
                 .setMemoryBytes(vm.memoryBytes())
                 .setLimits(AgentCommands.limits(vm));
+        if (!vm.cpu().equals(CpuAllocation.USUAL)) {
+            tune.setCpu(AgentCommands.cpu(vm));
+        }
         Host host = Objects.requireNonNull(state.hosts().get(placement.servingHost()));
         return hosts.work(state, host, Command.newBuilder().setTuneVm(tune), TUNING_LIMIT);
     }

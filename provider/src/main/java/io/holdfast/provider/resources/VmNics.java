@@ -1,5 +1,6 @@
 package io.holdfast.provider.resources;
 
+import static io.holdfast.provider.schema.Attribute.flag;
 import static io.holdfast.provider.schema.Attribute.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,7 +9,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
-import io.holdfast.cli.client.ApiException;
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
 import io.holdfast.provider.schema.Refusal;
@@ -19,6 +19,8 @@ import java.util.Locale;
 
 /** The network cards of a VM. A card is known by its MAC address, which it keeps wherever that is possible. */
 final class VmNics {
+    private static final String CONNECTED = "connected";
+
     static final Block NIC = Block.many(
             "nic",
             "A network card.",
@@ -26,7 +28,8 @@ final class VmNics {
             text("mac", "Made up where it is left out.")
                     .matching("\\p{XDigit}{2}(:\\p{XDigit}{2}){5}", "like 52:54:00:12:34:56")
                     .kept()
-                    .at("/mac"));
+                    .at("/mac"),
+            flag(CONNECTED, "False: the guest sees no link. Left out, the link stays as the manager has it."));
 
     private VmNics() {}
 
@@ -60,7 +63,8 @@ final class VmNics {
         ArrayNode cards = JsonNodeFactory.instance.arrayNode();
         for (ObjectNode card : Values.blocks(known, "nic")) {
             left.stream().filter(nic -> nic.mac().equals(mac(card))).findFirst().ifPresent(nic -> {
-                cards.add(card.deepCopy().put("network", nic.network()));
+                ObjectNode now = card.deepCopy().put("network", nic.network());
+                cards.add(card.path(CONNECTED).isBoolean() ? now.put(CONNECTED, nic.connected()) : now);
                 left.remove(nic);
             });
         }
@@ -68,7 +72,7 @@ final class VmNics {
         return cards;
     }
 
-    /** A card that changes its network is unplugged first, which a mistyped name is not worth. */
+    /** A mistyped name must not leave a change half done. */
     static void requireNetworks(Connection manager, Change change) {
         List<ObjectNode> before = Values.blocks(change.prior(), "nic");
         List<String> wanted = Values.blocks(change.planned(), "nic").stream()
@@ -92,37 +96,35 @@ final class VmNics {
         }
     }
 
+    static ObjectNode request(ObjectNode card) {
+        ObjectNode request = NIC.request(card);
+        return card.path(CONNECTED).isBoolean() ? request.set(CONNECTED, card.path(CONNECTED)) : request;
+    }
+
     static void apply(Connection manager, Change change) {
         String path = VmResource.path(change.prior());
         List<ObjectNode> before = Values.blocks(change.prior(), "nic");
         List<ObjectNode> after = Values.blocks(change.planned(), "nic");
-        List<ObjectNode> gone =
-                before.stream().filter(card -> !among(after, card)).toList();
         for (ObjectNode card : after) {
-            if (among(before, card)) {
-                continue;
-            }
-            ObjectNode former = gone.stream()
+            ObjectNode former = before.stream()
                     .filter(old -> mac(old).equals(mac(card)))
                     .findFirst()
                     .orElse(null);
-            if (former != null) {
-                manager.send("DELETE", path + ApiClient.path("nics", mac(card)), null);
-            }
-            try {
-                Api.Vm vm = new Api.Vm(manager.send("POST", path + "/nics", NIC.request(card)));
+            if (former == null) {
+                Api.Vm vm = new Api.Vm(manager.send("POST", path + "/nics", request(card)));
                 if (Values.unknown(card.path("mac"))) {
                     card.put("mac", vm.nics().getLast().mac());
                 }
-            } catch (ApiException refused) {
-                // A mistyped network must not leave the guest without its card.
-                if (former != null && !refused.leaderAway()) {
-                    manager.send("POST", path + "/nics", NIC.request(former));
-                }
-                throw refused;
+            } else if (!among(before, card)
+                    || (card.path(CONNECTED).isBoolean()
+                            && !card.path(CONNECTED).equals(former.path(CONNECTED)))) {
+                manager.send(
+                        "PATCH",
+                        path + ApiClient.path("nics", mac(card)),
+                        request(card).retain("network", CONNECTED));
             }
         }
-        for (ObjectNode card : gone) {
+        for (ObjectNode card : before) {
             if (after.stream().noneMatch(next -> mac(next).equals(mac(card)))) {
                 manager.delete(path + ApiClient.path("nics", mac(card)));
             }

@@ -72,7 +72,7 @@ record VmResource(Connection manager) implements Resource {
                         .map(disk -> VmDisks.request(manager, disk))
                         .toList())
                 .nics(nics.stream()
-                        .map(nic -> new Api.Nic(VmNics.NIC.request(nic)))
+                        .map(nic -> new Api.Nic(VmNics.request(nic)))
                         .toList());
         if (Values.given(planned.path("cloud_init"))) {
             fields.set("cloudInit", VmSchema.CLOUD_INIT.request(planned.path("cloud_init")));

@@ -98,6 +98,12 @@ final class VmSchema {
                             .at("/hardware/nicModel"),
                     text("cdrom", "The name or id of the image in its drive; empty: none.")
                             .kept(),
+                    number("cpu_shares", "Its weight against the other VMs of a busy host.")
+                            .kept()
+                            .at("/cpuShares"),
+                    number("cpu_reservation_millicores", "Thousandths of a core that it gets on a busy host.")
+                            .kept()
+                            .at("/cpuReservationMillicores"),
                     number("disk_iops", "Limit for each disk; 0: none.").kept().at("/limits/diskIops"),
                     number("disk_bytes_per_second", "Limit for each disk; 0: none.")
                             .kept()

@@ -20,6 +20,7 @@ import io.holdfast.protocol.agent.AskGuest;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.GuardRun;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.PlugDevice;
@@ -53,9 +54,11 @@ public final class Devices {
     private static final String OPEN_DISKS = "{\"execute\":\"query-named-block-nodes\",\"arguments\":{\"flat\":true}}";
 
     private final VmCommands.Parts parts;
+    private final Adapters adapters;
 
     public Devices(VmCommands.Parts parts) {
         this.parts = parts;
+        adapters = new Adapters(parts, this);
     }
 
     /** May take as long as a guest takes to let go of a device. */
@@ -63,13 +66,24 @@ public final class Devices {
         return switch (command.getKindCase()) {
             case PLUG_DEVICE -> {
                 synchronized (parts.localRuns().plugging(command.getPlugDevice().getVmId())) {
-                    yield plug(command);
+                    yield plug(command.getOperationId(), command.getPlugDevice());
                 }
             }
             case UNPLUG_DEVICE -> {
                 synchronized (
                         parts.localRuns().plugging(command.getUnplugDevice().getVmId())) {
+                    adapters.forget(command.getUnplugDevice());
                     yield unplug(command);
+                }
+            }
+            case CHANGE_NIC -> {
+                synchronized (parts.localRuns().plugging(command.getChangeNic().getVmId())) {
+                    yield adapters.change(command);
+                }
+            }
+            case GUARD_RUN -> {
+                synchronized (parts.localRuns().plugging(command.getGuardRun().getVmId())) {
+                    yield guard(command);
                 }
             }
             case RELEASE_LEASES -> {
@@ -84,10 +98,17 @@ public final class Devices {
         };
     }
 
+    private CommandResult guard(Command command) {
+        GuardRun asked = command.getGuardRun();
+        return steady(asked.getVmId(), asked.getRun())
+                .map(run -> new AddedLease(parts, run, asked.getDisk().getDatastoreId())
+                        .await(asked.getDisk(), command.getOperationId()))
+                .orElseGet(() -> notHere(command, asked.getRun()));
+    }
+
     /** Gives a run a device more. */
-    private CommandResult plug(Command command) {
-        PlugDevice plug = command.getPlugDevice();
-        String id = command.getOperationId();
+    CommandResult plug(String id, PlugDevice plug) {
+        parts.localRuns().arrived(plug.getVmId(), plug.getDisk());
         Optional<LocalRun> found = steady(plug.getVmId(), plug.getRun());
         if (found.isEmpty()) {
             return notPlugged(id, "run " + plug.getRun() + " doesn't run steadily on this host");
@@ -96,7 +117,7 @@ public final class Devices {
         if (plug.hasDisk()
                 && !plug.getDisk().getReadOnly()
                 && !run.datastores().contains(plug.getDisk().getDatastoreId())) {
-            return notPlugged(id, "the run has no disk on that datastore");
+            return notPlugged(id, "no lease of the run covers that datastore");
         }
         DomainXml.Environment environment = parts.environment().get();
         try {
@@ -136,7 +157,7 @@ public final class Devices {
     }
 
     /** Takes a device away, and waits until QEMU has let go of it. */
-    private CommandResult unplug(Command command) {
+    CommandResult unplug(Command command) {
         UnplugDevice unplug = command.getUnplugDevice();
         String id = command.getOperationId();
         Optional<LocalRun> found = steady(unplug.getVmId(), unplug.getRun());
@@ -245,14 +266,18 @@ public final class Devices {
     private static Optional<Element> find(
             Document live, Disk disk, Nic nic, boolean isDisk, DomainXml.Environment environment) {
         if (!isDisk) {
-            return Dom.elements(live.getDocumentElement(), "interface").stream()
-                    .filter(one -> has(one, "mac", "address", nic.getMac()))
-                    .findFirst();
+            return adapter(live, nic.getMac());
         }
         Element source = source(disk, environment);
         String key = OpenDisks.key(source);
         return Dom.elements(live.getDocumentElement(), "disk").stream()
                 .filter(one -> has(one, "source", key, source.getAttribute(key)))
+                .findFirst();
+    }
+
+    static Optional<Element> adapter(Document live, String mac) {
+        return Dom.elements(live.getDocumentElement(), "interface").stream()
+                .filter(one -> has(one, "mac", "address", mac))
                 .findFirst();
     }
 

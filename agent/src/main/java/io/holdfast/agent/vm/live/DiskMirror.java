@@ -111,32 +111,12 @@ final class DiskMirror {
         return problem;
     }
 
-    /** In the order of a start: the journal, the keeper, and only then the look at the lease. */
     void guard(String datastore) throws IOException {
-        synchronized (parts.localRuns().plugging(run.vmId())) {
-            parts.localRuns().leased(run.vmId());
-            parts.journal().guard(run.vmId(), run.run(), datastore);
-            parts.localRuns().change(run.vmId(), run.run(), r -> r.guardedOn(List.of(datastore)));
-        }
-        if (generation() == 0) {
-            throw new IOException("the host has lost its lease on the target's datastore");
-        }
+        new AddedLease(parts, run, datastore).take();
     }
 
-    /** A later generation begins only after every announced run is parked or has ended, so this one is the run's. */
     long generation() {
-        String datastore = asked.getTarget().getDatastoreId();
-        boolean announced = parts.localRuns()
-                        .find(run.vmId())
-                        .filter(r -> r.run() == run.run() && r.datastores().contains(datastore))
-                        .isPresent()
-                && parts.leases().guardRuns();
-        return parts.leases()
-                .find(datastore)
-                .map(lease -> lease.status().build())
-                .filter(lease -> announced && lease.getHeld())
-                .map(lease -> lease.getGeneration())
-                .orElse(0L);
+        return new AddedLease(parts, run, asked.getTarget().getDatastoreId()).generation();
     }
 
     /** Switches or cancels, if that is due. Gives the reason why a switch has failed. */

@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm.live;
 
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.VmCommands;
@@ -12,6 +13,8 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.IoLimits;
 import io.holdfast.protocol.agent.TuneVm;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,16 +36,30 @@ public final class LiveTuning {
         void limitDisk(String uuid, String target, long operations, long bytes) throws Hypervisor.Failure;
 
         void limitCard(String uuid, String mac, long kilobytes) throws Hypervisor.Failure;
+
+        /** Sets the CPU weight of its control group. */
+        void weigh(String uuid, int weight) throws Hypervisor.Failure;
     }
 
     private final VmCommands.Parts parts;
     private final Devices devices;
     private final Knobs knobs;
+    private final CpuWeights weights;
 
-    public LiveTuning(VmCommands.Parts parts, Knobs knobs) {
+    public LiveTuning(VmCommands.Parts parts, Knobs knobs, Path runDirectory) throws IOException {
         this.parts = parts;
         this.knobs = knobs;
         devices = new Devices(parts);
+        weights = new CpuWeights(
+                parts.localRuns(),
+                run -> parts.leases().frozen(run.vmId(), run.run()),
+                knobs::weigh,
+                HostFacts.cpuCores(),
+                runDirectory.resolve("cpu"));
+    }
+
+    public CpuWeights weights() {
+        return weights;
     }
 
     public CommandResult carryOut(Command command) {

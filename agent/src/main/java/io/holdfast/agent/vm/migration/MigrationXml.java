@@ -89,6 +89,9 @@ public final class MigrationXml {
             String log = ConsoleLogs.of(DomainNames.domain(localRun.name(), localRun.uuid()))
                     .toString();
             Dom.elements(document.getDocumentElement(), "log").forEach(e -> e.setAttribute("file", log));
+            // The target weighs the guest among its own. Libvirt would refuse it on a host that can't.
+            Dom.elements(document.getDocumentElement(), "cputune")
+                    .forEach(e -> e.getParentNode().removeChild(e));
             Shape.movedTo(document, destination.hugePages());
             StorageLogin.renew(document.getDocumentElement(), datastores);
             return Dom.text(document);

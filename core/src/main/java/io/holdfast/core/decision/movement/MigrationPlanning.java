@@ -380,7 +380,7 @@ public final class MigrationPlanning {
         for (VmId id : turn.liveOn(host.id())) {
             Vm vm = turn.vms().get(id);
             if (vm != null && ready.containsKey(id)) {
-                cpu -= vm.cpuCores();
+                cpu -= HostCapacity.cpuDemand(turn, vm);
                 memory -= HostCapacity.demand(turn, vm);
                 count--;
             }
@@ -388,7 +388,7 @@ public final class MigrationPlanning {
         for (Recovery recovery : turn.recoveries.values()) {
             Vm vm = turn.vms().get(recovery.vm());
             if (vm != null && recovery.stage() == Stage.PLACED && host.id().equals(recovery.plannedHost())) {
-                cpu += vm.cpuCores();
+                cpu += HostCapacity.cpuDemand(turn, vm);
                 memory += HostCapacity.demand(turn, vm);
                 count++;
             }
@@ -431,7 +431,7 @@ public final class MigrationPlanning {
         }
         Rule forbids = VmGroups.forbids(turn, id, to);
         PlanHost room = room(turn, HostCapacity.capacity(turn, host), new TreeMap<>());
-        boolean fits = room.cpuUsed() + vm.cpuCores() <= room.cpuCapacity()
+        boolean fits = room.cpuUsed() + HostCapacity.cpuDemand(turn, vm) <= room.cpuCapacity()
                 && room.memoryUsed() + HostCapacity.demand(turn, vm) <= room.memoryCapacity();
         if (busy.getOrDefault(from, 0) >= PER_HOST || busy.getOrDefault(to, 0) >= PER_HOST) {
             wait(turn, move, new Waiting(Waiting.Reason.MOVES_AT_A_TIME, List.of()));

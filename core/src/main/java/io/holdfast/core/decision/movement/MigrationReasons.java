@@ -217,7 +217,7 @@ final class MigrationReasons {
                     if (vm != null
                             && health.degradedFor(vm, turn.nanos(), EVACUATES_AFTER_NANOS)
                             && soundHostFor(vm)
-                            && vm.nics().stream().noneMatch(nic -> switchHasFailed(nic.network()))) {
+                            && vm.connectedNetworks().stream().noneMatch(this::switchHasFailed)) {
                         want(id, Move.Why.DEGRADED, null);
                     }
                 }

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.placement;
 
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.datastores.Copies;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostFacts;
@@ -116,7 +117,7 @@ public final class HostCapacity {
         for (VmId id : turn.liveOn(host.id())) {
             Vm vm = turn.vms().get(id);
             if (vm != null) {
-                cpuUsed += vm.cpuCores();
+                cpuUsed += cpuDemand(turn, vm);
                 memoryUsed += demand(turn, vm);
                 count++;
             }
@@ -158,6 +159,11 @@ public final class HostCapacity {
         return turn.health(host.id()).memoryForVms(host, facts, turn.settings().hostMemory());
     }
 
+    /** Virtual cores that a VM takes of its host, with its reservation. */
+    public static int cpuDemand(StepDraft turn, Vm vm) {
+        return vm.cpu().demand(vm.cpuCores(), turn.settings().cpuOvercommit());
+    }
+
     /** Memory that a VM takes of its host. Huge pages are never shared, so they count against an overcommit in full. */
     public static long demand(StepDraft turn, Vm vm) {
         long bytes = turn.settings().hostMemory().demand(vm);
@@ -184,7 +190,8 @@ public final class HostCapacity {
                 && turn.snapshots().values().stream()
                         .anyMatch(snapshot -> snapshot.vm().equals(vm.id()) && snapshot.inRun());
         boolean memory = !work && turn.stored().suspended().containsKey(vm.id());
-        if (formats || hardware || work) {
+        boolean links = vm.disconnected();
+        if (formats || hardware || work || links) {
             for (HostHealth health : turn.health.values()) {
                 Hello hello = health.hello();
                 if (hello != null
@@ -193,6 +200,7 @@ public final class HostCapacity {
                                 || (devices && !hello.knowsGuestDevices())
                                 || (firmware && !hello.knowsFirmwareVolumes())
                                 || (memory && !hello.knowsMemory())
+                                || (links && !hello.knowsLinksAndShares())
                                 || (work && !hello.knowsDiskWork()))) {
                     result.add(health.host());
                 }
@@ -206,9 +214,25 @@ public final class HostCapacity {
         return new Copies(turn.stored(), turn.health);
     }
 
-    /** Hosts whose QEMU lacks the VM's machine version. They can neither start it nor take it live. */
+    /**
+     * Hosts whose QEMU lacks the VM's machine version, and those that {@link #ignoresShares}. They can neither start it
+     * nor take it live.
+     */
     public static List<HostId> lackMachine(StepDraft turn, Vm vm) {
-        return MachineVersions.lacking(turn.health.values(), vm.hardware());
+        List<HostId> result = MachineVersions.lacking(turn.health.values(), vm.hardware());
+        if (!vm.cpu().equals(CpuAllocation.USUAL)) {
+            turn.health.keySet().stream()
+                    .filter(host -> ignoresShares(turn, vm, host))
+                    .forEach(result::add);
+        }
+        return result;
+    }
+
+    /** Its agent would silently run the VM without its CPU shares and its reservation. */
+    public static boolean ignoresShares(StepDraft turn, Vm vm, HostId host) {
+        return !vm.cpu().equals(CpuAllocation.USUAL)
+                && turn.health(host).hello() instanceof Hello hello
+                && !hello.knowsLinksAndShares();
     }
 
     /** Why this host, one of {@link #tooOld}, does not take the VM. */
@@ -216,7 +240,7 @@ public final class HostCapacity {
         if (copies(turn).whyNot(vm, host) instanceof Waiting why) {
             return why;
         }
-        return lackMachine(turn, vm).contains(host)
+        return MachineVersions.lacks(turn.health(host), vm.hardware())
                 ? new Waiting(
                         Waiting.Reason.MACHINE_VERSION,
                         List.of(turn.name(host), vm.hardware().machineVersion()))
@@ -293,6 +317,6 @@ public final class HostCapacity {
     public static PlanVm demand(StepDraft turn, Vm vm, @Nullable HostId first, List<HostId> never) {
         List<String> networks = vm.nics().stream().map(Nic::network).toList();
         return new PlanVm(
-                vm.id(), vm.cpuCores(), demand(turn, vm), vm.datastores(), networks, vm.priority(), first, never);
+                vm.id(), cpuDemand(turn, vm), demand(turn, vm), vm.datastores(), networks, vm.priority(), first, never);
     }
 }

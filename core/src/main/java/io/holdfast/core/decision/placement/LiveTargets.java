@@ -48,6 +48,7 @@ public final class LiveTargets {
             return null; // Its QEMU may have been replaced under the guest.
         }
         if (MachineVersions.lacks(turn.health(target), vm.hardware())
+                || HostCapacity.ignoresShares(turn, vm, target)
                 || HostCapacity.copies(turn).whyNot(vm, target) != null) {
             return HostCapacity.whyTooOld(turn, vm, target);
         }

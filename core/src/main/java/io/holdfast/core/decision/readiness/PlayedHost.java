@@ -138,8 +138,8 @@ final class PlayedHost {
                 .map(VmStatus::vm)
                 .filter(vm -> outage == null
                         || (!lacksDisk(vm)
-                                && requireNonNull(vms.get(vm)).nics().stream()
-                                        .noneMatch(nic -> lacks(Outage.Plane.BUSINESS, nic.network()))));
+                                && requireNonNull(vms.get(vm)).connectedNetworks().stream()
+                                        .noneMatch(network -> lacks(Outage.Plane.BUSINESS, network))));
     }
 
     /**

@@ -54,7 +54,7 @@ public final class ReserveCheck {
         StepDraft turn = new StepDraft(state, now);
         if (!turn.settings().reserve().wanted()
                 || Requests.handle(turn, "", request) != null
-                || (!(request instanceof Request.GrowVm) && wanted(turn.vms()) <= wanted(state.vms()))) {
+                || (!request.takesMoreRoom(state) && wanted(turn.vms()) <= wanted(state.vms()))) {
             return null;
         }
         Reserve reserve = new ReserveProof(Occupancy.of(turn), ReserveProof.MOST_WORK, 1).run();

@@ -69,6 +69,7 @@ public final class AlarmEnds {
                                         report.vms().stream().noneMatch(run -> run.state() == VmState.PARKED));
             case ALARM_GUEST_PAUSED -> !PausedGuests.lasts(turn, new VmId(alarm.subject()));
             case ALARM_NO_HUGE_PAGES -> !MissingTuning.lacksHugePages(turn, new VmId(alarm.subject()));
+            case ALARM_NO_CPU_SHARES -> !MissingTuning.lacksCpuAllocation(turn, new VmId(alarm.subject()));
             case ALARM_NO_NETWORK_LIMIT -> !MissingTuning.lacksNetworkLimit(turn, new VmId(alarm.subject()));
             case ALARM_NFS_UNSAFE -> leaseIs(turn, alarm, UnsafeMounts::safe);
             case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));

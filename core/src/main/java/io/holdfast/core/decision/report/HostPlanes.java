@@ -19,7 +19,6 @@ import io.holdfast.core.health.Verdict;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
@@ -207,7 +206,7 @@ public final class HostPlanes {
     /** The policy has it stopped here and restarted elsewhere. Moving live is {@code MigrationReasons}'. */
     private static boolean restarts(StepDraft turn, Vm vm, String network, LiveTargets targets) {
         Action action = turn.policy(vm).action(false, false, true);
-        return vm.nics().stream().map(Nic::network).anyMatch(network::equals)
+        return vm.connectedNetworks().contains(network)
                 && !turn.haPaused()
                 && !turn.recoveries.containsKey(vm.id())
                 && (action == Action.STOP_AND_RESTART

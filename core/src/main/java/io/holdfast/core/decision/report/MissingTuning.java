@@ -22,6 +22,9 @@ final class MissingTuning {
         if (status.withoutNetworkLimit() && lacksNetworkLimit(turn, vm)) {
             raise(turn, Message.ALARM_NO_NETWORK_LIMIT, placement);
         }
+        if (status.withoutCpuAllocation() && lacksCpuAllocation(turn, vm)) {
+            raise(turn, Message.ALARM_NO_CPU_SHARES, placement);
+        }
     }
 
     private static void raise(StepDraft turn, Message alarm, Placement run) {
@@ -30,6 +33,10 @@ final class MissingTuning {
 
     static boolean lacksHugePages(StepDraft turn, VmId vm) {
         return lasts(turn, vm, VmStatus::withoutHugePages);
+    }
+
+    static boolean lacksCpuAllocation(StepDraft turn, VmId vm) {
+        return lasts(turn, vm, VmStatus::withoutCpuAllocation);
     }
 
     static boolean lacksNetworkLimit(StepDraft turn, VmId id) {

@@ -4,10 +4,15 @@ import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
+import io.holdfast.core.Request.PlugDisk.Guard;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.datastores.AddedLease;
+import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
+import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices.DiskBus;
 import io.holdfast.core.inventory.HostNetwork;
@@ -16,6 +21,7 @@ import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Refusal;
@@ -47,15 +53,8 @@ final class DeviceRequests {
         if (live != null && disk.firmware()) {
             return busy(present);
         }
-        // The run's lease, and with it the proof that it writes no more, is only for the datastores of its start.
-        boolean onlyReads = disk.readOnly() && present.datastores().contains(disk.datastore());
-        if (live != null && !onlyReads && live.generationOn(disk.datastore()) == 0) {
-            return reject(
-                    Rejected.Code.NOT_NOW,
-                    "disks",
-                    Refusal.REJECT_PLUG_STORE,
-                    present.name(),
-                    turn.name(disk.datastore()));
+        if (live != null && uncovered(turn, present, live, plug) instanceof Rejected uncovered) {
+            return uncovered;
         }
         if (plug.replaces() && !Slots.of(present).vacated().contains(disk.id())) {
             return reject(Rejected.Code.NOT_FOUND, "replaces", Refusal.REJECT_PLUG_PLACE, present.name(), disk.id());
@@ -73,10 +72,33 @@ final class DeviceRequests {
         Rejected rejected = Rejected.first(
                 live == null ? null : VolumeRequests.whole(turn, List.of(disk)), Validation.vm(turn, changed, present));
         if (rejected == null) {
+            if (live != null && AddedLease.needed(live, disk) && plug.guard() instanceof Guard guard) {
+                turn.guard(plug.vm(), new LeaseGeneration(disk.datastore(), guard.generation()));
+            }
             turn.put(changed);
             SharedVolumes.changed(turn);
         }
         return rejected;
+    }
+
+    /** A datastore that is new to the run is judged as for a start there. */
+    private static @Nullable Rejected uncovered(StepDraft turn, Vm vm, Placement live, Request.PlugDisk plug) {
+        DatastoreId store = plug.disk().datastore();
+        boolean needed = AddedLease.needed(live, plug.disk());
+        if (!needed && vm.datastores().contains(store)) {
+            return null;
+        }
+        HostHealth host = turn.health(live.host());
+        String name = turn.name(store);
+        if (!host.renews(store)
+                || !HostCapacity.examined(turn, live.host(), store)
+                || HostCapacity.copies(turn).astray(live.host(), store)) {
+            String where = turn.name(live.host());
+            return reject(Rejected.Code.NOT_NOW, "datastore", Refusal.REJECT_DISK_MOVE_NO_LEASE, where, name, vm.name());
+        }
+        return !needed || (plug.guard() instanceof Guard guard && AddedLease.holds(guard, live, store, host))
+                ? null
+                : reject(Rejected.Code.NOT_NOW, "disks", Refusal.REJECT_PLUG_STORE, vm.name(), name);
     }
 
     private static Vm with(Vm present, Request.PlugDisk plug, boolean runs) {
@@ -139,18 +161,8 @@ final class DeviceRequests {
         if (present == null) {
             return Rejected.unknown(plug.vm());
         }
-        Placement live = turn.live(plug.vm());
-        Rejected busy = busy(turn, present, live);
-        if (busy != null) {
-            return busy;
-        }
-        String network = plug.nic().network();
-        if (live != null
-                && turn.host(live.host()).networks().stream()
-                        .map(HostNetwork::network)
-                        .noneMatch(network::equals)
-                && turn.cluster().networks().contains(network)) {
-            return reject(Rejected.Code.NOT_NOW, "nics", Refusal.REJECT_PLUG_NETWORK, turn.name(live.host()), network);
+        if (unfit(turn, present, plug.nic().network()) instanceof Rejected unfit) {
+            return unfit;
         }
         List<Nic> nics = new ArrayList<>(present.nics());
         nics.add(plug.nic());
@@ -161,6 +173,40 @@ final class DeviceRequests {
             turn.put(changed);
         }
         return rejected;
+    }
+
+    static @Nullable Rejected change(StepDraft turn, Request.ChangeNic change) {
+        Vm present = turn.vms().get(change.vm());
+        if (present == null) {
+            return Rejected.unknown(change.vm());
+        }
+        Nic wanted = change.nic();
+        Vm changed = present.withNics(present.nics().stream()
+                .map(nic -> nic.mac().equals(wanted.mac()) ? wanted : nic)
+                .toList());
+        Rejected rejected = Rejected.first(
+                changed.nics().contains(wanted) ? null : missing(present, wanted.mac()),
+                change.done() ? null : unfit(turn, present, wanted.network()),
+                DiskValidation.nics(turn, changed));
+        if (rejected == null) {
+            turn.put(changed);
+        }
+        return rejected;
+    }
+
+    /** Why the VM can't get an adapter in this network now. */
+    private static @Nullable Rejected unfit(StepDraft turn, Vm vm, String network) {
+        Placement live = turn.live(vm.id());
+        Rejected busy = busy(turn, vm, live);
+        if (busy == null
+                && live != null
+                && turn.host(live.host()).networks().stream()
+                        .map(HostNetwork::network)
+                        .noneMatch(network::equals)
+                && turn.cluster().networks().contains(network)) {
+            return reject(Rejected.Code.NOT_NOW, "nics", Refusal.REJECT_PLUG_NETWORK, turn.name(live.host()), network);
+        }
+        return busy;
     }
 
     static @Nullable Rejected unplug(StepDraft turn, Request.UnplugNic unplug) {

@@ -36,7 +36,7 @@ final class DiskValidation {
         List<Nic> nics = new ArrayList<>();
         for (Nic nic : vm.nics()) {
             String mac = NetworkAddress.mac(nic.mac());
-            nics.add(mac == null ? nic : new Nic(nic.network(), mac));
+            nics.add(mac == null ? nic : nic.withMac(mac));
         }
         return vm.withDisks(disks).withNics(nics);
     }

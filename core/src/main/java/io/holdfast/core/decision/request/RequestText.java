@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.volumes.Memory;
@@ -100,6 +101,11 @@ record RequestText(Phrase what, String subject, About about) {
             case Request.UnplugDisk unplug -> device(turn, unplug.vm(), " − ", unplug.disk());
             case Request.PlugNic plug ->
                 device(turn, plug.vm(), " + ", plug.nic().mac());
+            case Request.ChangeNic(VmId vm, Nic nic, _) ->
+                new RequestText(
+                        nic.connected() ? Phrase.DID_CONNECT_NIC : Phrase.DID_DISCONNECT_NIC,
+                        turn.name(vm) + " " + nic.mac() + " (" + nic.network() + ")",
+                        About.of(vm));
             case Request.UnplugNic unplug -> device(turn, unplug.vm(), " − ", unplug.mac());
             case Request.RemoveVm remove -> of(turn, Phrase.DID_REMOVE_VM, remove.vm());
             case Request.StartVm start -> of(turn, Phrase.DID_START_VM, start.vm());

@@ -118,6 +118,7 @@ public final class Requests {
             case Request.PlugDisk plug -> DeviceRequests.plug(turn, plug);
             case Request.UnplugDisk unplug -> DeviceRequests.unplug(turn, unplug);
             case Request.PlugNic plug -> DeviceRequests.plug(turn, plug);
+            case Request.ChangeNic change -> DeviceRequests.change(turn, change);
             case Request.UnplugNic unplug -> DeviceRequests.unplug(turn, unplug);
             case Request.RemoveVm remove -> VmRequests.remove(turn, remove.vm(), remove.keepsFirmware());
             case Request.StartVm start -> VmRequests.start(turn, start.vm());

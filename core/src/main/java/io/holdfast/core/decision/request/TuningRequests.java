@@ -5,9 +5,11 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.IoLimits;
 import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
@@ -17,6 +19,7 @@ import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a VM's tuning and limits can be, and how a running VM grows. */
@@ -27,6 +30,8 @@ final class TuningRequests {
         Tuning tuning = vm.hardware().tuning();
         IoLimits limits = vm.limits();
         Rejected ranges = Rejected.first(
+                Validation.range("cpuShares", vm.cpu().shares(), CpuAllocation.LEAST_SHARES, CpuAllocation.MOST_SHARES),
+                Validation.range(CpuAllocation.FIELD, vm.cpu().reservationMillicores(), 0, 1000 * Tuning.MOST_CPU_CORES),
                 Validation.range("tuning.numaNodes", tuning.numaNodes(), 1, Tuning.MOST_NUMA_NODES),
                 Validation.range("tuning.maxCpuCores", tuning.maxCpuCores(), 0, Tuning.MOST_CPU_CORES),
                 Validation.range("tuning.maxMemoryBytes", tuning.maxMemoryBytes(), 0, Tuning.MOST_MEMORY_BYTES),
@@ -43,6 +48,10 @@ final class TuningRequests {
                         IoLimits.MOST.networkBytesPerSecond()));
         if (ranges != null) {
             return ranges;
+        }
+        if (vm.cpu().reservationMillicores() > 1000L * vm.atNextStart().cpuCores()) {
+            String most = String.valueOf(vm.atNextStart().cpuCores());
+            return reject(Rejected.Code.INVALID, CpuAllocation.FIELD, Refusal.REJECT_CPU_RESERVATION, vm.name(), most);
         }
         int nodes = tuning.numaNodes();
         int cores = Math.max(vm.cpuCores(), tuning.maxCpuCores());
@@ -112,19 +121,54 @@ final class TuningRequests {
         return null;
     }
 
+    /** A run gets its shares and its reservation at once. So its host must know them, and have the room. */
+    static @Nullable Rejected allocate(StepDraft turn, Vm vm, CpuAllocation wanted) {
+        Placement live = turn.live(vm.id());
+        HostId host = live != null ? live.host() : plannedHost(turn.recoveries.get(vm.id()));
+        if (host == null || wanted.equals(vm.cpu())) {
+            return null;
+        }
+        Vm changed = vm.but().cpu(wanted).build();
+        if ((live != null && live.migrating()) || turn.health(host).report() == null) {
+            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_CPU_NOT_NOW, vm.name());
+        }
+        if (HostCapacity.ignoresShares(turn, changed, host)) {
+            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_CPU_OLD_AGENT, turn.name(host));
+        }
+        PlanHost room = promised(turn, turn.host(host));
+        double cores = Math.max(0, room.cpuCapacity() - room.cpuUsed()) + HostCapacity.cpuDemand(turn, vm);
+        String most = CpuAllocation.reservable(cores, turn.settings().cpuOvercommit());
+        return HostCapacity.cpuDemand(turn, changed) <= cores
+                ? null
+                : reject(
+                        Rejected.Code.NOT_NOW,
+                        CpuAllocation.FIELD,
+                        Refusal.REJECT_CPU_NO_ROOM,
+                        vm.name(),
+                        turn.name(host),
+                        most);
+    }
+
+    private static @Nullable HostId plannedHost(@Nullable Recovery recovery) {
+        return recovery != null && recovery.stage() == Stage.PLACED ? recovery.plannedHost() : null;
+    }
+
     /** Room that is promised to a VM which is down is not free. */
-    private static @Nullable Rejected room(StepDraft turn, Host host, Vm vm, Vm grown) {
+    private static PlanHost promised(StepDraft turn, Host host) {
         PlanHost room = HostCapacity.capacity(turn, host);
-        double cores = room.cpuCapacity() - room.cpuUsed();
-        double memory = room.memoryCapacity() - room.memoryUsed();
         for (Recovery recovery : turn.recoveries.values()) {
-            Vm down = turn.vms().get(recovery.vm());
-            if (down != null && recovery.stage() == Stage.PLACED && host.id().equals(recovery.plannedHost())) {
-                cores -= down.cpuCores();
-                memory -= HostCapacity.demand(turn, down);
+            if (turn.vms().get(recovery.vm()) instanceof Vm down && host.id().equals(plannedHost(recovery))) {
+                room = room.carrying(HostCapacity.demand(turn, down, null, List.of()), 1);
             }
         }
-        boolean fits = grown.cpuCores() - vm.cpuCores() <= Math.max(0, cores)
+        return room;
+    }
+
+    private static @Nullable Rejected room(StepDraft turn, Host host, Vm vm, Vm grown) {
+        PlanHost room = promised(turn, host);
+        double cores = room.cpuCapacity() - room.cpuUsed();
+        double memory = room.memoryCapacity() - room.memoryUsed();
+        boolean fits = HostCapacity.cpuDemand(turn, grown) - HostCapacity.cpuDemand(turn, vm) <= Math.max(0, cores)
                 && HostCapacity.demand(turn, grown) - HostCapacity.demand(turn, vm) <= Math.max(0, memory);
         return fits
                 ? null

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.request;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.cpu.CpuAllocation;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LunRules;
 import io.holdfast.core.inventory.ClusterSettings;
@@ -354,13 +355,17 @@ public final class Validation {
                             .containsAll(vm.nics().stream().map(Nic::network).toList());
             reachable |= reaches;
             if (reaches
-                    && vm.cpuCores() <= its * turn.settings().cpuOvercommit()
+                    && HostCapacity.cpuDemand(turn, vm) <= its * turn.settings().cpuOvercommit()
                     && HostCapacity.demand(turn, vm) <= bytes * turn.settings().memoryOvercommit()) {
                 return null;
             }
         }
         if (turn.hosts().isEmpty()) {
             return null;
+        }
+        if (vm.cpuCores() <= cores && HostCapacity.cpuDemand(turn, vm) > cores) {
+            String most = CpuAllocation.reservable(cores, turn.settings().cpuOvercommit());
+            return Rejected.reject(Rejected.Code.INVALID, CpuAllocation.FIELD, Refusal.REJECT_CPU_NO_HOST, vm.name(), most);
         }
         return !reachable
                 ? Rejected.reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_HOST)

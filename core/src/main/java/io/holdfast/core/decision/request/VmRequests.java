@@ -102,7 +102,8 @@ final class VmRequests {
                 PowerSchedules.check(vm),
                 CpuRequests.cores(vm, before),
                 starts ? Rejected.first(FenceRequests.held(turn, vm), SnapshotRequests.start(turn, vm)) : null,
-                Validation.vm(turn, vm, before));
+                Validation.vm(turn, vm, before),
+                TuningRequests.allocate(turn, before, vm.cpu()));
         if (rejected == null) {
             boolean same = sameDevices
                     && before.hardware().devices().equals(vm.hardware().devices())

@@ -1,0 +1,43 @@
+export const devicesEn = {
+  edit: "Edit",
+  editAdapter: "Edit network adapter {{mac}}",
+  editMeans:
+    "The MAC address stays. A running guest loses its link for a moment. With a port group, it may see the adapter go and come back.",
+  link: "Status",
+  connected: "Connected",
+  disconnected: "Disconnected",
+  connect: "Connect",
+  disconnect: "Disconnect",
+  disconnectAsk: "Disconnect {{mac}}?",
+  disconnectMeans: "The guest loses this link until you connect it again, also after a restart.",
+  connectedDone: "Connect {{mac}}",
+  disconnectedDone: "Disconnect {{mac}}",
+  startDisconnected: "Disconnect its network adapters",
+  cpu: "CPU shares and reservation",
+  shares: "CPU shares",
+  reservation: "CPU reservation (cores)",
+  noReservation: "None",
+  cpuHelp:
+    "Both count only on a busy host, and take effect at once. 200 shares get twice the CPU of the usual 100. Reserved cores are never overcommitted.",
+};
+
+export const devicesZh: typeof devicesEn = {
+  edit: "编辑",
+  editAdapter: "编辑网卡 {{mac}}",
+  editMeans: "MAC 地址保持不变。运行中的客户机会短暂断开链路。涉及端口组时，客户机可能看到网卡被移除后重新添加。",
+  link: "状态",
+  connected: "已连接",
+  disconnected: "已断开",
+  connect: "连接",
+  disconnect: "断开",
+  disconnectAsk: "断开 {{mac}}？",
+  disconnectMeans: "客户机将失去该链路，重启后也是如此，直到再次连接。",
+  connectedDone: "连接 {{mac}}",
+  disconnectedDone: "断开 {{mac}}",
+  startDisconnected: "断开其网卡",
+  cpu: "CPU 份额和预留",
+  shares: "CPU 份额",
+  reservation: "CPU 预留（核）",
+  noReservation: "无",
+  cpuHelp: "两者仅在主机繁忙时起作用，修改后立即生效。200 份额获得的 CPU 是默认 100 份额的两倍。预留的核不会被超分。",
+};
