@@ -103,6 +103,17 @@ class AdapterAndLeaseRoutesTest {
     }
 
     @Test
+    void aHostNeverHearsOfANetworkThatTheFolderForbids() {
+        running("kept");
+        String folder = done("POST", "/folders", "{'name': 'Shop'}").path("id").asText();
+        done("PATCH", "/vms/kept", "{'folder': '/Shop'}");
+        done("PATCH", "/folders/" + folder, "{'allowed': {'networks': []}}");
+        assertThat(send("POST", "/vms/kept/nics", "{'network': 'business'}").code())
+                .isEqualTo("folder-network");
+        assertThat(TOLD).noneMatch(Command::hasPlugDevice);
+    }
+
+    @Test
     void theLeaseOfANewDatastoreIsTakenAndStoredBeforeQemuGetsTheDisk() {
         running("db");
         String id = vm("db").path("id").asText();

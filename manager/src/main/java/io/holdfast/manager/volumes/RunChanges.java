@@ -131,6 +131,7 @@ public final class RunChanges {
     }
 
     public void plug(Context context, ClusterLoop loop, VmId id, Nic nic, Filters filters) {
+        loop.previewLimits(List.of(new Request.PlugNic(id, nic)));
         hostFirst(
                 context,
                 loop,
@@ -163,6 +164,8 @@ public final class RunChanges {
         synchronized (turn(id)) {
             Nic former = card(vm(loop.state(), id), new Nic("", mac));
             Nic wanted = change.apply(former);
+            // The guest must not be in a network that its folder forbids, not even for a moment.
+            loop.previewLimits(List.of(new Request.ChangeNic(id, wanted, false)));
             Function<Nic, BiFunction<Vm, Run, Work>> become = nic -> (vm, run) -> hosts.work(
                     loop.state(),
                     run.host(),
