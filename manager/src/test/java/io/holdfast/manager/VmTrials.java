@@ -67,6 +67,9 @@ final class VmTrials {
         trials.type("vm set web --contact 'Shop team'", "web");
         trials.type("vm show web", "Shop team");
         trials.type("vm schedule web --start 07:30 --days mon-fri", "07:30");
+        trials.type("vm nic web --disconnect", "52:54:00");
+        trials.await("/vms/web", "/nics/0/connected", "false");
+        trials.type("vm nic web business --network business --connect", "52:54:00");
         trials.type("vm plug web --disk shared:data --nic business", "web");
         trials.type("volume resize data 30MiB", "data");
         trials.type("vm show web", "the shop", "disk1", "07:30", "debian");
@@ -76,9 +79,6 @@ final class VmTrials {
         trials.type("vm console web").reads("").verbatim();
         trials.type("vm disc web", "web");
         trials.type("vm reset web", "web");
-        trials.type("vm nic web --disconnect", "52:54:00");
-        trials.await("/vms/web", "/nics/0/connected", "false");
-        trials.type("vm nic web business --network business --connect", "52:54:00");
         trials.type("vm set web --cpu-shares 200 --cpu-reservation 0.25", "web");
         trials.type("vm show web", "200", "0.25");
         trials.type("volume move web disk1 --datastore second").untilTaken();

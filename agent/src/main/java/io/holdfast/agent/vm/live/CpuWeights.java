@@ -1,6 +1,5 @@
 package io.holdfast.agent.vm.live;
 
-import io.holdfast.agent.state.DurableFile;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
@@ -10,6 +9,7 @@ import io.holdfast.protocol.agent.CpuAllocation;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.TuneVm;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
