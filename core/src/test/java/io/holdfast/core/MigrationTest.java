@@ -2,6 +2,9 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.health.Report;
+import io.holdfast.core.health.VmState;
+import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Rule;
@@ -143,6 +146,24 @@ class MigrationTest {
         world.until(60_000, () -> !world.placement(1).live());
         assertThat(world.sent(Command.ResumeVm.class)).isEmpty();
         assertThat(target().running).isEmpty();
+    }
+
+    @Test
+    void reportThatTheResultHasOvertakenEndsNoGuest() {
+        move();
+        world.until(3000, () -> target().report(world.nanos).status(World.vm(1), 2) != null);
+        Report older = target().report(world.nanos);
+        assertThat(older.vms()).extracting(VmStatus::state).containsExactly(VmState.INCOMING);
+
+        world.told = (host, report) -> host.equals(to) ? Told.vms(report, older.vms()) : report;
+        world.until(3000, () -> target().runs(World.vm(1)));
+        world.run(1200);
+        world.told = (_, report) -> report;
+        world.run(3000);
+
+        assertThat(world.sent(Command.StopVm.class)).isEmpty();
+        assertThat(settled()).isTrue();
+        assertThat(world.placement(1).run()).isEqualTo(2);
     }
 
     @Test

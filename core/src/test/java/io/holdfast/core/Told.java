@@ -48,11 +48,19 @@ final class Told {
         return with(of, memoryBytes, of.hardware());
     }
 
+    static Report vms(Report of, List<VmStatus> vms) {
+        return with(of, vms, of.serviceMemoryBytes(), of.hardware());
+    }
+
     private static Report with(Report of, long serviceMemoryBytes, HostHardware hardware) {
+        return with(of, of.vms(), serviceMemoryBytes, hardware);
+    }
+
+    private static Report with(Report of, List<VmStatus> vms, long serviceMemoryBytes, HostHardware hardware) {
         return new Report(
                 of.sequence(),
                 of.leases(),
-                of.vms(),
+                vms,
                 of.uplinks(),
                 of.observations(),
                 of.libvirtConnected(),

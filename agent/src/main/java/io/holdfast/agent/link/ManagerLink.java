@@ -58,6 +58,7 @@ public final class ManagerLink implements Runnable {
     private final Queue<CommandResult> undelivered = new ArrayDeque<>();
     private @Nullable ClientCallStreamObserver<AgentMessage> stream;
     private boolean welcomed;
+    private boolean reporting;
     /** What the present stream has said of this host's CPU. */
     private CpuAbilities toldCpu = CpuAbilities.getDefaultInstance();
     /** Of the present stream. Null: its manager wants each list whole. */
@@ -167,7 +168,7 @@ public final class ManagerLink implements Runnable {
     /** Sends a result, or keeps it until the manager is back. */
     public synchronized void result(CommandResult result) {
         ClientCallStreamObserver<AgentMessage> open = stream;
-        if (open != null && welcomed) {
+        if (open != null && welcomed && !reporting) {
             open.onNext(AgentMessage.newBuilder().setResult(result).build());
             return;
         }
@@ -175,6 +176,12 @@ public final class ManagerLink implements Runnable {
         if (undelivered.size() > RESULTS_KEPT) {
             undelivered.remove();
         }
+    }
+
+    /** Results wait while a report is being made. One that overtook it would make the report's older truth look new. */
+    synchronized void reporting(boolean underWay) {
+        reporting = underWay;
+        deliver();
     }
 
     /**
@@ -209,8 +216,12 @@ public final class ManagerLink implements Runnable {
         welcomed = true;
         pauseMillis = FIRST_PAUSE_MILLIS;
         lastError = "";
+        deliver();
+    }
+
+    private void deliver() {
         ClientCallStreamObserver<AgentMessage> open = stream;
-        while (open != null && !undelivered.isEmpty()) {
+        while (open != null && welcomed && !reporting && !undelivered.isEmpty()) {
             open.onNext(
                     AgentMessage.newBuilder().setResult(undelivered.remove()).build());
         }

@@ -40,6 +40,7 @@ public final class Reporter implements Runnable {
             last = stopped; // Read before the report is made: it holds all that was true at the stop.
             long began = System.nanoTime();
             changed = false;
+            links.forEach(link -> link.reporting(true));
             try {
                 Report report =
                         content.get().toBuilder().setSequence(++sequence).build();
@@ -49,6 +50,7 @@ public final class Reporter implements Runnable {
             } catch (RuntimeException e) {
                 LOG.error("a report could not be made; the next follows", e);
             }
+            links.forEach(link -> link.reporting(false));
             // From this one on, also when a change has brought it forward: the manager suspects a host whose reports
             // are further apart.
             long next = began + intervalMillis.getAsInt() * 1_000_000L;

@@ -11,6 +11,7 @@ import io.grpc.stub.StreamObserver;
 import io.holdfast.protocol.agent.AgentLinkGrpc;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.Grant;
 import io.holdfast.protocol.agent.ManagerMessage;
@@ -20,25 +21,30 @@ import io.holdfast.protocol.agent.VmCopy;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class ManagerLinkTest {
     private final BlockingQueue<StreamObserver<ManagerMessage>> streams = new LinkedBlockingQueue<>();
     private final BlockingQueue<Report> reports = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> order = new LinkedBlockingQueue<>();
+    private Server server;
+    private ManagerLink link;
 
-    @Test
-    @Timeout(120)
+    @BeforeEach
     @SuppressWarnings("NullAway") // No certificate is sent.
-    void whatIsUnchangedIsToldOnceOnEachStream() throws IOException, InterruptedException {
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+    void connect() throws IOException {
+        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .addService(new Manager())
                 .build()
                 .start();
-        ManagerLink link = new ManagerLink(
+        link = new ManagerLink(
                 "manager",
                 Grpc.newChannelBuilderForAddress("127.0.0.1", server.getPort(), InsecureChannelCredentials.create())
                         .build(),
@@ -46,7 +52,35 @@ class ManagerLinkTest {
                 new Deaf(),
                 null);
         Thread.ofPlatform().daemon().start(link);
-        try {
+    }
+
+    @AfterEach
+    void close() {
+        link.close();
+        server.shutdownNow();
+    }
+
+    @Test
+    @Timeout(120)
+    void aResultDoesNotOvertakeAReportThatIsBeingMade() throws InterruptedException {
+        welcome(link, true);
+        Reporter reporter = new Reporter(
+                () -> {
+                    link.result(CommandResult.getDefaultInstance());
+                    return Report.getDefaultInstance();
+                },
+                List.of(link),
+                () -> 1000);
+        reporter.stop();
+
+        reporter.run();
+
+        assertThat(List.of(order.take(), order.take())).containsExactly("report", "result");
+    }
+
+    @Test
+    @Timeout(120)
+    void whatIsUnchangedIsToldOnceOnEachStream() throws InterruptedException {
             StreamObserver<ManagerMessage> first = welcome(link, true);
             assertThat(carriesCpu(link, "Haswell")).isTrue();
             assertThat(carriesCpu(link, "Haswell")).isFalse();
@@ -61,10 +95,6 @@ class ManagerLinkTest {
             welcome(link, false);
             assertThat(carriesVms(link)).isTrue();
             assertThat(carriesVms(link)).as("to an older manager").isTrue();
-        } finally {
-            link.close();
-            server.shutdownNow();
-        }
     }
 
     private StreamObserver<ManagerMessage> welcome(ManagerLink link, boolean remembersVms) throws InterruptedException {
@@ -101,6 +131,9 @@ class ManagerLinkTest {
                 public void onNext(AgentMessage message) {
                     if (message.hasReport()) {
                         reports.add(message.getReport());
+                        order.add("report");
+                    } else if (message.hasResult()) {
+                        order.add("result");
                     } else {
                         streams.add(answers);
                     }

@@ -240,6 +240,7 @@ public enum Message implements Wording {
     MOVE_PARKED("its host has parked it", "其主机已将其冻结"),
     MOVE_NO_PROGRESS("the copy of its memory made no progress for ten minutes", "内存复制已十分钟没有进展"),
     MOVE_TARGET_NO_STORAGE("the target has lost its storage", "目标主机已失去存储"),
+    MOVE_TARGET_NO_NETWORK("the target has lost a network of the virtual machine", "目标主机已失去该虚拟机的某个网络"),
     MOVE_NO_ANSWER("the agent did not answer in time", "代理未及时应答"),
     MOVE_NOT_RUNNING("it does not run, or its host does not report it as running", "虚拟机未运行，或其主机没有上报它正在运行"),
     MOVE_BUSY("it is being started, stopped, recovered or migrated already", "虚拟机正在启动、停止、恢复或迁移"),

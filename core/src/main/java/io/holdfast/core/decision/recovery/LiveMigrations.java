@@ -246,11 +246,9 @@ public final class LiveMigrations {
                 }
             }
             case RESUMING -> {
-                if (fromTarget && done) {
-                    if (!standsStill(turn, placement)) {
-                        completed(turn, placement);
-                    }
-                } else if (fromTarget
+                // Only a report completes the move. An older one may follow this answer, and say that the run waits.
+                if (fromTarget
+                        && !done
                         && (event.nothingRunning()
                                 || (placement.leasesStillHeld(turn.health(placement.host()))
                                         && !StorageLoss.holdsUp(turn, move.vm(), placement.host())))) {
@@ -267,9 +265,18 @@ public final class LiveMigrations {
         if (turn.movesSent.get(move.vm()) instanceof LeaderMemory.Sent sent && stalled(turn, move, sent.headway())) {
             return Message.MOVE_NO_PROGRESS.asArgument();
         }
+        if (wouldLoseANetwork(turn, placement)) {
+            return Message.MOVE_TARGET_NO_NETWORK.asArgument();
+        }
         return StorageLoss.holdsUp(turn, move.vm(), placement.host())
                 ? Message.MOVE_TARGET_NO_STORAGE.asArgument()
                 : said;
+    }
+
+    private static boolean wouldLoseANetwork(StepDraft turn, Placement move) {
+        return turn.vm(move.vm()).nics().stream()
+                .anyMatch(nic -> !turn.health(move.host()).carries(nic.network())
+                        && turn.health(move.servingHost()).carries(nic.network()));
     }
 
     /** The target's run is ended; the VM goes on where it is. */
@@ -489,6 +496,8 @@ public final class LiveMigrations {
                 turn.movesSent = turn.movesSent.plus(move.vm(), sent.again(turn.nanos()));
                 cancel(turn, placement);
             }
+        } else if (wouldLoseANetwork(turn, placement)) {
+            callOff(turn, placement);
         } else if (since > 1_000_000L * turn.settings().startTimeoutMillis()) {
             send(turn, move.vm());
         }
