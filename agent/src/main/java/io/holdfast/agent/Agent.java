@@ -278,7 +278,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::changed);
         networks = new Networks(
                 configuration.hostId(), welcomes, links, switches, hardware, localRuns, hypervisor, this::changed);
-        target = new MigrationTarget(parts);
+        target = new MigrationTarget(parts, networks::broken);
         migrations = new MigrationPort(configuration, certificate);
         source = new MigrationSource(
                 parts,

@@ -91,6 +91,15 @@ final class Networks {
         report.setNetworking(all);
     }
 
+    /** Whether the bridge of this network leads nowhere at this instant, which the last report may not have known. */
+    boolean broken(String name) {
+        return welcomes.last().getNetworksList().stream()
+                .filter(network ->
+                        network.getName().equals(name) && !network.getBridge().startsWith(DomainXml.PORT_GROUP_PREFIX))
+                .flatMap(network -> look(network).stream())
+                .anyMatch(bridge -> bridge.getFault() != BridgeStatus.Fault.SOUND);
+    }
+
     /** A name that no interface can have must not cost the whole report. */
     private Optional<BridgeStatus.Builder> look(Network network) {
         try {

@@ -93,6 +93,19 @@ class BridgeTest {
     }
 
     @Test
+    void aMigrationIsCalledOffWhenItsTargetLosesTheBridge() {
+        world.copyMillis = 10_000;
+        assertThat(world.request(new Request.MoveVm(vm, host(2), true))).isNull();
+        world.run(1000);
+        fail(2, Fault.NO_UPLINK);
+        world.run(15_000);
+
+        assertThat(world.runningOn(vm)).isEqualTo(host(1));
+        assertThat(world.firstRunsGoOn()).isTrue();
+        assertThat(told(Message.MOVE_FAILED)).isEqualTo(1);
+    }
+
+    @Test
     void guestsStayThroughARestartOfNetworkingAndLeaveLiveWhenTheFaultLasts() {
         restartWhenTheNetworkIsLost();
         fail(1, Fault.MISSING);

@@ -13,6 +13,7 @@ import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.PrepareIncoming;
 import io.holdfast.protocol.agent.Renewal;
 import io.holdfast.protocol.agent.ResumeVm;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +67,7 @@ public final class MigrationTarget implements Runnable {
 
     private final VmCommands.Parts parts;
     private final Admission admission;
+    private final Predicate<String> brokenNetwork;
     /** This and the next two are guarded by this. */
     private final Map<Key, Awaited> awaited = new HashMap<>();
 
@@ -72,7 +75,9 @@ public final class MigrationTarget implements Runnable {
     /** Incoming runs whose memory is known to be complete. */
     private final Set<Key> complete = new HashSet<>();
 
-    public MigrationTarget(VmCommands.Parts parts) {
+    /** @param brokenNetwork by its name: its bridge leads nowhere here */
+    public MigrationTarget(VmCommands.Parts parts, Predicate<String> brokenNetwork) {
+        this.brokenNetwork = brokenNetwork;
         this.parts = parts;
         admission = new Admission(parts);
     }
@@ -96,6 +101,12 @@ public final class MigrationTarget implements Runnable {
             if (!added) {
                 throw new Admission.Refusal(
                         "other-run-here", "another run of the VM lives here, or the same one is being accepted");
+            }
+            for (Nic nic : start.getNicsList()) {
+                if (brokenNetwork.test(nic.getNetwork())) {
+                    throw new IllegalArgumentException(
+                            "the bridge of network " + nic.getNetwork() + " leads nowhere; repair it");
+                }
             }
             for (Renewal renewal : prepare.getSourceRenewalsList()) {
                 parts.leases().requireSeen(prepare.getSourceHostId(), renewal);
