@@ -521,6 +521,9 @@ paths:
         - {name: actor, in: query, required: false, schema: {type: string}, description: 'Name of an account or token, or root'}
         - {name: outcome, in: query, required: false, schema: {$ref: '#/components/schemas/AuditOutcome'}}
         - {name: before, in: query, required: false, schema: {type: integer}, description: Only entries with a lower id}
+        - {name: object, in: query, required: false, schema: {type: string}, description: 'Only entries about what has this id, name or display name, or had it. Also a deleted one'}
+        - {$ref: '#/components/parameters/Since'}
+        - {$ref: '#/components/parameters/Until'}
       responses:
         '200': {description: Entries, content: {application/json: {schema: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: '#/components/schemas/AuditEntry'}}, next: {type: [integer, 'null'], description: 'To be given as `before` for older ones; null: there are none'}}}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1315,6 +1318,7 @@ paths:
         - {name: image, in: query, required: false, schema: {type: boolean}, description: 'Only images, or none'}
         - {name: datastore, in: query, required: false, schema: {type: string}, description: Only those of this datastore}
         - {name: vm, in: query, required: false, schema: {type: string}, description: Only the disks and discs of this VM}
+        - {name: usage, in: query, required: false, schema: {type: boolean}, description: 'Has hosts measure `usedBytes`, and waits up to 3 s for that'}
       responses:
         '200': {description: Volumes, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Volume'}}, total: {type: integer, description: On all pages}, next: {type: [string, 'null'], description: The parameter after of the next page}}}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2085,6 +2089,25 @@ paths:
       responses:
         '200': {description: Changed, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /snapshots:
+    get:
+      operationId: listAllSnapshots
+      x-role: viewer
+      x-scope: group
+      summary: Snapshots of all VMs with their sizes, the oldest first
+      description: Has hosts measure them, and waits up to 3 s for that. The search also finds the VM's names.
+      parameters:
+        - {$ref: '#/components/parameters/InCluster'}
+        - {name: vm, in: query, required: false, schema: {type: string}, description: Only those of this VM}
+        - {$ref: '#/components/parameters/Search'}
+        - {$ref: '#/components/parameters/Since'}
+        - {$ref: '#/components/parameters/Until'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {name: from, in: query, required: false, schema: {type: integer, minimum: 0}, description: Leaves out so many}
+      responses:
+        '200': {description: Snapshots, content: {application/json: {schema: {type: object, required: [items, total], properties: {items: {type: array, items: {$ref: '#/components/schemas/ListedSnapshot'}}, total: {type: integer, description: On all pages}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+
   /vms/{vm}/snapshots:
     parameters: [{$ref: '#/components/parameters/Vm'}]
     get:
@@ -2565,6 +2588,8 @@ paths:
         - {name: host, in: query, required: false, schema: {type: string}}
         - {name: vm, in: query, required: false, schema: {type: string}}
         - {name: failover, in: query, required: false, schema: {type: string}}
+        - {$ref: '#/components/parameters/Since'}
+        - {$ref: '#/components/parameters/Until'}
       responses:
         '200':
           description: Events
@@ -3527,6 +3552,8 @@ components:
     PageSize: {name: limit, in: query, required: false, schema: {type: integer, minimum: 1, maximum: 1000}, description: At most so many; all when it is left out}
     PageAfter: {name: after, in: query, required: false, schema: {type: string}, description: The field next of the page before}
     PageFrom: {name: from, in: query, required: false, schema: {type: integer, minimum: 0}, description: Orders by name and leaves out so many; not with after}
+    Since: {name: since, in: query, required: false, schema: {type: string, format: date-time}, description: Only those of this instant or later}
+    Until: {name: until, in: query, required: false, schema: {type: string, format: date-time}, description: Only those before this instant}
     Limit: {name: limit, in: query, required: false, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
   responses:
     Problem:
@@ -3549,6 +3576,7 @@ components:
         format: {type: string, enum: [raw, qcow2]}
         sizeBytes: {type: integer}
         stage: {type: string, enum: [creating, ready, deleting], description: 'Only `ready` ones can be used. What broke off stays `creating` or `deleting` until it is deleted.'}
+        usedBytes: {type: integer, description: 'Only in a list with `usage`: what it takes of its datastore, with its snapshots. Absent on Ceph, and until a host has told it'}
         sha256: {type: [string, 'null'], description: Of what was uploaded}
         progress:
           type: [object, 'null']
@@ -3859,6 +3887,17 @@ components:
         match: {type: string, description: 'The text that has matched; of a note, the words around the match'}
         state: {type: [string, 'null'], description: Of a VM}
         cluster: {$ref: '#/components/schemas/Reference'}
+    ListedSnapshot:
+      type: object
+      required: [snapshot, vm, cluster, datastores, measurable]
+      properties:
+        snapshot: {$ref: '#/components/schemas/VmSnapshot'}
+        vm: {$ref: '#/components/schemas/Reference'}
+        cluster: {$ref: '#/components/schemas/Reference'}
+        datastores: {type: array, items: {$ref: '#/components/schemas/Reference'}}
+        measurable: {type: boolean, description: 'False if one of its disks lies on a SAN or on Ceph'}
+        sizeBytes: {type: integer, description: 'The data that only this snapshot holds. What it shares with the disk or with another snapshot is not counted. Absent until a host has told it'}
+
     VmSnapshot:
       type: object
       required: [id, name, takenAt, stage, frozen, problem]
@@ -4385,6 +4424,16 @@ components:
         authority: {type: string}
         waiting: {type: integer, description: Entries that the syslog server does not have yet}
         problem: {type: string, description: 'Why the last try failed; empty: it did not'}
+    AuditObject:
+      type: object
+      required: [role, kind, name]
+      properties:
+        role: {type: string, description: 'The parameter or field that names it; or `created`, `changed` or `removed`'}
+        kind: {type: string, description: 'Such as `vm`, `host` or `account`'}
+        id: {type: string, description: 'Absent if it has none, or was not found'}
+        name: {type: string, description: 'As it was called then. In an entry of an earlier release, its last name'}
+        displayName: {type: string}
+
     AuditEntry:
       type: object
       required: [id, at, actor, outcome, details, previous, hash]
@@ -4393,6 +4442,8 @@ components:
         at: {type: string, format: date-time}
         actor: {type: string, description: 'Name of the account or token, root, or nobody'}
         outcome: {$ref: '#/components/schemas/AuditOutcome'}
+        text: {$ref: '#/components/schemas/Translations', description: 'Who did what, as a sentence for people. It is no part of the hash'}
+        objects: {type: array, items: {$ref: '#/components/schemas/AuditObject'}, description: All that it is about}
         details:
           type: object
           properties:
@@ -4403,6 +4454,8 @@ components:
             status: {type: integer}
             code: {type: string, description: Of the refusal}
             request: {description: 'The body, without passwords and keys'}
+            options: {type: array, items: {type: string}, description: The parameters of the query that were true}
+            objects: {type: array, items: {$ref: '#/components/schemas/AuditObject'}, description: Those that were stored with it. Earlier releases stored none}
             changes:
               type: array
               items:
@@ -5359,7 +5412,7 @@ components:
           type: object
           description: Of a shared directory, a SAN or a Ceph pool, as a host sees it. Below 10 % free an alarm is raised, below 5 % nothing new is made there.
           required: [capacityBytes, freeBytes]
-          properties: {capacityBytes: {type: integer}, freeBytes: {type: integer}}
+          properties: {capacityBytes: {type: integer}, freeBytes: {type: integer}, promisedBytes: {type: integer, description: 'Only in a GET: the full sizes of all disks and images there. Snapshots come on top'}}
         hosts:
           type: array
           description: How each host of the cluster reaches it

@@ -5,10 +5,12 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.StorageAnswer;
 import io.holdfast.protocol.agent.StorageRequest;
+import io.holdfast.protocol.agent.VolumeUse;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The lease areas of twin hosts, by their paths. Other kinds of storage are always blank. */
 final class TwinStorage {
@@ -28,6 +30,11 @@ final class TwinStorage {
     }
 
     final Map<String, Area> areas = new ConcurrentHashMap<>();
+
+    /** What a measurement tells, by the volume's file. */
+    final Map<String, VolumeUse> uses = new ConcurrentHashMap<>();
+
+    final AtomicInteger measurements = new AtomicInteger();
 
     /** An export is the same wherever it is mounted. */
     static String place(Datastore datastore) {
@@ -79,6 +86,12 @@ final class TwinStorage {
             case READ_DEFINITIONS -> answer.setDefinitions(area.definitions);
             case WRITE_DEFINITIONS -> area.definitions = asked.getWriteDefinitions();
             case LIST_VOLUMES -> answer.addAllVolumes(files);
+            case MEASURE_VOLUMES -> {
+                measurements.incrementAndGet();
+                asked.getMeasureVolumes().getWithSnapshotsMap().keySet().stream()
+                        .filter(uses::containsKey)
+                        .forEach(name -> answer.putUses(name, Objects.requireNonNull(uses.get(name))));
+            }
             case KIND_NOT_SET -> {}
         }
     }

@@ -102,6 +102,7 @@ final class VmTrials {
     private static void snapshots(Trials trials) {
         trials.type("snapshot create web before", "before").untilTaken();
         trials.type("snapshot list web", "before");
+        trials.type("snapshot list --since 1h", "web", "before", "shared");
         trials.type("snapshot revert web before --restart", "before").untilTaken();
         trials.awaitVm("web", "running");
         trials.type("vm suspend web", "web").untilTaken();

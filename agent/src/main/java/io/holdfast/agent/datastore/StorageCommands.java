@@ -48,6 +48,10 @@ record StorageCommands(
                 case LIST_VOLUMES ->
                     answer.addAllVolumes(
                             volumes(datastore, asked.getListVolumes().getNamesList()));
+                case MEASURE_VOLUMES ->
+                    answer.putAllUses(drivers.leased(datastore)
+                            .volumes()
+                            .measure(asked.getMeasureVolumes().getWithSnapshotsMap()));
                 case KIND_NOT_SET -> throw new IOException("this agent doesn't know the request; upgrade it");
             }
             if (asked.getWithRuns() && answer.getContent() == Content.HOLDFAST) {

@@ -1,10 +1,12 @@
 package io.holdfast.agent.storage;
 
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.VolumeUse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -111,4 +113,13 @@ public interface VolumeStore {
     void read(String name, Reading reading) throws IOException, InterruptedException;
 
     Usage usage() throws IOException;
+
+    /**
+     * What these volumes take, by their names. It leaves out what it can't tell.
+     *
+     * @param withSnapshots by name: whether the volume's snapshots are to be measured too
+     */
+    default Map<String, VolumeUse> measure(Map<String, Boolean> withSnapshots) throws IOException {
+        return Map.of();
+    }
 }

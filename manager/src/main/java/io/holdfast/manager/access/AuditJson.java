@@ -4,8 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.holdfast.api.Api;
+import io.holdfast.manager.audit.AuditObjects;
+import io.holdfast.manager.audit.AuditSentences;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.store.AuditEntry;
+import java.util.List;
 
 /** An entry of the audit as the REST interface and syslog show it. */
 public final class AuditJson {
@@ -14,7 +17,7 @@ public final class AuditJson {
     private AuditJson() {}
 
     public static Api.AuditEntry of(AuditEntry entry) {
-        return new Api.AuditEntry()
+        Api.AuditEntry result = new Api.AuditEntry()
                 .id(entry.id())
                 .at(Texts.instant(entry.atWallMillis()))
                 .actor(entry.actor())
@@ -22,6 +25,13 @@ public final class AuditJson {
                 .details(details(entry))
                 .previous(entry.previous())
                 .hash(entry.hash());
+        tell(result, AuditObjects.of(result.details()));
+        return result;
+    }
+
+    /** Gives an entry these objects, and the sentence with their names. */
+    public static void tell(Api.AuditEntry entry, List<Api.AuditObject> objects) {
+        entry.objects(objects).text(AuditSentences.of(entry, objects));
     }
 
     /** One that was changed by hand is shown as it is. */

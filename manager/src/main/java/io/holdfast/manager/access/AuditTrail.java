@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.holdfast.api.Api;
+import io.holdfast.manager.audit.AuditObjects;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.store.AuditChange;
 import io.holdfast.manager.store.AuditEntry;
@@ -20,6 +22,7 @@ import io.holdfast.manager.store.StorageException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -110,6 +113,8 @@ public final class AuditTrail {
      * @param body JSON; secrets in it are not kept
      * @param status of the answer; 0: not known yet
      * @param code of the refusal, or empty
+     * @param objects that path and body name, as they are called before the request
+     * @param options the parameters of the query that are true
      */
     public record Deed(
             String actor,
@@ -119,7 +124,9 @@ public final class AuditTrail {
             String path,
             byte[] body,
             int status,
-            String code) {
+            String code,
+            List<Api.AuditObject> objects,
+            List<String> options) {
         public Deed {
             roles = List.copyOf(roles);
         }
@@ -207,9 +214,13 @@ public final class AuditTrail {
         if (deed.body().length > 0) {
             content.set("request", withoutSecrets(deed.body()));
         }
+        deed.options().forEach(option -> content.withArrayProperty("options").add(option));
+        Set<Api.AuditObject> objects = new LinkedHashSet<>(deed.objects());
         changes.stream()
                 .filter(change -> !Objects.equals(change.before(), change.after()))
-                .forEach(change -> content.withArrayProperty("changes").add(difference(change)));
+                .forEach(change -> content.withArrayProperty("changes").add(difference(change, objects)));
+        ArrayNode named = content.putArray("objects");
+        objects.forEach(object -> named.add(object.json()));
         if (left > 0) {
             content.put("leftOut", left);
         }
@@ -217,10 +228,14 @@ public final class AuditTrail {
     }
 
     /** Secrets are hidden after the comparison, so the entry shows that one was changed. */
-    private ObjectNode difference(AuditChange change) {
+    private ObjectNode difference(AuditChange change, Set<Api.AuditObject> objects) {
         ObjectNode result = json.createObjectNode().put("object", change.object());
         result.set("before", change.before() == null ? json.nullNode() : records.tree(change.before()));
         result.set("after", change.after() == null ? json.nullNode() : records.tree(change.after()));
+        if (AuditObjects.changed(change.object(), result.path("before"), result.path("after"))
+                instanceof Api.AuditObject object) {
+            objects.add(object);
+        }
         dropEqualFields(result.path("before"), result.path("after"));
         hide(result);
         return result;

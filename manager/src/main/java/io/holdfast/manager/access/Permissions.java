@@ -249,6 +249,7 @@ public final class Permissions {
             operator          DELETE /vms/{vm}/nics/{mac}                            folder   one
             operator          POST   /vms/{vm}/screen                                group    one
             operator          POST   /vms/{vm}/console                               group    one
+            viewer            GET    /snapshots                                      group
             viewer            GET    /vms/{vm}/snapshots                             group
             operator          POST   /vms/{vm}/actions/suspend                       group    one
             operator          POST   /vms/{vm}/actions/discard-memory                group    two

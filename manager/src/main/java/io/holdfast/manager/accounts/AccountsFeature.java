@@ -30,7 +30,7 @@ public final class AccountsFeature {
         frame.alarms().add(people.forwarder()::alarms);
         frame.alarms().add(people.openId()::alarms);
         frame.serve(new CertificateRoutes(certificate).routes());
-        frame.serve(new AuditRoutes(audit, people.forwarder()).routes());
+        frame.serve(new AuditRoutes(audit, people.forwarder(), words.auditNames()).routes());
         frame.serve(new SessionRoutes(words, people, frame::wallMillis).routes());
         frame.serve(new IdleLimitRoutes(people.signIn().idle()).routes());
         frame.serve(new PasskeyRoutes(people).routes());

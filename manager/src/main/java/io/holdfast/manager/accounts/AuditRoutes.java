@@ -2,16 +2,15 @@ package io.holdfast.manager.accounts;
 
 import io.holdfast.api.Api;
 import io.holdfast.manager.access.AuditForwarder;
-import io.holdfast.manager.access.AuditJson;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.http.Answers;
+import io.holdfast.manager.http.AuditNames;
 import io.holdfast.manager.http.Query;
 import io.holdfast.manager.http.RecordWrites;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.AccessProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.store.AuditEntry;
 import io.holdfast.manager.store.AuditQuery;
 import io.holdfast.manager.store.AuditSettings;
 import io.holdfast.manager.store.DeposedException;
@@ -25,8 +24,10 @@ public final class AuditRoutes {
 
     private final AuditTrail audit;
     private final AuditForwarder forwarder;
+    private final AuditSearch search;
 
-    public AuditRoutes(AuditTrail audit, AuditForwarder forwarder) {
+    public AuditRoutes(AuditTrail audit, AuditForwarder forwarder, AuditNames names) {
+        search = new AuditSearch(audit, names);
         this.forwarder = forwarder;
         this.audit = audit;
     }
@@ -42,12 +43,13 @@ public final class AuditRoutes {
 
     private void list(Context context) {
         int limit = Query.limit(context);
-        List<AuditEntry> entries = audit.read(new AuditQuery(
-                context.queryParam("actor"), context.queryParam("outcome"), Query.number(context, "before"), limit));
+        AuditQuery query = new AuditQuery(
+                context.queryParam("actor"), context.queryParam("outcome"), Query.number(context, "before"), limit);
+        List<Api.AuditEntry> entries = search.find(query, Query.period(context), context.queryParam("object"));
         Answers.json(
                 context,
                 new Api.ListAuditAnswer()
-                        .items(entries.stream().map(AuditJson::of).toList())
+                        .items(entries)
                         .next(entries.size() == limit ? entries.getLast().id() : null));
     }
 

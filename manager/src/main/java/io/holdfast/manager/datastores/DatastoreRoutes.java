@@ -33,6 +33,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.usage.Promises;
 import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.InventoryView;
@@ -110,8 +111,10 @@ public final class DatastoreRoutes {
 
     private void list(Context context) {
         ArrayNode items = JsonNodeFactory.instance.arrayNode();
-        Directory.asked(context, clusters, directory)
-                .forEach(state -> state.datastores().values().forEach(datastore -> items.add(view(state, datastore))));
+        for (State state : Directory.asked(context, clusters, directory)) {
+            Promises promises = Promises.of(state);
+            state.datastores().values().forEach(datastore -> items.add(promises.addTo(view(state, datastore))));
+        }
         Answers.json(context, Answers.items(items));
     }
 
@@ -124,7 +127,8 @@ public final class DatastoreRoutes {
 
     private void show(Context context) {
         var found = directory.datastore(context.pathParam("datastore"));
-        Answers.json(context, view(found.loop().state(), found.thing()));
+        State state = found.loop().state();
+        Answers.json(context, Promises.of(state).addTo(view(state, found.thing())));
     }
 
     private void create(Context context) {

@@ -123,7 +123,8 @@ public final class StoryRoutes {
                 Query.number(context, "before"),
                 Query.number(context, "after"),
                 limit);
-        List<TimelineRecord> lines = ledger.timeline(Rights.present().narrow(query, clusters.states()));
+        List<TimelineRecord> lines =
+                ledger.timeline(Rights.present().narrow(query.during(Query.period(context)), clusters.states()));
         boolean more = lines.size() == limit && query.after() == null;
         Answers.json(
                 context,

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Doorkeeper {
     private static final int LONGEST_REASON = 200;
+    private static final int MOST_OPTIONS = 8;
     /** Which no program of the page can read. */
     public static final String COOKIE = "holdfast-session";
 
@@ -56,11 +57,13 @@ public final class Doorkeeper {
     private final SignIn signIn;
     private final AuditTrail audit;
     private final GrantWords words;
+    private final AuditNames auditNames;
     private final boolean demanded;
 
     /** @param demanded false: who shows no key may do everything but change accounts */
     public Doorkeeper(SignIn signIn, AuditTrail audit, GrantWords words, boolean demanded) {
         this.words = words;
+        auditNames = words.auditNames();
         this.demanded = demanded;
         this.signIn = signIn;
         this.audit = audit;
@@ -184,7 +187,9 @@ public final class Doorkeeper {
                             above + "/tokens/" + name,
                             new byte[0],
                             cause.status(),
-                            ""),
+                            "",
+                            List.of(),
+                            List.of()),
                     Outcome.DONE);
         }
     }
@@ -198,19 +203,30 @@ public final class Doorkeeper {
 
     private AuditTrail.Deed deed(Context context, String operation, int status, String code) {
         String typed = context.attribute(TYPED_NAME);
+        // Some type their password where the name belongs. What a volume is to hold has been read piece by piece.
+        byte[] body = operation.equals(AuditTrail.SIGN_IN) || FrontDoor.isContent(context) || FrontDoor.isLarge(context)
+                ? new byte[0]
+                : context.bodyAsBytes();
         return new AuditTrail.Deed(
                 typed == null ? name(context) : typed,
                 roles(context).stream().map(words::word).toList(),
                 RootSocket.carried(context) ? RootSocket.ORIGIN : context.req().getRemoteAddr(),
                 operation,
                 context.path() + query(context, operation),
-                // Some type their password where the name belongs. What a volume is to hold has been read piece by
-                // piece.
-                operation.equals(AuditTrail.SIGN_IN) || FrontDoor.isContent(context) || FrontDoor.isLarge(context)
-                        ? new byte[0]
-                        : context.bodyAsBytes(),
+                body,
                 status,
-                code);
+                code,
+                // A stranger must not make the manager search its inventory.
+                caller(context).isEmpty() ? List.of() : auditNames.of(operation, context.path(), body),
+                options(context));
+    }
+
+    private static List<String> options(Context context) {
+        return context.queryParamMap().keySet().stream()
+                .filter(name -> name.matches("[a-zA-Z]{1,30}") && "true".equals(context.queryParam(name)))
+                .sorted()
+                .limit(MOST_OPTIONS)
+                .toList();
     }
 
     /** What the audit keeps of the query: which file was read, and why root acted alone. */

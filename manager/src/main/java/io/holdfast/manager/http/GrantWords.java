@@ -85,6 +85,11 @@ public final class GrantWords {
         return folders;
     }
 
+    /** The same inventory, for the names in the audit. */
+    public AuditNames auditNames() {
+        return new AuditNames(clusters, folders);
+    }
+
     public List<String> words(List<Grant> roles) {
         return roles.stream().map(this::word).toList();
     }

@@ -2,7 +2,10 @@ package io.holdfast.manager.http;
 
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.store.TimelineQuery.Period;
 import io.javalin.http.Context;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads numbers of a query. */
@@ -21,6 +24,33 @@ public final class Query {
             return Long.valueOf(text);
         } catch (NumberFormatException wrong) {
             throw ProblemException.about(name, ProblemText.PARAMETER, name, text, "0 …");
+        }
+    }
+
+    /** Of the parameters {@code since} and {@code until}. */
+    public static Period period(Context context) {
+        Period period =
+                new Period(instant(context, "since", Long.MIN_VALUE), instant(context, "until", Long.MAX_VALUE));
+        if (period.untilWallMillis() < period.sinceWallMillis()) {
+            throw ProblemException.about(
+                    "until",
+                    ProblemText.PARAMETER,
+                    "until",
+                    String.valueOf(context.queryParam("until")),
+                    context.queryParam("since") + " …");
+        }
+        return period;
+    }
+
+    private static long instant(Context context, String name, long absent) {
+        String text = context.queryParam(name);
+        try {
+            return text == null
+                    ? absent
+                    : OffsetDateTime.parse(text).toInstant().toEpochMilli();
+        } catch (DateTimeParseException | ArithmeticException wrong) {
+            throw ProblemException.about(
+                    name, ProblemText.PARAMETER, name, String.valueOf(text), "YYYY-MM-DDThh:mm:ssZ");
         }
     }
 

@@ -7,8 +7,10 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.KnownVolumes;
+import io.holdfast.protocol.agent.MeasureVolumes;
 import io.holdfast.protocol.agent.StorageAnswer;
 import io.holdfast.protocol.agent.StorageRequest;
+import io.holdfast.protocol.agent.VolumeUse;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -60,6 +62,12 @@ public record StorageRequests(HostCalls calls, State state, Host host) {
     public List<String> volumes(Datastore datastore, Collection<String> known) throws IOException {
         KnownVolumes.Builder names = KnownVolumes.newBuilder().addAllNames(known);
         return ask(datastore, StorageRequest.newBuilder().setListVolumes(names)).getVolumesList();
+    }
+
+    /** By the volume's name, as far as the host can tell. */
+    public Map<String, VolumeUse> measure(Datastore datastore, MeasureVolumes.Builder volumes) throws IOException {
+        return ask(datastore, StorageRequest.newBuilder().setMeasureVolumes(volumes))
+                .getUsesMap();
     }
 
     private StorageAnswer ask(Datastore datastore, StorageRequest.Builder request) throws IOException {

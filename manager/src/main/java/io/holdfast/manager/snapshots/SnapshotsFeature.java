@@ -14,6 +14,7 @@ public final class SnapshotsFeature {
         SnapshotTimer.start(frame.clusters(), volumes.snapshots(), frame.workers(), frame.tasks());
         List.of(TaskKind.SNAPSHOT, TaskKind.SUSPEND, TaskKind.SNAPSHOT_DELETION, TaskKind.REVERT)
                 .forEach(kind -> frame.tasks().follow(kind, new SnapshotTask()));
+        frame.serve(new AllSnapshots(frame, volumes.usage()).routes());
         frame.serve(new SnapshotRoutes(
                         frame.directory(),
                         frame.writes(),

@@ -246,6 +246,11 @@ final class LedgerReads {
         if (visible != null) {
             where.add(TIMELINE.CLUSTER_ID.in(visible.clusters()).or(TIMELINE.VM_ID.in(visible.vms())));
         }
+        if (!query.period().equals(TimelineQuery.Period.ANY)) {
+            // The table has no column for the time. SQLite and MariaDB both know this function.
+            where.add(during(
+                    DSL.field("json_extract({0}, '$.wallMillis')", Long.class, TIMELINE.CONTENT), query.period()));
+        }
         Long after = query.after();
         Long before = query.before();
         if (after != null) {
@@ -260,6 +265,10 @@ final class LedgerReads {
                 .limit(query.limit())
                 .fetch(row -> new TimelineRecord(
                         row.value1(), new ClusterId(row.value2()), json.read(row.value3(), TimelineEntry.class))));
+    }
+
+    private static Condition during(Field<Long> wallMillis, TimelineQuery.Period period) {
+        return wallMillis.ge(period.sinceWallMillis()).and(wallMillis.lt(period.untilWallMillis()));
     }
 
     private static void optional(List<Condition> where, Field<String> field, @Nullable String value) {
@@ -368,10 +377,18 @@ final class LedgerReads {
     }
 
     List<AuditEntry> audit(AuditQuery query) {
+        AuditQuery.Narrowing only = query.narrowing();
+        List<Condition> texts = only.anyOf().stream()
+                .map(AUDIT_ENTRIES.CONTENT::containsIgnoreCase)
+                .toList();
         return session.run(read -> read.selectFrom(AUDIT_ENTRIES)
                 .where(query.actor() == null ? noCondition() : AUDIT_ENTRIES.ACTOR.eq(query.actor()))
                 .and(query.outcome() == null ? noCondition() : AUDIT_ENTRIES.OUTCOME.eq(query.outcome()))
                 .and(query.before() == null ? noCondition() : AUDIT_ENTRIES.ID.lt(query.before()))
+                .and(AUDIT_ENTRIES.ID.ge(only.lowestId()))
+                .and(during(AUDIT_ENTRIES.RECORDED_AT, only.period()))
+                .and(only.always().isEmpty() ? noCondition() : AUDIT_ENTRIES.CONTENT.contains(only.always()))
+                .and(texts.isEmpty() ? noCondition() : DSL.or(texts))
                 .orderBy(AUDIT_ENTRIES.ID.desc())
                 .limit(query.limit())
                 .fetch(LedgerReads::entry));

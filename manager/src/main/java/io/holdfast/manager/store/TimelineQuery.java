@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param after only greater ids, oldest first; wins over before
  * @param limit at most so many lines
  * @param visible all that the caller may see
+ * @param period in which they happened
  */
 public record TimelineQuery(
         @Nullable String cluster,
@@ -19,7 +20,17 @@ public record TimelineQuery(
         @Nullable Long before,
         @Nullable Long after,
         int limit,
-        @Nullable Visible visible) {
+        @Nullable Visible visible,
+        Period period) {
+    /** From the first instant, up to but without the second. */
+    public record Period(long sinceWallMillis, long untilWallMillis) {
+        public static final Period ANY = new Period(Long.MIN_VALUE, Long.MAX_VALUE);
+
+        public boolean holds(long wallMillis) {
+            return wallMillis >= sinceWallMillis && wallMillis < untilWallMillis;
+        }
+    }
+
     /** Lines of these clusters, and lines about these VMs, by id. */
     public record Visible(List<String> clusters, List<String> vms) {}
 
@@ -32,12 +43,17 @@ public record TimelineQuery(
             @Nullable Long before,
             @Nullable Long after,
             int limit) {
-        this(cluster, host, vm, failover, before, after, limit, null);
+        this(cluster, host, vm, failover, before, after, limit, null, Period.ANY);
     }
 
     /** The same question for a caller who may see only a part. */
     public TimelineQuery only(Visible part) {
-        return new TimelineQuery(cluster, host, vm, failover, before, after, limit, part);
+        return new TimelineQuery(cluster, host, vm, failover, before, after, limit, part, period);
+    }
+
+    /** The same question about a period. */
+    public TimelineQuery during(Period other) {
+        return new TimelineQuery(cluster, host, vm, failover, before, after, limit, visible, other);
     }
 
     /** The newest lines of all clusters. */

@@ -31,6 +31,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Tasks;
+import io.holdfast.manager.usage.VolumeUsage;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.javalin.http.Context;
@@ -49,6 +50,7 @@ public final class VolumeRoutes {
     private final VolumeMaker maker;
     private final RunChanges runs;
     private final Tasks tasks;
+    private final VolumeUsage usage;
 
     public VolumeRoutes(
             Clusters clusters,
@@ -57,7 +59,9 @@ public final class VolumeRoutes {
             VolumeWorks works,
             VolumeMaker maker,
             RunChanges runs,
-            Tasks tasks) {
+            Tasks tasks,
+            VolumeUsage usage) {
+        this.usage = usage;
         this.tasks = tasks;
         this.runs = runs;
         this.maker = maker;
@@ -104,7 +108,11 @@ public final class VolumeRoutes {
                             volume.title(),
                             () -> view(state, volume).json()));
         }
-        Answers.json(context, page.json());
+        Api.ListVolumesAnswer answer = new Api.ListVolumesAnswer(page.json());
+        if (Boolean.TRUE.equals(Page.flag(context, "usage"))) {
+            usage.tell(clusters.states(), answer.items());
+        }
+        Answers.json(context, answer);
     }
 
     /** No name has a line break. */

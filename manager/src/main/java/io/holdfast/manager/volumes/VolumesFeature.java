@@ -4,11 +4,13 @@ import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.tasks.TaskKind;
+import io.holdfast.manager.usage.VolumeUsage;
 import io.holdfast.manager.work.Workers;
 import java.util.List;
 
 /** Volumes, their copies and moves, and what keeps records and storage alike. */
-public record VolumesFeature(VolumeMaker maker, VolumeWorks works, SnapshotWorks snapshots, RunChanges runs) {
+public record VolumesFeature(
+        VolumeMaker maker, VolumeWorks works, SnapshotWorks snapshots, RunChanges runs, VolumeUsage usage) {
     public static VolumesFeature add(Frame frame, VolumeMaker.Restorer backups, VolumeMaker.RemoteOverlays remotes) {
         Clusters clusters = frame.clusters();
         Workers workers = frame.workers();
@@ -28,10 +30,12 @@ public record VolumesFeature(VolumeMaker maker, VolumeWorks works, SnapshotWorks
         LeftoverTimer.start(clusters, snapshots, works::removeFile, workers);
         ReplacedDisks.start(clusters, calls, workers);
         VmComparisons.start(clusters, calls, workers);
-        frame.serve(new VolumeRoutes(clusters, frame.directory(), frame.writes(), works, maker, runs, frame.tasks())
-                .routes());
+        VolumeUsage usage = new VolumeUsage(calls, workers);
+        frame.serve(
+                new VolumeRoutes(clusters, frame.directory(), frame.writes(), works, maker, runs, frame.tasks(), usage)
+                        .routes());
         List.of(TaskKind.COPY, TaskKind.FETCH, TaskKind.DISK_MOVE, TaskKind.RESTORE)
                 .forEach(kind -> frame.tasks().follow(kind, new VolumeTask(maker)));
-        return new VolumesFeature(maker, works, snapshots, runs);
+        return new VolumesFeature(maker, works, snapshots, runs, usage);
     }
 }

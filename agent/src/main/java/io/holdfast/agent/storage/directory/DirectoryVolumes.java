@@ -8,6 +8,7 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.Usage;
+import io.holdfast.protocol.agent.VolumeUse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,8 +23,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,6 +36,8 @@ import org.slf4j.LoggerFactory;
 /** Volumes as files in a directory. */
 record DirectoryVolumes(Path directory) implements VolumeStore {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryVolumes.class);
+    /** For the snapshots of one request: it holds a thread that starts of VMs need too. */
+    private static final long MEASURE_NANOS = 3_000_000_000L;
 
     @Override
     public boolean has(String name) {
@@ -154,6 +160,49 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
     public Usage usage() throws IOException {
         FileStore store = Files.getFileStore(directory);
         return new Usage(store.getTotalSpace(), store.getUsableSpace());
+    }
+
+    @Override
+    public Map<String, VolumeUse> measure(Map<String, Boolean> withSnapshots) throws IOException {
+        // In a new order each time, so that a slow volume does not always take the time of the same others.
+        List<String> names =
+                new ArrayList<>(withSnapshots.keySet().stream().filter(this::has).toList());
+        Collections.shuffle(names);
+        List<Long> used = allocated(names);
+        long end = System.nanoTime() + MEASURE_NANOS;
+        Map<String, VolumeUse> uses = new HashMap<>();
+        for (int at = 0; at < names.size(); at++) {
+            String name = names.get(at);
+            VolumeUse.Builder use = VolumeUse.newBuilder().setUsedBytes(used.get(at));
+            if (withSnapshots.getOrDefault(name, false)) {
+                try {
+                    use.putAllSnapshotBytes(SnapshotSizes.of(directory.resolve(name), end));
+                } catch (IOException unknown) {
+                    LOG.debug("The snapshots of {} are not measured", name, unknown);
+                }
+            }
+            uses.put(name, use.build());
+        }
+        return uses;
+    }
+
+    /** Java tells only a file's length, in which its holes count. */
+    private List<Long> allocated(List<String> names) throws IOException {
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        List<String> tool = new ArrayList<>(List.of("stat", "--dereference", "--format=%b %B", "--"));
+        names.forEach(name -> tool.add(directory.resolve(name).toString()));
+        try {
+            return DiskTools.run(tool)
+                    .lines()
+                    .map(line -> line.split(" ", 2))
+                    .map(blocks -> Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]))
+                    .toList();
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the agent stops", stop);
+        }
     }
 
     private void sync() throws IOException {

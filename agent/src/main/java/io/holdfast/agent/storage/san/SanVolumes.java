@@ -4,12 +4,15 @@ import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.directory.Spool;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.VolumeUse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Volumes as QCOW2 in the logical volumes of a SAN. */
@@ -115,6 +118,16 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
                 return piece.flip();
             });
         }
+    }
+
+    /** A volume takes its logical volume. Its snapshots would need a device on this host. */
+    @Override
+    public Map<String, VolumeUse> measure(Map<String, Boolean> withSnapshots) throws IOException {
+        Map<String, VolumeUse> uses = new HashMap<>();
+        group.sizes(withSnapshots.keySet())
+                .forEach((name, bytes) ->
+                        uses.put(name, VolumeUse.newBuilder().setUsedBytes(bytes).build()));
+        return uses;
     }
 
     @Override

@@ -187,6 +187,18 @@ public final class VolumeGroup {
         return lvm.room();
     }
 
+    /** The bytes of those of these volumes that exist. */
+    Map<String, Long> sizes(Collection<String> volumes) throws IOException {
+        Map<String, Long> all = lvm.sizes();
+        Map<String, Long> sizes = new HashMap<>();
+        for (String volume : volumes) {
+            if (all.get(logicalVolume(volume)) instanceof Long bytes) {
+                sizes.put(volume, bytes);
+            }
+        }
+        return sizes;
+    }
+
     public boolean has(String volume) throws IOException {
         return lvm.sizes().containsKey(logical(volume));
     }

@@ -1,0 +1,138 @@
+package io.holdfast.manager.audit;
+
+import io.holdfast.api.Api;
+import io.holdfast.manager.problem.Texts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of the audit as a sentence. It is made when the entry is read, so those of earlier releases get one too. The
+ * words are in {@code sentences.txt}, which also explains its form.
+ */
+public final class AuditSentences {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^}]+)}");
+    private static final Map<String, String> PAST = Map.of(
+            "take", "took", "give", "gave", "make", "made", "put", "put", "set", "set", "reset", "reset", "shut",
+            "shut", "read", "read", "run", "ran", "send", "sent");
+    private static final Map<String, String> DOUBLED = Map.of("stop", "stopped", "plan", "planned", "tag", "tagged");
+    private static final Map<String, List<Row>> ROWS = read();
+
+    private AuditSentences() {}
+
+    private record Row(List<String> conditions, String english, String chinese) {}
+
+    private static Map<String, List<Row>> read() {
+        try (InputStream file = Objects.requireNonNull(AuditSentences.class.getResourceAsStream("sentences.txt"))) {
+            Map<String, List<Row>> rows = new HashMap<>();
+            new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .forEach(line -> {
+                        String[] columns = line.split(" \\| ", -1);
+                        List<String> head = List.of(columns[0].split(" ", -1));
+                        rows.computeIfAbsent(head.get(0) + " " + head.get(1), _ -> new ArrayList<>())
+                                .add(new Row(head.subList(2, head.size()), columns[1], columns[2]));
+                    });
+            return Map.copyOf(rows);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    /** @param objects as {@link AuditObjects#of} gives them */
+    public static Api.Translations of(Api.AuditEntry entry, List<Api.AuditObject> objects) {
+        Facts facts = new Facts(entry.details(), objects);
+        Api.Translations own = phrase(entry.details().operation(), facts);
+        Api.Translations deed = own == null ? general(entry.details(), facts) : own;
+        String actor = entry.actor();
+        return switch (entry.outcome()) {
+            case "done" -> Texts.translations(actor + " " + past(deed.en()), actor + " 已" + deed.zh());
+            case "begun" -> Texts.translations(actor + " began to " + deed.en(), actor + " 开始" + deed.zh());
+            default -> Texts.translations(actor + " tried to " + deed.en(), actor + " 尝试" + deed.zh());
+        };
+    }
+
+    /** Whether every request of this operation has words of its own, whatever its body. */
+    public static boolean knows(String operation) {
+        Api.AuditEntry.Details bare = new Api.AuditEntry.Details()
+                .operation(operation)
+                .path(operation.split(" ", 2)[1]);
+        return phrase(operation, new Facts(bare, AuditObjects.of(bare))) != null;
+    }
+
+    private static Api.@Nullable Translations phrase(String key, Facts facts) {
+        for (Row row : ROWS.getOrDefault(key, List.of())) {
+            if (row.conditions().stream().allMatch(facts::holds)
+                    && filled(row.english(), facts, false) instanceof String english
+                    && filled(row.chinese(), facts, true) instanceof String chinese) {
+                return Texts.translations(english, chinese);
+            }
+        }
+        return null;
+    }
+
+    /** Null: the entry lacks something that the words need. */
+    private static @Nullable String filled(String words, Facts facts, boolean chinese) {
+        Matcher placeholders = PLACEHOLDER.matcher(words);
+        StringBuilder result = new StringBuilder();
+        while (placeholders.find()) {
+            String name = placeholders.group(1);
+            String value = name.equals("fields") ? fields(facts, chinese) : facts.value(name);
+            if (value.isEmpty()) {
+                return null;
+            }
+            placeholders.appendReplacement(result, Matcher.quoteReplacement(value));
+        }
+        return placeholders.appendTail(result).toString();
+    }
+
+    /** A field without a row stands there by its name, and without its value. */
+    private static String fields(Facts facts, boolean chinese) {
+        List<String> all = facts.fields().stream()
+                .map(name -> phrase("FIELD " + name, facts) instanceof Api.Translations words
+                        ? (chinese ? words.zh() : words.en())
+                        : name)
+                .distinct()
+                .toList();
+        return String.join(chinese ? "；" : "; ", all);
+    }
+
+    /** For an operation without a row, such as a read that was denied, or one of a newer release. */
+    private static Api.Translations general(Api.AuditEntry.Details details, Facts facts) {
+        String[] parts = details.operation().split("/", -1);
+        List<String> words = Arrays.stream(parts)
+                .skip(1)
+                .map(part -> part.matches("\\{.+}") ? facts.value(part.substring(1, part.length() - 1)) : part)
+                .toList();
+        int actions = words.indexOf("actions");
+        if (actions > 0 && actions == words.size() - 2) {
+            return Texts.translations(
+                    "run the action “" + words.getLast() + "” on " + words.get(actions - 1),
+                    "对 " + words.get(actions - 1) + " 执行操作“" + words.getLast() + "”");
+        }
+        String what = words.isEmpty() ? details.path() : String.join(" › ", words);
+        return switch (parts[0].strip()) {
+            case "GET" -> Texts.translations("read " + what, "读取 " + what);
+            case "POST" -> Texts.translations("add to " + what, "添加 " + what);
+            case "DELETE" -> Texts.translations("remove " + what, "移除 " + what);
+            default -> Texts.translations("change " + what, "更改 " + what);
+        };
+    }
+
+    private static String past(String phrase) {
+        String verb = phrase.split(" ", 2)[0];
+        String regular = verb.endsWith("e") ? verb + "d" : verb.replaceFirst("(?<=[^aeiou])y$", "i") + "ed";
+        return PAST.getOrDefault(verb, DOUBLED.getOrDefault(verb, regular)) + phrase.substring(verb.length());
+    }
+}

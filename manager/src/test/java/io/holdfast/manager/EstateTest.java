@@ -1,0 +1,178 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.protocol.agent.VolumeUse;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The views over all VMs of a real manager: who changed what and when, and what takes the space. */
+class EstateTest {
+    @TempDir
+    Path directory;
+
+    private final TwinAgents agents = new TwinAgents();
+    private TestManager manager;
+
+    @BeforeEach
+    void begin() {
+        TestManager.Panel panel = new TestManager.Panel();
+        manager = TestManager.start(directory, agents, panel);
+        SmallCluster.build(manager, agents, panel, 1, 0).host("host1").datastoreBytes = 1L << 40;
+    }
+
+    @AfterEach
+    void end() {
+        manager.close();
+        agents.close();
+    }
+
+    private JsonNode send(String method, String path, @Nullable String body) {
+        RestClient.Answer answer = manager.send(method, path, body == null ? null : body.replace('\'', '"'));
+        assertThat(answer.status()).as("%s", answer.body()).isLessThan(300);
+        return answer.body();
+    }
+
+    private JsonNode addVm(String name, String displayName) {
+        return send("POST", "/vms", """
+                {'name': '%s', 'displayName': '%s', 'cpuCores': 1, 'memoryBytes': 67108864,
+                 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}""".formatted(name, displayName));
+    }
+
+    private List<String> texts(String path, String pointer) {
+        return send("GET", path, null)
+                .path("items")
+                .valueStream()
+                .map(item -> item.at(pointer).asText())
+                .toList();
+    }
+
+    private List<String> done(String query) {
+        return texts("/audit?outcome=done&" + query, "/text/en").reversed();
+    }
+
+    private void sql(String statement) throws SQLException {
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("holdfast.db"));
+                var one = connection.createStatement()) {
+            one.execute(statement);
+        }
+    }
+
+    @Test
+    void theAuditTellsWhoChangedAVmAndWhenAlsoAfterItsDeletion() throws SQLException {
+        String id = addVm("pay", "Payments DB").path("id").asText();
+        String other = addVm("pay2", "Payments DB 2").path("id").asText();
+        send("PATCH", "/vms/" + other, "{'notes': 'like Payments DB'}");
+        send("PATCH", "/vms/" + id, "{'cpuCores': 2}");
+        send("PATCH", "/vms/pay", "{'displayName': '支付 库'}");
+        send("DELETE", "/vms/" + id + "?disks=true", null);
+
+        List<String> story = List.of(
+                "root created the VM Payments DB",
+                "root changed Payments DB (vCPUs: 2)",
+                "root renamed Payments DB to 支付 库",
+                "root deleted the VM 支付 库 with its disks");
+        for (String name : List.of(id, "pay", "%E6%94%AF%E4%BB%98%20%E5%BA%93")) {
+            assertThat(done("object=" + name)).as(name).isEqualTo(story);
+        }
+        assertThat(done("object=payments%20db")).isEqualTo(story.subList(0, 3));
+        assertThat(done("object=%25")).isEmpty();
+        String next = send("GET", "/audit?outcome=done&object=pay&limit=3", null)
+                .path("next")
+                .asText();
+        assertThat(done("object=pay&before=" + next)).containsExactly(story.getFirst());
+        assertThat(send("GET", "/audit/verification", null).path("intact").asBoolean())
+                .isTrue();
+
+        send("POST", "/vms", "{'copyOf': '" + other + "', 'displayName': 'Payments test'}");
+        assertThat(done("limit=1")).containsExactly("root cloned Payments DB 2 to Payments test");
+
+        // 2020-03-17T10:00:00Z
+        sql("update audit_entries set recorded_at = 1584439200000 where content like '%\"request\":{\"cpuCores\":2}%'");
+        assertThat(done("object=pay&since=2020-03-17T10:00:00Z&until=2020-03-18T00:00:00%2B08:00"))
+                .containsExactly(story.get(1));
+        assertThat(done("until=2020-03-17T10:00:00Z")).isEmpty();
+        assertThat(manager.get("/audit?since=tuesday").code()).isEqualTo("parameter");
+
+        // As release 0.2.0 stored them, and far apart: a search goes through the ids in steps.
+        sql("update audit_entries set content = json_remove(content, '$.objects', '$.options')");
+        sql("update audit_entries set id = id * 30000");
+        assertThat(done("object=pay"))
+                .containsExactly(
+                        "root created the VM Payments DB",
+                        "root changed 支付 库 (vCPUs: 2)",
+                        "root renamed pay to 支付 库",
+                        "root deleted the VM 支付 库");
+        assertThat(done("object=pay2")).contains("root changed Payments DB 2 (notes)");
+    }
+
+    @Test
+    void eventsAreFilteredByTime() throws SQLException {
+        List<String> all = texts("/events", "/id");
+        sql("update timeline set content = json_set(content, '$.wallMillis', 1584439200000) where id = " + all.get(1));
+
+        assertThat(texts("/events?since=2020-03-17T10:00:00Z&until=2020-03-17T10:00:01Z", "/id"))
+                .containsExactly(all.get(1));
+        assertThat(texts("/events?since=2020-03-17T10:00:01Z", "/id"))
+                .contains(all.get(0))
+                .doesNotContain(all.get(1));
+        assertThat(manager.get("/events?since=2020-03-18T00:00:00Z&until=2020-03-17T00:00:00Z")
+                        .code())
+                .isEqualTo("parameter");
+    }
+
+    private String snapshot(String vm, String name) {
+        String id = send("POST", "/vms/" + vm + "/snapshots", "{'name': '" + name + "'}")
+                .path("id")
+                .asText();
+        await().until(() -> texts("/vms/" + vm + "/snapshots", "/stage").equals(List.of("ready")));
+        return id;
+    }
+
+    @Test
+    void allSnapshotsAreListedWithTheSizesThatHostsTell() {
+        String file = addVm("web", "Web").at("/disks/0/volume").asText();
+        addVm("db", "Orders");
+        String tag = "holdfast-" + snapshot("web", "old");
+        snapshot("db", "new");
+        agents.storage.uses.put(
+                file,
+                VolumeUse.newBuilder()
+                        .setUsedBytes(700)
+                        .putSnapshotBytes(tag, 300)
+                        .build());
+        assertThat(texts("/volumes", "/usedBytes")).containsOnly("");
+        assertThat(agents.storage.measurements).as("while nobody asks").hasValue(0);
+
+        await().untilAsserted(
+                        () -> assertThat(texts("/snapshots", "/sizeBytes")).containsExactly("300", ""));
+        assertThat(texts("/snapshots", "/vm/displayName")).containsExactly("Web", "Orders");
+        assertThat(texts("/snapshots?search=order", "/snapshot/name")).containsExactly("new");
+        assertThat(texts("/snapshots?vm=web", "/snapshot/name")).containsExactly("old");
+        assertThat(texts("/snapshots?from=1", "/snapshot/name")).containsExactly("new");
+        assertThat(texts("/snapshots?until=2020-01-01T00:00:00Z", "/snapshot/name"))
+                .isEmpty();
+        assertThat(texts("/volumes?vm=web&usage=true", "/usedBytes")).containsExactly("700");
+        await().untilAsserted(() ->
+                assertThat(texts("/datastores", "/space/promisedBytes")).containsExactly("2097152"));
+
+        send("PATCH", "/vms/db", "{'tags': ['shop']}");
+        String token = send("POST", "/tokens", "{'name': 'shop', 'roles': ['viewer@default/shop']}")
+                .path("token")
+                .asText();
+        try (RestClient narrow = new RestClient(manager.manager.restPort(), token)) {
+            assertThat(narrow.get("/snapshots").body().toString())
+                    .contains("Orders")
+                    .doesNotContain("Web");
+        }
+    }
+}
