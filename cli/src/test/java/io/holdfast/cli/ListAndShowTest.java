@@ -175,7 +175,7 @@ class ListAndShowTest {
 
         assertThat(Run.of(server, "cluster show").words()).contains("EXPIRY 15000 ms", "LEAST EXPIRY ALLOWED 14283 ms");
         assertThat(Run.of(server, "datastore list").words())
-                .contains("san default iscsi 10.77.2.2:3260/iqn.2026-11.io.holdfast.lab:san – – 1 of 2 reach it");
+                .contains("san default iscsi 10.77.2.2:3260/iqn.2026-11.io.holdfast.lab:san – – – 1 of 2 reach it");
         assertThat(Run.of(server, "alarm list").out()).contains("The BMC of host3 does not answer");
     }
 }

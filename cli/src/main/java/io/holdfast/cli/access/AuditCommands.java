@@ -5,15 +5,19 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.command.TimeRange;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Table;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code holdfast audit …}. */
@@ -46,10 +50,25 @@ public final class AuditCommands implements Runnable {
                             paramLabel = "WORD",
                             description = "done, begun, refused, denied or failed")
                     String outcome,
-            @Option(names = "--limit", defaultValue = "50", description = "How many (default 50)") String limit) {
-        Session session = root.session();
-        String path = ApiClient.query("/audit", Map.of("actor", actor, "outcome", outcome, "limit", limit));
-        return session.show(session.api().get(path), Api.ListAuditAnswer::new, answer -> {
+            @Option(
+                            names = {"--object", "--vm"},
+                            defaultValue = "",
+                            paramLabel = "NAME",
+                            description = "Only about this VM, host, datastore or other object; also a deleted one")
+                    String object,
+            @Mixin TimeRange range,
+            @Option(names = "--limit", defaultValue = "50", description = "How many (default 50)") String limit,
+            @Mixin ListFormat format) {
+        Session session = format.session(root);
+        Map<String, String> filter = new TreeMap<>(range.query(root));
+        filter.putAll(Map.of("actor", actor, "outcome", outcome, "object", object, "limit", limit));
+        String found = session.api().get(ApiClient.query("/audit", filter));
+        // An older manager tells no sentences, and passes over these filters.
+        if ((range.given() || !object.isEmpty())
+                && !Json.parse(found, Api.ListAuditAnswer::new).items().stream().allMatch(Api.AuditEntry::hasText)) {
+            throw root.wrong("--object, --since and --until need a newer manager; leave them out, or upgrade");
+        }
+        return session.show(found, Api.ListAuditAnswer::new, answer -> {
             Table table = session.table("time", "who", "address", "result", "what");
             for (Api.AuditEntry entry : answer.items()) {
                 Api.AuditEntry.Details details = entry.details();
@@ -60,9 +79,15 @@ public final class AuditCommands implements Runnable {
                         View.value(entry.actor()),
                         View.value(details.from()),
                         Cell.of(session.words().of("audit." + entry.outcome()) + (code.isEmpty() ? "" : ": " + code)),
-                        Cell.of(method + " " + details.path().replaceFirst("^/api/v1", "")));
+                        Cell.of(
+                                entry.hasText()
+                                        ? session.words().text(entry.text())
+                                        : method + " " + details.path().replaceFirst("^/api/v1", "")));
             }
-            table.print(session.terminal(), session.words().of("none.audit"));
+            format.print(session, table, "none.audit");
+            if (answer.next().isPresent()) {
+                root.warn(session.words().of("list.more", limit));
+            }
         });
     }
 

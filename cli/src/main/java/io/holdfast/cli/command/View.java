@@ -72,7 +72,7 @@ public final class View {
 
     /** The text, or a dash. */
     public static Cell value(String text) {
-        return Cell.of(text.isEmpty() ? NOTHING : text);
+        return new Cell(text.isEmpty() ? NOTHING : text, Style.PLAIN, text);
     }
 
     public static Cell value(long number) {
@@ -102,7 +102,12 @@ public final class View {
     }
 
     public static Cell size(long bytes) {
-        return Cell.of(Bytes.text(bytes));
+        return new Cell(Bytes.text(bytes), Style.PLAIN, String.valueOf(bytes));
+    }
+
+    /** A dash without a size. */
+    public static Cell size(OptionalLong bytes) {
+        return bytes.isPresent() ? size(bytes.getAsLong()) : value("");
     }
 
     /** An instant of the API in local time; empty stays empty. */

@@ -9,8 +9,10 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
+import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Elapsed;
 import io.holdfast.cli.output.NameOrder;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,13 +47,15 @@ public final class DatastoreCommands implements Runnable {
     }
 
     @Command(name = "list", description = "All datastores")
-    int list(@Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster) {
-        Session session = root.session();
+    int list(
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster,
+            @Mixin ListFormat format) {
+        Session session = format.session(root);
         return session.show(
                 session.api().get(ApiClient.query("/datastores", Map.of("cluster", cluster))),
                 Api.ListDatastoresAnswer::new,
                 answer -> {
-                    Table table = session.table("name", "cluster", "location", ">size", ">free", "hosts");
+                    Table table = session.table("name", "cluster", "location", ">size", ">free", ">promised", "hosts");
                     for (Api.Datastore datastore : NameOrder.byName(answer.items(), Api.Datastore::name)) {
                         table.row(
                                 View.value(datastore.name()),
@@ -58,13 +63,14 @@ public final class DatastoreCommands implements Runnable {
                                 Cell.of(location(datastore)),
                                 datastore.hasSpace()
                                         ? View.size(datastore.space().capacityBytes())
-                                        : Cell.of(View.NOTHING),
+                                        : View.value(""),
                                 datastore.hasSpace()
                                         ? View.size(datastore.space().freeBytes())
-                                        : Cell.of(View.NOTHING),
+                                        : View.value(""),
+                                View.size(datastore.space().promisedBytes()),
                                 reach(session, datastore.hosts()));
                     }
-                    table.print(session.terminal(), session.words().of("none.datastores"));
+                    format.print(session, table, "none.datastores");
                 });
     }
 
@@ -249,11 +255,15 @@ public final class DatastoreCommands implements Runnable {
 
     private static void print(Session session, Api.Datastore datastore) {
         Api.Datastore.San san = datastore.san();
+        OptionalLong promised = datastore.space().promisedBytes();
         session.details()
                 .add("name", datastore.name())
                 .add("id", datastore.id())
                 .add("cluster", datastore.cluster().name())
                 .add("location", location(datastore))
+                .add("size", datastore.hasSpace() ? Bytes.text(datastore.space().capacityBytes()) : "")
+                .add("free", datastore.hasSpace() ? Bytes.text(datastore.space().freeBytes()) : "")
+                .add("promised", promised.isPresent() ? Bytes.text(promised.getAsLong()) : "")
                 .add("mountedAt", datastore.hasNfs() ? datastore.sharedPath().path() : "")
                 .add("thinDisks", san.hasThin() ? session.words().of(san.thin() ? "yes" : "no") : "")
                 .add(

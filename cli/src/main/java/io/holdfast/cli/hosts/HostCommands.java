@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Session;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,12 +34,14 @@ public final class HostCommands implements Runnable {
     }
 
     @Command(name = "list", description = "All hosts")
-    int list(@Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster) {
-        Session session = root.session();
+    int list(
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster,
+            @Mixin ListFormat format) {
+        Session session = format.session(root);
         return session.show(
                 session.api().get(ApiClient.query("/hosts", Map.of("cluster", cluster))),
                 Api.ListHostsAnswer::new,
-                answer -> HostView.table(session, answer.items()));
+                answer -> format.print(session, HostView.table(session, answer.items()), "none.hosts"));
     }
 
     @Command(name = "show", description = "One host with everything known about it")

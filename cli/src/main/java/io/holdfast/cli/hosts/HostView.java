@@ -18,7 +18,7 @@ final class HostView {
 
     private HostView() {}
 
-    static void table(Session session, List<Api.Host> hosts) {
+    static Table table(Session session, List<Api.Host> hosts) {
         Table table = session.table(
                 "name",
                 "state",
@@ -45,7 +45,7 @@ final class HostView {
                     Cell.of(memory(host)),
                     View.value(host.address()));
         }
-        table.print(session.terminal(), session.words().of("none.hosts"));
+        return table;
     }
 
     static void details(Session session, Api.Host host) {

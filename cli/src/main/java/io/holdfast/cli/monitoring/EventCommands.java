@@ -7,10 +7,13 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.command.TimeRange;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.DisplayWidth;
+import io.holdfast.cli.output.Table;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code holdfast event …}: the timeline of the cluster. */
@@ -51,31 +55,57 @@ public final class EventCommands implements Runnable {
                     int limit,
             @Option(names = "--host", paramLabel = "NAME", defaultValue = "") String host,
             @Option(names = "--vm", paramLabel = "NAME", defaultValue = "") String vm,
-            @Option(names = "--failover", paramLabel = "ID", defaultValue = "") String failover) {
+            @Option(names = "--failover", paramLabel = "ID", defaultValue = "") String failover,
+            @Mixin TimeRange range,
+            @Mixin ListFormat format) {
         if (limit < 1 || limit > 1_000) {
             throw root.wrong("--limit is " + limit + ", but must be between 1 and 1000");
         }
         if (follow && !(host + vm + failover).isEmpty()) {
             throw root.wrong("--follow shows all events; leave out --host, --vm and --failover");
         }
-        Session session = root.session();
+        if (follow && (range.given() || format.csv())) {
+            throw root.wrong("--follow goes on from now; leave out --since, --until and --csv");
+        }
+        Session session = format.session(root);
         Map<String, String> filter = new LinkedHashMap<>();
         filter.put("limit", String.valueOf(limit));
         filter.put("host", host);
         filter.put("vm", vm);
         filter.put("failover", failover);
+        filter.putAll(range.query(root));
         String answer = session.api().get(ApiClient.query("/events", filter));
+        Api.ListEventsAnswer page = Json.parse(answer, Api.ListEventsAnswer::new);
+        page.items().forEach(event -> TimeRange.requireWithin(root, filter, event.at()));
+        if ((range.given() || format.csv()) && page.next().isPresent()) {
+            root.warn(session.words().of("list.more", limit));
+        }
+        if (format.csv()) {
+            format.print(session, table(session, page.items().reversed()), "none.events");
+            return ExitCode.OK;
+        }
         if (session.json() && !follow) {
             return session.show(answer, Api.ListEventsAnswer::new, unused -> {});
         }
         Follower follower = new Follower(session);
-        follower.printNewestFirst(Json.parse(answer, Api.ListEventsAnswer::new).items());
+        follower.printNewestFirst(page.items());
         if (follow) {
             follower.follow(() -> !Thread.currentThread().isInterrupted());
         } else if (follower.lastId == 0) {
             session.terminal().line(session.words().of("none.events"));
         }
         return ExitCode.OK;
+    }
+
+    private static Table table(Session session, List<Api.Event> events) {
+        Table table = session.table("time", "severity", "what");
+        for (Api.Event event : events) {
+            table.row(
+                    View.time(event.at()),
+                    View.code(session, event.severity()),
+                    Cell.of(session.words().text(event.text())));
+        }
+        return table;
     }
 
     /** Prints each event once, in order, over any number of lost and restored streams. */

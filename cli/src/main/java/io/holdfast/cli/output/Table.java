@@ -3,6 +3,7 @@ package io.holdfast.cli.output;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A table for people: a head line, aligned columns two blanks apart, Chinese characters counted as two columns. Nothing
@@ -67,6 +68,22 @@ public final class Table {
         } else {
             lines(terminal.colour()).forEach(terminal::line);
         }
+    }
+
+    /** The lines as CSV. Without the byte order mark, Excel would not read them as UTF-8. */
+    public List<String> csv() {
+        List<String> lines = new ArrayList<>();
+        lines.add("\uFEFF" + csvLine(heads));
+        rows.forEach(row -> lines.add(csvLine(row.stream().map(Cell::exact).toList())));
+        return lines;
+    }
+
+    private static String csvLine(List<String> texts) {
+        return texts.stream()
+                // A spreadsheet would run it as a formula.
+                .map(text -> text.matches("\\s*[-=+@－＝＋＠].*") ? "'" + text : text)
+                .map(text -> text.matches("[^\",;]*") ? text : '"' + text.replace("\"", "\"\"") + '"')
+                .collect(Collectors.joining(","));
     }
 
     private int[] widths() {

@@ -7,8 +7,10 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.command.TimeRange;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Dialogue;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,8 +44,17 @@ public final class SnapshotCommands implements Runnable {
         throw root.wrong("say what to do with snapshots: list, create, set, revert, delete or plan");
     }
 
-    @Command(name = "list", description = "The snapshots of a VM, the oldest first")
-    int list(@Parameters(paramLabel = "VM", description = "Name or id") String vm) {
+    @Command(
+            name = "list",
+            description = "The snapshots of a VM, or those of all VMs with their sizes; the oldest first")
+    int list(
+            @Parameters(paramLabel = "VM", arity = "0..1", description = "Name or id") @Nullable String vm,
+            @Option(names = "--sizes", description = "For one VM too") boolean sizes,
+            @Mixin TimeRange range,
+            @Mixin ListFormat format) {
+        if (vm == null || sizes || range.given() || format.csv()) {
+            return SnapshotListing.print(root, vm == null ? "" : vm, range, format);
+        }
         Session session = root.session();
         return session.show(session.api().get(of(vm)), Api.ListSnapshotsAnswer::new, answer -> {
             Table table = session.table("name", "time", "stage", "frozen", "memory", "problem", "description");

@@ -5,22 +5,17 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
-import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Bytes;
-import io.holdfast.cli.output.Cell;
-import io.holdfast.cli.output.NameOrder;
-import io.holdfast.cli.output.Table;
 import io.holdfast.cli.services.GuestEnd;
 import io.holdfast.cli.volumes.VolumeProgress;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,52 +43,8 @@ public final class VmCommands implements Runnable {
     }
 
     @Command(name = "list", description = "All VMs")
-    int list(
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster,
-            @Option(names = "--host", paramLabel = "NAME", defaultValue = "", description = "Only those placed there")
-                    String host,
-            @Option(
-                            names = "--folder",
-                            paramLabel = "FOLDER",
-                            defaultValue = "",
-                            description = "Only those in it and its subfolders")
-                    String folder,
-            @Option(
-                            names = "--datastore",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Only those with a disk there")
-                    String datastore,
-            @Option(
-                            names = "--network",
-                            paramLabel = "NAME",
-                            defaultValue = "",
-                            description = "Only those with a network adapter in it")
-                    String network) {
-        Session session = root.session();
-        Map<String, String> filter = new LinkedHashMap<>();
-        filter.put("cluster", cluster);
-        filter.put("host", host);
-        filter.put("folder", folder);
-        filter.put("subfolders", Set.of("", "/").contains(folder) ? "" : "true");
-        filter.put("datastore", datastore);
-        filter.put("network", network);
-        return session.show(session.api().get(ApiClient.query("/vms", filter)), Api.ListVmsAnswer::new, answer -> {
-            Table table = session.table("name", "state", "host", ">run", ">cpu", ">memory", "recovery");
-            for (Api.Vm vm : NameOrder.byName(answer.items(), Api.Vm::name)) {
-                table.row(
-                        Names.both(vm.name(), vm.displayName()),
-                        vm.hasUnverified()
-                                ? Cell.of(session.words().of("vm.unverified"))
-                                : View.code(session, VmSuspension.state(vm)),
-                        View.value(vm.host().name()),
-                        View.value(vm.run()),
-                        View.value(vm.cpuCores()),
-                        View.size(vm.memoryBytes()),
-                        VmDetails.recovery(session, vm));
-            }
-            table.print(session.terminal(), session.words().of("none.vms"));
-        });
+    int list(@Mixin VmListing listing, @Mixin ListFormat format) {
+        return listing.print(root, format);
     }
 
     @Command(name = "show", description = "One VM with its disks and the state of its recovery")
@@ -242,10 +193,10 @@ public final class VmCommands implements Runnable {
 
     @Command(
             name = "set",
-            description = "Changes the size, hardware, limits and protection of a VM; what is not given stays",
+            description = "Changes the size, hardware, limits and protection of VMs; what is not given stays",
             footer = {"", "Example: vm set db1 --priority highest --next-when guest-heartbeat --hung-action reset"})
     int set(
-            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
             @Option(names = "--name", paramLabel = "NEW") @Nullable String newName,
             @Option(
                             names = "--cpu",
@@ -283,11 +234,15 @@ public final class VmCommands implements Runnable {
         if (body.json().isEmpty()) {
             throw root.wrong("say what to change; vm set --help lists the settings");
         }
+        if (names.size() > 1 && (newName != null || !body.displayName().isEmpty())) {
+            throw root.wrong("--name and --display-name are for one VM; name only one");
+        }
         Session session = root.session();
-        String answer = session.api().patch(ApiClient.path("vms", name), body.json());
-        session.done(answer, "vm.changed", name);
-        VmDetails.printWhatWaits(session, body, new Api.Vm(Json.parseOrMissing(answer)));
-        return ExitCode.OK;
+        return EachVm.of(root, session, names, name -> {
+            String answer = session.api().patch(ApiClient.path("vms", name), body.json());
+            session.done(answer, "vm.changed", name);
+            VmDetails.printWhatWaits(session, body, new Api.Vm(Json.parseOrMissing(answer)));
+        });
     }
 
     @Command(
@@ -298,9 +253,12 @@ public final class VmCommands implements Runnable {
         return schedule.write(root, name);
     }
 
-    @Command(name = "delete", description = "Removes a stopped VM from the inventory; without --disks its volumes stay")
-    int delete(@Parameters(paramLabel = "NAME", description = "Name or id") String name, @Mixin VmDeletion deletion) {
-        return deletion.delete(root.session(), name);
+    @Command(name = "delete", description = "Removes stopped VMs from the inventory; without --disks their volumes stay")
+    int delete(
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
+            @Mixin VmDeletion deletion) {
+        Session session = root.session();
+        return EachVm.of(root, session, names, name -> deletion.delete(session, name));
     }
 
     @Command(name = "start", description = "Asks for VMs to run; Holdfast chooses the hosts")
@@ -518,17 +476,26 @@ public final class VmCommands implements Runnable {
     @Command(
             name = "move",
             aliases = "migrate",
-            description = "Live migration: moves a running VM to another host, without stopping it")
+            description = "Live migration: moves running VMs to another host, without stopping them")
     int move(
-            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
-            @Parameters(paramLabel = "HOST", description = "Name or id") String host,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name or id") String first,
+            @Parameters(
+                            index = "1..*",
+                            arity = "1..*",
+                            paramLabel = "[NAME...] HOST",
+                            hideParamSyntax = true,
+                            description = "Further VMs, and last the host")
+                    List<String> rest,
             @Option(names = "--cold", description = "Stop it here and start it there") boolean cold) {
         Session session = root.session();
-        String answer = session.api()
-                .post(
-                        ApiClient.path("vms", name) + "/actions/move",
-                        new Api.MoveVmRequest().host(host).live(!cold).json());
-        return session.done(answer, "vm.moved", name, host);
+        String host = rest.getLast();
+        List<String> names = new ArrayList<>(rest.subList(0, rest.size() - 1));
+        names.addFirst(first);
+        Api.MoveVmRequest body = new Api.MoveVmRequest().host(host).live(!cold);
+        return EachVm.of(root, session, names, name -> {
+            String answer = session.api().post(ApiClient.path("vms", name) + "/actions/move", body.json());
+            session.done(answer, "vm.moved", name, host);
+        });
     }
 
     @Command(name = "targets", description = "Shows the hosts to which a VM can be migrated, and why not to the others")

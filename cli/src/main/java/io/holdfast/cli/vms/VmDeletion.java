@@ -3,7 +3,6 @@ package io.holdfast.cli.vms;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
-import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.command.Session;
 import java.util.List;
 import java.util.Map;
@@ -19,24 +18,33 @@ final class VmDeletion {
     @Option(names = "--keep-firmware", description = "Keep the volume with its UEFI variables and the keys of its TPM")
     boolean keepFirmware;
 
-    int delete(Session session, String name) {
+    void delete(Session session, String name) {
         if (!disks) {
             session.api().delete(ApiClient.path("vms", name) + (keepFirmware ? "?keepFirmware=true" : ""));
-            return session.removed("vm.deleted", name);
+            session.removed("vm.deleted", name);
+            return;
         }
         Api.Vm vm = session.api().read(ApiClient.path("vms", name), Api.Vm::new);
-        List<Api.Volume> own = session.api().read("/volumes", Api.ListVolumesAnswer::new).items().stream()
-                .filter(volume -> isOwn(vm, volume))
-                .toList();
+        List<Api.Volume> own =
+                volumes(session).stream().filter(volume -> isOwn(vm, volume)).toList();
         session.api()
                 .delete(ApiClient.query(ApiClient.path("vms", vm.id()), Map.of("disks", "true"))
                         + (keepFirmware ? "&keepFirmware=true" : ""));
         session.removed("vm.removed", name);
+        // To ask for the deletion of one that has gone would leave a refusal in the audit.
+        List<String> left = own.isEmpty()
+                ? List.of()
+                : volumes(session).stream().map(Api.Volume::id).toList();
         for (Api.Volume volume : own) {
-            requireGone(session, volume);
+            if (left.contains(volume.id())) {
+                requireGone(session, volume);
+            }
             session.removed("volume.deleted", volume.name());
         }
-        return ExitCode.OK;
+    }
+
+    private static List<Api.Volume> volumes(Session session) {
+        return session.api().read("/volumes", Api.ListVolumesAnswer::new).items();
     }
 
     /** An older manager keeps the volumes, and a host may have failed to remove one. */

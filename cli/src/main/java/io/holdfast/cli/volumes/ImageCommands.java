@@ -1,6 +1,7 @@
 package io.holdfast.cli.volumes;
 
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Names;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ public final class ImageCommands implements Runnable {
 
     @Command(name = "list", description = "All images, and which VMs have them in their drives")
     int list(@Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster) {
-        return work.list(cluster, true);
+        return work.list(cluster, true, new ListFormat());
     }
 
     @Command(

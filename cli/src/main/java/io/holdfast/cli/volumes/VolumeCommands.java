@@ -5,12 +5,14 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,8 +34,10 @@ public final class VolumeCommands implements Runnable {
     }
 
     @Command(name = "list", description = "All disks and ISOs that Holdfast has made, and which VMs have them")
-    int list(@Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster) {
-        return work.list(cluster, false);
+    int list(
+            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster,
+            @Mixin ListFormat format) {
+        return work.list(cluster, false, format);
     }
 
     @Command(

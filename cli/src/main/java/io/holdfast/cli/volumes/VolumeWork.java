@@ -6,6 +6,7 @@ import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.SavedFile;
 import io.holdfast.cli.command.Session;
@@ -29,13 +30,13 @@ import java.util.function.LongConsumer;
 /** What {@code holdfast volume} and {@code holdfast image} have in common. */
 public record VolumeWork(Holdfast root) {
     /** @param images only those */
-    int list(String cluster, boolean images) {
-        Session session = root.session();
+    int list(String cluster, boolean images, ListFormat output) {
+        Session session = output.session(root);
         return session.show(
-                session.api().get(ApiClient.query("/volumes", Map.of("cluster", cluster))),
+                session.api().get(ApiClient.query("/volumes", Map.of("cluster", cluster, "usage", "true"))),
                 Api.ListVolumesAnswer::new,
                 answer -> {
-                    Table table = session.table("name", "datastore", ">size", "format", "stage", "vms");
+                    Table table = session.table("name", "datastore", ">size", ">onDatastore", "format", "stage", "vms");
                     for (Api.Volume volume : NameOrder.byName(answer.items(), Api.Volume::name)) {
                         if (images && !volume.image()) {
                             continue;
@@ -45,6 +46,7 @@ public record VolumeWork(Holdfast root) {
                                 Names.both(volume.name(), volume.displayName()),
                                 View.value(volume.datastore().name()),
                                 View.size(volume.sizeBytes()),
+                                View.size(volume.usedBytes()),
                                 View.code(session, format),
                                 volume.progress().usable()
                                         ? Cell.of(session.words()
@@ -59,7 +61,7 @@ public record VolumeWork(Holdfast root) {
                                                 : " (" + session.words().of("volume.leftovers", leftovers(volume))
                                                         + ")")));
                     }
-                    table.print(session.terminal(), session.words().of("none.volumes"));
+                    output.print(session, table, "none.volumes");
                 });
     }
 
