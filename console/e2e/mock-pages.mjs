@@ -46,6 +46,7 @@ const answers = {
       id,
       at: ago(id),
       actor: "li.na",
+      text: { en: `li.na started ${vm.name}`, zh: `li.na 已启动 ${vm.name}` },
       details: {
         from: "192.0.2.7",
         roles: ["operator"],
@@ -56,6 +57,22 @@ const answers = {
     })),
   },
   "/idle-limits": { consoleMinutes: 30, loginMinutes: 0 },
+  "/snapshots": {
+    total: vms.length,
+    items: vms.map((vm, index) => ({
+      snapshot: {
+        id: `s${index + 1}`,
+        name: "before-upgrade",
+        takenAt: ago(900 - index),
+        stage: "ready",
+        problem: null,
+      },
+      vm,
+      datastores: [{ id: "nas", name: "nas" }],
+      measurable: index !== 1,
+      sizeBytes: index === 1 ? undefined : (index + 1) * gib,
+    })),
+  },
   "/audit/settings": { retentionDays: 365 },
   "/backup-repositories": { items: [{ name: "vault", location: "sftp:backup.example.com:/holdfast" }] },
   "/backup-policies": {

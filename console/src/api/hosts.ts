@@ -17,6 +17,11 @@ export interface HostPage {
   sums: Schemas["HostSums"] | undefined;
 }
 
+export async function loadHosts(query: HostQuery): Promise<HostPage> {
+  const answer = unwrap("hosts", await client.GET("/hosts", { params: { query: { from: 0, ...query } } }));
+  return { hosts: answer.items.map(adaptHost), total: answer.total ?? answer.items.length, sums: answer.sums };
+}
+
 /** One page by name. It asks nothing while the stream carries the hosts. `isFollowed` false asks once. */
 export function useHostPage(query: HostQuery, isFollowed = true): { page: HostPage | undefined; error: Error | null } {
   const { areHostsLeftOut } = useLive();
@@ -25,10 +30,7 @@ export function useHostPage(query: HostQuery, isFollowed = true): { page: HostPa
     enabled: areHostsLeftOut,
     refetchInterval: isFollowed && refreshMillis,
     placeholderData: keepPreviousData,
-    queryFn: async () => {
-      const answer = unwrap("hosts", await client.GET("/hosts", { params: { query: { from: 0, ...query } } }));
-      return { hosts: answer.items.map(adaptHost), total: answer.total ?? answer.items.length, sums: answer.sums };
-    },
+    queryFn: () => loadHosts(query),
   });
   return areHostsLeftOut ? { page: data, error } : { page: undefined, error: null };
 }

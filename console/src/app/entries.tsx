@@ -37,7 +37,11 @@ const entries: readonly Entry[] = [
   {
     key: "storage",
     icon: <DatabaseOutlined />,
-    pages: [ofClusters("/datastores", "datastores"), ofClusters("/volumes", "volumes")],
+    pages: [
+      ofClusters("/datastores", "datastores"),
+      ofClusters("/volumes", "volumes"),
+      ofClusters("/snapshots", "snapshots"),
+    ],
   },
   { key: "networks", icon: <PartitionOutlined />, pages: [ofClusters("/networks", "networks")] },
   {

@@ -64,6 +64,11 @@ const volumesRoute = createRoute({
   path: "/volumes",
   component: lazyRouteComponent(() => import("../storage/VolumesPage"), "VolumesPage"),
 });
+const snapshotsRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/snapshots",
+  component: lazyRouteComponent(() => import("../storage/SnapshotsPage"), "SnapshotsPage"),
+});
 const importRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/vms/import",
@@ -237,6 +242,7 @@ export const router = createRouter({
     consoleRoute,
     datastoresRoute,
     volumesRoute,
+    snapshotsRoute,
     importRoute,
     failoversRoute,
     failoverRoute,

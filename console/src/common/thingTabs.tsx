@@ -1,3 +1,5 @@
+import { AuditTable } from "../access/AuditTable";
+import { currentIdentity, may } from "../access/identity";
 import { EventsOf } from "../events/EventsOf";
 import { TasksOf } from "../tasks/TasksOf";
 import { type VmFilter, VmTable } from "../vms/VmTable";
@@ -27,3 +29,9 @@ export const eventsTab = (words: Words, kind: "host" | "cluster", id: string): T
     </div>
   ),
 });
+
+/** Who did what to it. Only auditors get this tab. */
+export const auditTabs = (words: Words, id: string): ThingTab[] =>
+  may(currentIdentity(), "auditor")
+    ? [{ key: "audit", label: words.t("page.audit"), children: <AuditTable about={id} /> }]
+    : [];

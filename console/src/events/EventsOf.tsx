@@ -1,33 +1,45 @@
 import { Button, Table } from "antd";
-import { useLive } from "../api/store";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
-import { isDetail, merge } from "../model/events";
+import { TimeFilter } from "../lists/TimeFilter";
+import { useList } from "../lists/useList";
+import { useListFilter } from "../lists/useListFilter";
+import { isDetail } from "../model/events";
 import { useColumns } from "./columns";
 import { useStoredEvents } from "./stored";
 
 /** The events of one VM, host or cluster, by its id. */
 export function EventsOf({ vm, host, cluster }: { vm?: string; host?: string; cluster?: string }) {
   const words = useWords();
-  const { stored, older } = useStoredEvents({ vm, host, cluster, limit: 50 });
-  const columns = useColumns(false).filter(({ key }) => key !== "code");
-  const newest = useLive().events.filter(
+  const view = useListFilter("events", { time: "" });
+  const { time } = view.filter;
+  const { stored, rows, pages } = useStoredEvents(
+    { vm, host, cluster, time, limit: 50 },
     (event) =>
-      (!vm || event.vmId === vm) && (!host || event.hostId === host) && (!cluster || event.clusterId === cluster),
+      !isDetail(event) &&
+      (!vm || event.vmId === vm) &&
+      (!host || event.hostId === host) &&
+      (!cluster || event.clusterId === cluster),
   );
-  const rows = merge(newest, older).filter((event) => !isDetail(event));
-  if (stored.error && rows.length === 0) return <LoadFailure error={stored.error} onRetry={() => stored.refetch()} />;
+  const list = useList({ view, columns: useColumns(false).filter(({ key }) => key !== "code"), rows, pages });
   return (
     <>
-      <Table
-        rowKey="id"
-        size="small"
-        columns={columns}
-        dataSource={rows}
-        loading={stored.isLoading && rows.length === 0}
-        pagination={false}
-        locale={{ emptyText: words.t("table.empty") }}
-      />
+      <div className="filters">
+        <TimeFilter value={time} onChange={(next) => view.change({ time: next })} />
+        {list.tools}
+      </div>
+      {stored.error && rows.length === 0 ? (
+        <LoadFailure error={stored.error} onRetry={() => stored.refetch()} />
+      ) : (
+        <Table
+          rowKey="id"
+          size="small"
+          {...list.table}
+          loading={stored.isLoading && rows.length === 0}
+          pagination={false}
+          locale={{ emptyText: words.t(time ? "table.noMatch" : "table.empty") }}
+        />
+      )}
       {stored.hasNextPage ? (
         <Button className="older" loading={stored.isFetchingNextPage} onClick={() => stored.fetchNextPage()}>
           {words.t("events.older")}

@@ -1,26 +1,41 @@
-import { Button, Input, Segmented, Select, Switch, Table } from "antd";
+import { Button, Segmented, Select, Switch, Table } from "antd";
 import { useState } from "react";
 import { useLive } from "../api/store";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
 import { useHostChoice } from "../common/useHostChoice";
 import { useWords } from "../common/Words";
-import { type EventFilter, isDetail, matches, merge } from "../model/events";
+import { SearchBox } from "../lists/SearchBox";
+import { TimeFilter } from "../lists/TimeFilter";
+import { useList } from "../lists/useList";
+import { useListFilter } from "../lists/useListFilter";
+import { type EventFilter, isDetail, matches } from "../model/events";
 import { useColumns } from "./columns";
 import { useStoredEvents } from "./stored";
+
+const severities = ["all", "info", "warning", "error"] as const;
 
 /** The timeline of the whole platform: the stream's newest on top of the stored pages. */
 export function EventsPage() {
   const words = useWords();
   const live = useLive();
-  const [filter, setFilter] = useState<EventFilter>({ text: "", severity: "all", hostId: null });
+  const view = useListFilter("events", { text: "", severity: "all", host: "", time: "" });
+  const { text, host, time } = view.filter;
+  const filter: EventFilter = {
+    text,
+    severity: severities.find((each) => each === view.filter.severity) ?? "all",
+    hostId: host || null,
+  };
   const { hosts, searching } = useHostChoice();
   const [isBoth, setBoth] = useState(false);
   const [hasDetails, setDetails] = useState(false);
   usePageTitle(words.t("page.events"));
-  const { stored, older } = useStoredEvents({ host: filter.hostId ?? undefined, limit: 200 });
+  const { stored, rows, pages } = useStoredEvents(
+    { host: host || undefined, time, limit: 200 },
+    (event) => matches(event, filter) && (hasDetails || !isDetail(event)),
+  );
   const columns = useColumns(isBoth).filter(({ key }) => hasDetails || key !== "code");
-  const rows = merge(live.events, older).filter((event) => matches(event, filter) && (hasDetails || !isDetail(event)));
+  const list = useList({ view, columns, rows, pages });
   return (
     <div className="page">
       <div className="page-head">
@@ -28,18 +43,12 @@ export function EventsPage() {
         <span className="muted">{words.t("events.count", { count: rows.length })}</span>
       </div>
       <div className="filters">
-        <Input.Search
-          allowClear
-          className="filter-text"
-          placeholder={words.t("events.search")}
-          aria-label={words.t("events.search")}
-          onChange={(change) => setFilter({ ...filter, text: change.target.value })}
-        />
+        <SearchBox label={words.t("events.search")} value={text} onChange={(typed) => view.change({ text: typed })} />
         <Segmented
           aria-label={words.t("events.severity")}
           value={filter.severity}
-          onChange={(severity) => setFilter({ ...filter, severity: severity as EventFilter["severity"] })}
-          options={(["all", "info", "warning", "error"] as const).map((value) => ({
+          onChange={(severity) => view.change({ severity })}
+          options={severities.map((value) => ({
             value,
             label: words.t(`events.${value}`),
           }))}
@@ -48,13 +57,14 @@ export function EventsPage() {
           className="filter-host"
           {...searching}
           aria-label={words.t("events.host")}
-          value={filter.hostId ?? ""}
-          onChange={(id) => setFilter({ ...filter, hostId: id || null })}
+          value={host}
+          onChange={(id) => view.change({ host: id })}
           options={[
             { value: "", label: words.t("events.anyHost") },
-            ...hosts.map((host) => ({ value: host.id, label: host.name })),
+            ...hosts.map(({ id, name }) => ({ value: id, label: name })),
           ]}
         />
+        <TimeFilter value={time} onChange={(next) => view.change({ time: next })} />
         <span className="switch-line">
           <Switch size="small" checked={isBoth} onChange={setBoth} aria-label={words.t("events.both")} />
           {words.t("events.both")}
@@ -63,6 +73,7 @@ export function EventsPage() {
           <Switch size="small" checked={hasDetails} onChange={setDetails} aria-label={words.t("events.details")} />
           {words.t("events.details")}
         </span>
+        {list.tools}
       </div>
       {stored.error && rows.length === 0 ? (
         <LoadFailure error={stored.error} onRetry={() => stored.refetch()} />
@@ -70,8 +81,7 @@ export function EventsPage() {
         <Table
           rowKey="id"
           size="small"
-          columns={columns}
-          dataSource={rows}
+          {...list.table}
           loading={stored.isLoading && !live.isKnown}
           pagination={false}
           scroll={{ x: true }}

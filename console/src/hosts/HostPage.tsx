@@ -8,7 +8,7 @@ import { LoadFailure } from "../common/LoadFailure";
 import { ClusterLink } from "../common/links";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { ThingPage } from "../common/ThingPage";
-import { eventsTab, vmsTab } from "../common/thingTabs";
+import { auditTabs, eventsTab, vmsTab } from "../common/thingTabs";
 import { useThing } from "../common/useThing";
 import { useWords } from "../common/Words";
 import { hostWord } from "../model/cluster";
@@ -45,6 +45,7 @@ export function HostPage() {
         { key: "resources", label: words.t("hostPage.resources"), children: <HostResources {...shown} /> },
         { key: "measurements", label: words.t("qualify.tab"), children: <Measurements raw={raw} /> },
         eventsTab(words, "host", host.id),
+        ...auditTabs(words, host.id),
         { key: "settings", label: words.t("thing.settings"), children: <HostSettings {...shown} /> },
       ]}
     >

@@ -1,6 +1,5 @@
-import { Alert, Input, Table, type TableColumnsType } from "antd";
-import { useState } from "react";
-import { useHostPage } from "../api/hosts";
+import { Alert, Table } from "antd";
+import { loadHosts, useHostPage } from "../api/hosts";
 import { useLive } from "../api/store";
 import { emptyText } from "../common/emptyText";
 import { ClusterLink, HostLink } from "../common/links";
@@ -8,7 +7,12 @@ import { Lit } from "../common/Panel";
 import { useRowActions } from "../common/useRowActions";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import { compareNames, hostMatches, hostWord } from "../model/cluster";
+import { inGib } from "../lists/csv";
+import { byPosition } from "../lists/pages";
+import { SearchBox } from "../lists/SearchBox";
+import { type Column, useList } from "../lists/useList";
+import { useListFilter, usePaging } from "../lists/useListFilter";
+import { hostMatches, hostWord } from "../model/cluster";
 import { type Host, planeNames } from "../model/types";
 import { hostActions } from "./hostActions";
 import { workWord } from "./work";
@@ -19,48 +23,31 @@ const pageSize = 100;
 export function HostTable({ cluster }: { cluster?: string }) {
   const words = useWords();
   const live = useLive();
-  const [text, setText] = useState("");
-  const [number, setNumber] = useState(1);
-  const { page, error } = useHostPage({ cluster, search: text, from: (number - 1) * pageSize, limit: pageSize });
+  const view = useListFilter("hosts", { search: "" });
+  const text = view.filter.search.trim();
+  const { page, error } = useHostPage({ cluster, search: text, from: (view.page - 1) * pageSize, limit: pageSize });
   const rows =
     page?.hosts ?? live.hosts.filter((host) => (!cluster || host.clusterId === cluster) && hostMatches(host, text));
-  const total = page?.total ?? rows.length;
-  // A search, or hosts that go, can leave fewer pages.
-  const lastNumber = Math.max(1, Math.ceil(total / pageSize));
-  if (number > lastNumber) setNumber(lastNumber);
   const isLoading = !live.isKnown || (live.areHostsLeftOut && !page && !error);
   const actions = useRowActions(hostActions, rows);
-  // The manager orders its pages by name, and by nothing else.
-  const columns = useColumns(!cluster && live.clusters.length > 1).map((column) =>
-    live.areHostsLeftOut ? { ...column, sorter: false } : column,
-  );
+  const columns = [...useColumns(!cluster && live.clusters.length > 1), { ...actions.column, key: "actions" }];
+  const all = byPosition(async (part) => (await loadHosts({ cluster, search: text, ...part })).hosts);
+  const list = useList({ view, columns, rows, order: "name", pages: live.areHostsLeftOut ? all : undefined });
+  const pagination = usePaging(view, isLoading ? undefined : (page?.total ?? rows.length), pageSize);
   return (
     <>
       <div className="toolbar">
-        <Input.Search
-          allowClear
-          className="filter-text"
-          placeholder={words.t("table.search")}
-          aria-label={words.t("table.search")}
-          onChange={(change) => setText(change.target.value.trim())}
-        />
+        <SearchBox value={view.filter.search} onChange={(search) => view.change({ search })} />
         {actions.bar}
+        {list.tools}
       </div>
       {error ? <Alert type="error" showIcon title={error.message} /> : null}
       <Table
         {...actions.table}
+        {...list.table}
         size="middle"
-        columns={[...columns, actions.column]}
-        dataSource={rows}
         loading={isLoading}
-        pagination={{
-          hideOnSinglePage: true,
-          pageSize,
-          showSizeChanger: false,
-          total,
-          current: number,
-          onChange: setNumber,
-        }}
+        pagination={pagination}
         className="wide-table"
         locale={{
           emptyText: emptyText({ error, isPending: isLoading }, words.t(text ? "table.noMatch" : "cluster.noHosts")),
@@ -70,7 +57,10 @@ export function HostTable({ cluster }: { cluster?: string }) {
   );
 }
 
-function useColumns(withCluster: boolean): TableColumnsType<Host> {
+const percent = ({ used, total }: Host["cpu"]) =>
+  used === null || total <= 0 ? null : Math.round(Math.min(1, used / total) * 100);
+
+function useColumns(withCluster: boolean): Column<Host>[] {
   const words = useWords();
   const formats = useFormats();
   const { clusters } = useLive();
@@ -90,12 +80,13 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
       <span className="cell-note">{words.t("host.allocated", { allocated: show(allocated), total: show(total) })}</span>
     </div>
   );
-  const columns: TableColumnsType<Host> = [
+  const columns: Column<Host>[] = [
     {
       title: words.t("table.name"),
       key: "name",
-      defaultSortOrder: "ascend",
-      sorter: (a, b) => compareNames(a.name, b.name),
+      isFixed: true,
+      csv: { [words.t("table.name")]: (host) => host.name, [words.t("table.address")]: (host) => host.address },
+      sortBy: (host) => host.name,
       render: (_, host) => (
         <>
           <HostLink host={host}>
@@ -108,11 +99,15 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
     {
       title: words.t("table.state"),
       key: "state",
+      csv: (host) => words.hostState(hostWord(host)),
+      sortBy: hostWord,
       render: (_, host) => <Lit light={host.light} word={words.hostState(hostWord(host))} notes={notes(host)} />,
     },
     {
       title: words.t("thing.cluster"),
       key: "cluster",
+      csv: (host) => clusterOf(host)?.name,
+      sortBy: (host) => clusterOf(host)?.name,
       hidden: !withCluster,
       render: (_, host) => {
         const cluster = clusterOf(host);
@@ -122,11 +117,13 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
     ...planeNames.map((name) => ({
       title: words.plane(name),
       key: name,
+      csv: (host: Host) => words.light(host.planes[name].light),
       render: (_: unknown, host: Host) => <Lit light={host.planes[name].light} />,
     })),
     {
       title: words.t("table.bmc"),
       key: "bmc",
+      csv: (host) => words.fact(host.bmc.word),
       render: (_, { bmc, power }) =>
         power.word === "off" ? (
           <Lit light={power.light} word={`${words.fact("power")}: ${words.fact("off")}`} />
@@ -137,6 +134,12 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
     {
       title: words.t("table.cpu"),
       key: "cpu",
+      csv: {
+        [words.t("table.cpu")]: ({ cpu }) => cpu.total,
+        [words.t("list.allocated", { what: words.t("table.cpu") })]: ({ cpu }) => cpu.allocated,
+        [words.t("list.cpuUsed")]: ({ cpu }) => percent(cpu),
+      },
+      sortBy: ({ cpu }) => percent(cpu),
       align: "right",
       className: "num",
       render: (_, host) => figures(host.cpu, formats.decimal),
@@ -144,6 +147,12 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
     {
       title: words.t("table.memory"),
       key: "memory",
+      csv: {
+        ...inGib(words.t("table.memory"), ({ memory }: Host) => memory.total),
+        ...inGib(words.t("list.allocated", { what: words.t("table.memory") }), ({ memory }: Host) => memory.allocated),
+        [words.t("list.memoryUsed")]: ({ memory }: Host) => percent(memory),
+      },
+      sortBy: ({ memory }) => percent(memory),
       align: "right",
       className: "num",
       render: (_, host) => figures(host.memory, formats.bytes),
@@ -151,6 +160,8 @@ function useColumns(withCluster: boolean): TableColumnsType<Host> {
     {
       title: words.t("table.vms"),
       key: "vms",
+      csv: (host) => host.vmCount,
+      sortBy: (host) => host.vmCount,
       align: "right",
       className: "num",
       render: (_, host) => formats.integer(host.vmCount),

@@ -5,6 +5,7 @@ import { backupsEn } from "./backupTexts";
 import { datastoresEn } from "./datastoreTexts";
 import { devicesEn } from "./deviceTexts";
 import { frameEn } from "./frameTexts";
+import { listEn } from "./listTexts";
 import { networksEn, policyEn } from "./networkTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
@@ -24,6 +25,7 @@ export const en = {
     vms: "Virtual machines",
     datastores: "Datastores",
     volumes: "Disks and images",
+    snapshots: "Snapshots",
     failovers: "Failovers",
     events: "Events",
     alarms: "Alarms",
@@ -468,6 +470,7 @@ export const en = {
     count_other: "{{count}} events",
     older: "Load older",
   },
+  list: listEn,
   table: {
     name: "Name",
     state: "State",

@@ -6,6 +6,7 @@ import { datastoresZh } from "./datastoreTexts";
 import { devicesZh } from "./deviceTexts";
 import type { Texts } from "./en";
 import { frameZh } from "./frameTexts";
+import { listZh } from "./listTexts";
 import { networksZh, policyZh } from "./networkTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
@@ -25,6 +26,7 @@ export const zh: Texts = {
     vms: "虚拟机",
     datastores: "数据存储",
     volumes: "磁盘与镜像",
+    snapshots: "快照",
     failovers: "故障切换",
     events: "事件",
     alarms: "告警",
@@ -467,6 +469,7 @@ export const zh: Texts = {
     count_other: "{{count}} 条事件",
     older: "加载更早的",
   },
+  list: listZh,
   table: {
     name: "名称",
     state: "状态",

@@ -10,7 +10,7 @@ import { ClusterLink, HostLink } from "../common/links";
 import { ChangeButton, Lines, Lit, Panel } from "../common/Panel";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { ThingPage } from "../common/ThingPage";
-import { vmsTab } from "../common/thingTabs";
+import { auditTabs, vmsTab } from "../common/thingTabs";
 import { useThing } from "../common/useThing";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -52,6 +52,7 @@ export function DatastorePage() {
         { key: "hosts", label: words.t("thing.hosts"), children: <Hosts store={store} /> },
         vmsTab(words, { datastore: store.id }),
         ...(store.iscsi ? [] : [volumes]),
+        ...auditTabs(words, store.id),
         { key: "settings", label: words.t("thing.settings"), children: <Settings store={store} /> },
       ]}
     />

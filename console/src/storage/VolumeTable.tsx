@@ -1,6 +1,5 @@
 import { DownloadOutlined } from "@ant-design/icons";
-import { Button, Input, Table, type TableColumnsType } from "antd";
-import { useState } from "react";
+import { Button, Table } from "antd";
 import { Allowed } from "../access/Allowed";
 import { placeOf } from "../access/identity";
 import { nameOf } from "../actions";
@@ -11,10 +10,15 @@ import { DatastoreLink, VmLink } from "../common/links";
 import { useRowActions } from "../common/useRowActions";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { inGib } from "../lists/csv";
+import { byPosition } from "../lists/pages";
+import { SearchBox } from "../lists/SearchBox";
+import { type Column, useList } from "../lists/useList";
+import { useListFilter, usePaging } from "../lists/useListFilter";
 import { FetchImage } from "./FetchImage";
 import { UploadImage } from "./UploadImage";
 import { placeOfVolume, volumeActions } from "./volumeActions";
-import { useVolumePage, type Volume, volumeKind } from "./volumes";
+import { loadVolumePage, useVolumePage, type Volume, volumeKind } from "./volumes";
 
 const pageSize = 100;
 const mostVms = 3;
@@ -22,26 +26,24 @@ const mostVms = 3;
 /** The volumes of one datastore, or of all. */
 export function VolumeTable({ store }: { store?: Schemas["Datastore"] }) {
   const words = useWords();
-  const [{ search, number }, setView] = useState({ search: "", number: 1 });
-  const volumes = useVolumePage({ datastore: store?.id, search, from: (number - 1) * pageSize, limit: pageSize });
+  const view = useListFilter("volumes", { search: "" });
+  const search = view.filter.search.trim();
+  const asked = { datastore: store?.id, search };
+  const volumes = useVolumePage({ ...asked, from: (view.page - 1) * pageSize, limit: pageSize });
   const total = volumes.data?.total;
-  if (total !== undefined && number > 1 && total <= (number - 1) * pageSize) setView({ search, number: number - 1 });
   const rows = volumes.data?.items ?? [];
   const actions = useRowActions(volumeActions, rows);
-  const columns = useColumns(!store);
+  const columns = [...useColumns(!store), { ...actions.column, key: "actions" }];
+  const all = byPosition(async (part) => (await loadVolumePage({ ...asked, ...part })).items);
+  const list = useList({ view, columns, rows, pages: (total ?? 0) > pageSize ? all : undefined });
+  const pagination = usePaging(view, total, pageSize);
   if (volumes.error && !volumes.data) {
     return <LoadFailure error={volumes.error} onRetry={() => void volumes.refetch()} />;
   }
   return (
     <>
       <div className="toolbar">
-        <Input.Search
-          allowClear
-          className="filter-text"
-          placeholder={words.t("table.search")}
-          aria-label={words.t("table.search")}
-          onChange={(change) => setView({ search: change.target.value.trim(), number: 1 })}
-        />
+        <SearchBox value={view.filter.search} onChange={(typed) => view.change({ search: typed })} />
         {actions.bar}
         <span className="toolbar-end">
           <Allowed to="operator">
@@ -50,23 +52,16 @@ export function VolumeTable({ store }: { store?: Schemas["Datastore"] }) {
           <Allowed to="operator" on={store ? placeOf(store) : "some-cluster"}>
             <UploadImage datastore={store?.id} />
           </Allowed>
+          {list.tools}
         </span>
       </div>
       <Table
         {...actions.table}
         size="middle"
         className="wide-table"
-        columns={[...columns, actions.column]}
-        dataSource={rows}
+        {...list.table}
         loading={volumes.isPending}
-        pagination={{
-          hideOnSinglePage: true,
-          pageSize,
-          showSizeChanger: false,
-          total,
-          current: number,
-          onChange: (next) => setView({ search, number: next }),
-        }}
+        pagination={pagination}
         locale={{ emptyText: words.t(search ? "table.noMatch" : "volume.none") }}
       />
     </>
@@ -83,13 +78,18 @@ function Stage({ volume }: { volume: Volume }) {
   return `${words.t(`volume.${volume.progress?.usable ? "copiedBack" : volume.stage}`)}${percent}`;
 }
 
-function useColumns(withDatastore: boolean): TableColumnsType<Volume> {
+function useColumns(withDatastore: boolean): Column<Volume>[] {
   const words = useWords();
   const formats = useFormats();
   const placed = new Set(useLive().vms.flatMap((vm) => (vm.hostId ? vm.id : [])));
+  const kind = (volume: Volume) => words.t(`volume.${volumeKind(volume)}`);
   return [
     {
       title: words.t("table.name"),
+      key: "name",
+      isFixed: true,
+      csv: nameOf,
+      sortBy: nameOf,
       className: "wrap",
       render: (_, volume) => (
         <>
@@ -98,21 +98,44 @@ function useColumns(withDatastore: boolean): TableColumnsType<Volume> {
         </>
       ),
     },
-    { title: words.t("volume.kind"), render: (_, volume) => words.t(`volume.${volumeKind(volume)}`) },
+    { title: words.t("volume.kind"), key: "kind", csv: kind, sortBy: kind, render: (_, volume) => kind(volume) },
     {
       title: words.t("volume.datastore"),
+      key: "datastore",
+      csv: (volume) => volume.datastore.name,
+      sortBy: (volume) => volume.datastore.name,
       hidden: !withDatastore,
       render: (_, volume) => <DatastoreLink datastore={volume.datastore} />,
     },
     {
       title: words.t("volume.size"),
+      key: "size",
+      csv: inGib(words.t("volume.size"), (volume: Volume) => volume.sizeBytes),
+      sortBy: (volume) => volume.sizeBytes,
       align: "right",
       className: "num",
       render: (_, volume) => formats.bytes(volume.sizeBytes),
     },
-    { title: words.t("table.state"), className: "wrap", render: (_, volume) => <Stage volume={volume} /> },
+    {
+      title: words.t("list.used"),
+      key: "used",
+      align: "right",
+      className: "num",
+      csv: inGib(words.t("list.used"), (volume: Volume) => volume.usedBytes),
+      sortBy: (volume) => volume.usedBytes,
+      render: (_, { usedBytes }) => (usedBytes === undefined ? words.t("table.none") : formats.bytes(usedBytes)),
+    },
+    {
+      title: words.t("table.state"),
+      key: "state",
+      csv: (volume) => words.t(`volume.${volume.stage}`),
+      className: "wrap",
+      render: (_, volume) => <Stage volume={volume} />,
+    },
     {
       title: words.t("page.vms"),
+      key: "vms",
+      csv: ({ vms }) => vms.map(nameOf).join(", "),
       className: "wrap",
       render: (_, { vms, leftoverSnapshots, replaced, replacedBy }) => (
         <div className="link-list">
@@ -131,6 +154,7 @@ function useColumns(withDatastore: boolean): TableColumnsType<Volume> {
     },
     {
       title: <span className="visually-hidden">{words.t("volumeAction.download")}</span>,
+      key: "download",
       width: 40,
       render: (_, volume) => (
         <Allowed to="operator" on={placeOfVolume(volume)}>

@@ -14,11 +14,16 @@ export function volumeKind(volume: Volume): "disk" | "disc" | "diskImage" {
 /** The event stream does not tell of volumes, so they are asked for now and then. */
 const refetchInterval = 5000;
 
+type PageQuery = { datastore?: string; search: string; from: number; limit: number };
+
+export const loadVolumePage = async (page: PageQuery) =>
+  unwrap("volumes", await client.GET("/volumes", { params: { query: { ...page, usage: true } } }));
+
 /** One page of volumes and images, by name. */
-export function useVolumePage(query: { datastore?: string; search: string; from: number; limit: number }) {
+export function useVolumePage(query: PageQuery) {
   return useQuery({
     queryKey: ["volumes", query],
-    queryFn: async () => unwrap("volumes", await client.GET("/volumes", { params: { query } })),
+    queryFn: () => loadVolumePage(query),
     placeholderData: keepPreviousData,
     refetchInterval,
   });

@@ -5,6 +5,7 @@ import { DatastoreLink } from "../common/links";
 import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { DiskSize } from "../storage/DiskSize";
 import { MoveDisk } from "../storage/MoveDisk";
 import { useUnusedVolumes } from "../storage/volumes";
 import { IfSeen } from "./IfSeen";
@@ -17,7 +18,6 @@ type Disk = Schemas["Disk"];
 
 export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
   const words = useWords();
-  const formats = useFormats();
   const { does, isBusy } = useWork(vm);
   const [open, setOpen] = useState<"add" | Disk>();
   const dialog = { things: [vm], onClose: () => setOpen(undefined) };
@@ -87,7 +87,7 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
             title: words.t("volume.size"),
             key: "size",
             align: "right",
-            render: (_, disk) => formats.bytes(disk.sizeBytes),
+            render: (_, disk) => <DiskSize vm={vm.id} disk={disk} />,
           },
           { key: "buttons", align: "right", hidden: !may, render: (_, disk) => buttons(disk) },
         ]}

@@ -5,12 +5,11 @@ import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
 import { PowerSchedule } from "./PowerSchedule";
+import { priorities } from "./priorities";
 import { mayChange, mayPlace } from "./rights";
 import { SettingsForm } from "./SettingsForm";
 import { changeVm, useWork, type VmDetail } from "./useVmDetail";
 import { VmPolicy } from "./VmPolicy";
-
-const priorities = ["highest", "high", "medium", "low", "lowest", "never"] as const;
 
 interface Props {
   vm: VmDetail;

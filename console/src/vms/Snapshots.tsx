@@ -8,6 +8,7 @@ import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
+import { OwnDataOf } from "../storage/snapshots";
 import { mayUse } from "./rights";
 import { EditSnapshotDialog } from "./SnapshotDialog";
 import { useWork } from "./useVmDetail";
@@ -66,6 +67,12 @@ export function Snapshots({ vm }: { vm: Vm }) {
               title: words.t("snapshot.taken"),
               key: "taken",
               render: (_, snapshot) => formats.dateTime(Date.parse(snapshot.takenAt)),
+            },
+            {
+              title: words.t("list.ownData"),
+              key: "size",
+              align: "right",
+              render: (_, snapshot) => <OwnDataOf vm={vm.id} snapshot={snapshot.id} />,
             },
             {
               title: words.t("table.state"),

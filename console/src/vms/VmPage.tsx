@@ -5,7 +5,8 @@ import { ActionBar } from "../actions";
 import { adaptVm } from "../api/adapt";
 import { ApiError } from "../api/client";
 import { LoadFailure } from "../common/LoadFailure";
-import { ThingPage } from "../common/ThingPage";
+import { ThingPage, type ThingTab } from "../common/ThingPage";
+import { auditTabs } from "../common/thingTabs";
 import { useWords } from "../common/Words";
 import { EventsOf } from "../events/EventsOf";
 import { Charts } from "../performance/Charts";
@@ -74,7 +75,8 @@ function Tabs({ detail }: { detail: VmDetail }) {
       actions={<ActionBar actions={vmActions} things={[vm]} />}
       tabs={Object.entries(tabs)
         .filter(([, children]) => children)
-        .map(([key, children]) => ({ key, label: words.t(`vmTab.${key}`), children }))}
+        .map(([key, children]): ThingTab => ({ key, label: words.t(`vmTab.${key}`), children }))
+        .concat(auditTabs(words, vm.id))}
     >
       <Notices vm={vm} detail={detail} />
     </ThingPage>

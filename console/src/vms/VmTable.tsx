@@ -1,21 +1,18 @@
-import { Alert, Button, Input, Segmented, Table, type TableColumnsType } from "antd";
+import { Alert, Button, Segmented, Select, Table } from "antd";
 import { useState } from "react";
 import { useIdentity } from "../access/identity";
-import { ActionBar, ActionMenu, useContextMenu } from "../actions";
+import { ActionBar, useContextMenu } from "../actions";
 import { useLive } from "../api/store";
 import { emptyText } from "../common/emptyText";
-import { FolderLink, HostLink, VmLink } from "../common/links";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import { compareNames } from "../model/cluster";
-import type { Vm } from "../model/types";
-import { systemOf } from "./guest";
-import { IfSeen } from "./IfSeen";
+import { SearchBox } from "../lists/SearchBox";
+import { useList } from "../lists/useList";
+import { useListFilter, usePaging } from "../lists/useListFilter";
 import { mayUse } from "./rights";
-import { shareOf, Use } from "./Use";
 import { pageSize, type Row, type Shown, useVmRows, type VmFilter } from "./useVmRows";
-import { VmState } from "./VmState";
 import { vmActions } from "./vmActions";
+import { useVmColumns } from "./vmColumns";
 import "../common/panel.css";
 import "./vms.css";
 
@@ -30,27 +27,26 @@ export function VmTable({ filter = {} }: { filter?: VmFilter }) {
 function Listed({ filter }: { filter: VmFilter }) {
   const words = useWords();
   const live = useLive();
-  const [search, setSearch] = useState("");
-  const [shown, setShown] = useState<Shown>("all");
-  const [page, setPage] = useState(1);
+  const view = useListFilter("vms", { search: "", state: "all", tag: "" });
+  const { tag, state } = view.filter;
+  const search = view.filter.search.trim();
+  const shown = (["running", "stopped", "away"] as const).find((each) => each === state) ?? "all";
   const [chosenIds, setChosenIds] = useState<React.Key[]>([]);
-  const { rows, total, isPaged, isLoading, error } = useVmRows(filter, search, shown, page);
+  const { rows, total, tags, pages, isLoading, error } = useVmRows(filter, { search, shown, tag }, view.page);
+  const isPaged = pages !== undefined;
   const menuFor = useContextMenu(vmActions);
   // Of thousands of VMs some always change. Only the rows of those are drawn anew; the key covers what all rows share.
   const look = `${useFormats().locale} ${useIdentity()?.roles}`;
-  const columns = useColumns(filter, isPaged).map((column) => ({
+  const columns = useVmColumns(filter, isPaged).map((column) => ({
     ...column,
-    // The manager orders its pages by name, and by nothing else.
-    ...(isPaged ? { sorter: false, defaultSortOrder: undefined } : {}),
     shouldCellUpdate: (row: Row, was: Row) => row.detail !== was.detail || (!isPaged && row.vm !== was.vm),
   }));
-  // A filter, or VMs that go, can leave fewer pages.
-  const lastPage = Math.max(1, Math.ceil(total / pageSize));
-  if (page > lastPage) setPage(lastPage);
+  const list = useList({ view, columns, rows, order: "name", pages });
+  const pagination = usePaging(view, total, pageSize);
   // Nothing is done to a VM that the list does not hold.
   const chosen = rows.filter(({ id }) => chosenIds.includes(id)).map(({ vm }) => vm);
   const usable = rows.filter(({ vm }) => mayUse(vm));
-  const isFiltered = search !== "" || shown !== "all";
+  const isFiltered = search !== "" || shown !== "all" || tag !== "";
   return (
     <>
       <div className="toolbar vm-tools" data-testid="vm-tools">
@@ -71,7 +67,7 @@ function Listed({ filter }: { filter: VmFilter }) {
           <Segmented<Shown>
             aria-label={words.t("table.state")}
             value={shown}
-            onChange={setShown}
+            onChange={(next) => view.change({ state: next })}
             options={[
               { value: "all", label: words.t("events.all") },
               { value: "running", label: words.t("vm.running") },
@@ -80,25 +76,21 @@ function Listed({ filter }: { filter: VmFilter }) {
             ]}
           />
         )}
-        <Input
-          allowClear
-          type="search"
-          className="filter-text"
-          placeholder={words.t("table.search")}
-          aria-label={words.t("table.search")}
-          onChange={(change) => setSearch(change.target.value.trim())}
-        />
+        <SearchBox value={view.filter.search} onChange={(typed) => view.change({ search: typed })} />
+        {/* The actions of a selection need their room. */}
+        {chosen.length && !tag ? null : (
+          <TagFilter known={tags} value={tag} onChange={(next) => view.change({ tag: next })} />
+        )}
+        {chosen.length ? null : list.tools}
       </div>
       {error ? <Alert type="error" showIcon title={error.message} /> : null}
       <Table<Row>
         key={look}
+        {...list.table}
         rowKey="id"
         size="small"
         className="wide-table vm-table"
-        columns={columns}
-        dataSource={rows}
         loading={!live.isKnown || isLoading}
-        showSorterTooltip={false}
         onRow={({ vm }) => menuFor(chosenIds.includes(vm.id) ? chosen : [vm])}
         rowSelection={
           usable.length
@@ -110,15 +102,7 @@ function Listed({ filter }: { filter: VmFilter }) {
               }
             : undefined
         }
-        pagination={{
-          hideOnSinglePage: true,
-          pageSize,
-          showSizeChanger: false,
-          total,
-          showTotal: (number) => words.t("vmPage.many", { number }),
-          current: page,
-          onChange: setPage,
-        }}
+        pagination={{ ...pagination, showTotal: (number) => words.t("vmPage.many", { number }) }}
         locale={{
           emptyText: emptyText({ error, isPending: isLoading }, words.t(isFiltered ? "table.noMatch" : "table.empty")),
         }}
@@ -127,100 +111,21 @@ function Listed({ filter }: { filter: VmFilter }) {
   );
 }
 
-const byText = (text: (row: Row) => string | null | undefined) => (one: Row, other: Row) =>
-  compareNames(text(one) ?? "", text(other) ?? "");
-
-function useColumns(filter: VmFilter, isPaged: boolean): TableColumnsType<Row> {
+/** Offers the tags that the list knows, and whatever is typed. */
+function TagFilter({ known, value, onChange }: { known: string[]; value: string; onChange: (tag: string) => void }) {
   const words = useWords();
-  const none = words.t("table.none");
-  return [
-    {
-      title: words.t("table.name"),
-      key: "name",
-      className: "vm-name",
-      defaultSortOrder: "ascend",
-      sorter: byText(({ vm }) => vm.displayName),
-      render: (_, { vm }) => (
-        <VmLink vm={vm}>
-          <strong>{vm.displayName}</strong>
-          {/* One of the same name may be on any other page. */}
-          {isPaged && vm.name !== vm.displayName ? <span className="muted"> ({vm.name})</span> : null}
-        </VmLink>
-      ),
-    },
-    {
-      title: words.t("table.state"),
-      key: "state",
-      sorter: byText(({ vm }) => vm.state),
-      render: (_, { vm }) => <State vm={vm} />,
-    },
-    {
-      title: words.t("table.host"),
-      key: "host",
-      hidden: filter.host !== undefined,
-      sorter: byText(({ vm }) => vm.hostName),
-      render: (_, { vm }) =>
-        vm.hostName ? (
-          <IfSeen cluster={vm.clusterName} name={vm.hostName}>
-            <HostLink host={{ name: vm.hostName }} />
-          </IfSeen>
-        ) : (
-          none
-        ),
-    },
-    {
-      title: words.t("table.address"),
-      key: "address",
-      sorter: byText(({ detail }) => detail.addresses?.[0]),
-      render: (_, { detail: { addresses = [] } }) => <span title={addresses.join("\n")}>{addresses[0] ?? none}</span>,
-    },
-    {
-      title: words.t("vmPage.system"),
-      key: "system",
-      className: "vm-wrap",
-      sorter: byText(({ detail }) => systemOf(detail)),
-      render: (_, { detail }) => systemOf(detail) || none,
-    },
-    {
-      title: words.t("vmPage.folder"),
-      key: "folder",
-      className: "vm-wrap",
-      hidden: filter.folder !== undefined && !filter.subfolders,
-      sorter: byText(({ vm }) => vm.folder?.name),
-      render: (_, { vm }) => (vm.folder ? <FolderLink folder={vm.folder} /> : none),
-    },
-    ...(["cpuCores", "memoryBytes"] as const).map((of) => ({
-      title: words.t(of === "cpuCores" ? "table.cpu" : "table.memory"),
-      key: of,
-      align: "right" as const,
-      className: "num",
-      sorter: (one: Row, other: Row) =>
-        (shareOf({ vm: one.detail, of }) ?? -1) - (shareOf({ vm: other.detail, of }) ?? -1),
-      render: (_: unknown, { detail }: Row) => <Use vm={detail} of={of} isShort />,
-    })),
-    {
-      title: <span className="visually-hidden">{words.t("actions.menu")}</span>,
-      key: "actions",
-      width: 40,
-      render: (_, { vm }) => <ActionMenu actions={vmActions} things={[vm]} />,
-    },
-  ];
-}
-
-/** With what is wrong: why it waits, or that HA would not bring it back. */
-function State({ vm }: { vm: Vm }) {
-  const words = useWords();
-  const formats = useFormats();
-  const isExposed = vm.state === "running" && !vm.isProtected;
+  const [typed, setTyped] = useState("");
+  const offered = new Set([...known, typed.trim()].filter(Boolean));
   return (
-    <>
-      <VmState vm={vm} />
-      {vm.reason ? <span className="cell-note vm-reason">{formats.text(vm.reason)}</span> : null}
-      {isExposed ? (
-        <span className="cell-note" title={formats.text(vm.protection)}>
-          {words.t("vm.unprotected")}
-        </span>
-      ) : null}
-    </>
+    <Select
+      allowClear
+      showSearch={{ onSearch: setTyped }}
+      className="filter-tag"
+      placeholder={words.t("list.tag")}
+      aria-label={words.t("list.tag")}
+      value={value || undefined}
+      onChange={(tag) => onChange(tag ?? "")}
+      options={[...offered].map((tag) => ({ value: tag }))}
+    />
   );
 }

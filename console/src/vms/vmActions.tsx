@@ -27,6 +27,7 @@ import { moveToFolder } from "../folders/moveToFolder";
 import { currentLocale, i18next } from "../i18n";
 import { formats } from "../i18n/format";
 import type { Vm } from "../model/types";
+import { bulkActions } from "./bulkActions";
 import { mayChange, mayPlace, mayUse } from "./rights";
 
 const namesShown = 10;
@@ -251,6 +252,7 @@ export const vmActions: Action<Vm>[] = [
     Dialog: lazy(async () => ({ default: (await import("./RenameDialog")).RenameDialog })),
   },
   { ...moveToFolder, group: "order" },
+  ...bulkActions,
   {
     ...named("delete"),
     icon: <DeleteOutlined />,

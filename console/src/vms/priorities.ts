@@ -1,0 +1,1 @@
+export const priorities = ["highest", "high", "medium", "low", "lowest", "never"] as const;
