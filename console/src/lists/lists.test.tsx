@@ -70,7 +70,7 @@ it("chosen columns are remembered, and CSV has them", async () => {
   const first = await show(<VmTable />);
   await press("Columns");
   fireEvent.click(await screen.findByLabelText("Contact"));
-  fireEvent.click(screen.getByLabelText("Host"));
+  fireEvent.click(screen.getByLabelText("Host", { selector: "input" }));
   first.unmount();
   await show(<VmTable />);
   await screen.findByText("=cmd()");

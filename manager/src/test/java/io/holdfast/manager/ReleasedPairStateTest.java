@@ -9,8 +9,12 @@ import static io.holdfast.manager.ReleasedStateTest.rows;
 import static io.holdfast.manager.ReleasedStateTest.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.manager.store.AuditQuery;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.SqlLedger;
+import io.holdfast.manager.store.TimelineQuery;
+import io.holdfast.manager.store.TimelineQuery.Period;
+import io.holdfast.manager.store.TimelineRecord;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -42,6 +46,20 @@ class ReleasedPairStateTest {
                 SqlLedger other = ledger(pair, state)) {
             assertThat(loaded(other).cluster()).isEqualTo(loaded(one).cluster());
             assertThat(loaded(other).vms()).isEqualTo(loaded(one).vms());
+
+            List<TimelineRecord> lines = one.timeline(TimelineQuery.newest(1000));
+            Period later = new Period(lines.get(lines.size() / 2).entry().wallMillis(), Long.MAX_VALUE);
+            TimelineQuery events = TimelineQuery.newest(1000).during(later);
+            assertThat(other.timeline(events))
+                    .isNotEmpty()
+                    .hasSizeLessThan(lines.size())
+                    .isEqualTo(one.timeline(events));
+            AuditQuery about = new AuditQuery(
+                    null, null, null, 1000, new AuditQuery.Narrowing(0, Period.ANY, "\"path\"", List.of("DB1", "%_")));
+            assertThat(other.audit(about)).isEqualTo(one.audit(about));
+            assertThat(other.audit(about).isEmpty())
+                    .as("only the first release had no audit")
+                    .isEqualTo(one.audit(new AuditQuery(null, null, null, 1)).isEmpty());
         }
     }
 

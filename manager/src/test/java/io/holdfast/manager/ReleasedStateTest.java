@@ -96,6 +96,12 @@ class ReleasedStateTest {
             }
             assertThat(manager.get("/clusters/default").body().toString()).contains("\"standard\"");
             assertThat(manager.get("/audit/verification").body().toString()).contains("\"intact\":true");
+            // The first release had no audit.
+            if (manager.get("/audit/verification").body().path("entries").asInt() > 0) {
+                assertThat(manager.get("/audit?object=db1&outcome=done").items().findValuesAsText("en"))
+                        .anyMatch(sentence -> sentence.contains(" created the VM db1"))
+                        .anyMatch(sentence -> sentence.contains("restart priority: high"));
+            }
         }
         assertThat(differences).isEmpty();
         assertThat(compared).isGreaterThan(500);
