@@ -25,7 +25,8 @@ public final class AuditSentences {
     private static final Map<String, String> PAST = Map.of(
             "take", "took", "give", "gave", "make", "made", "put", "put", "set", "set", "reset", "reset", "shut",
             "shut", "read", "read", "run", "ran", "send", "sent");
-    private static final Map<String, String> DOUBLED = Map.of("stop", "stopped", "plan", "planned", "tag", "tagged");
+    private static final Map<String, String> DOUBLED =
+            Map.of("stop", "stopped", "plan", "planned", "tag", "tagged", "cancel", "cancelled");
     private static final Map<String, List<Row>> ROWS = read();
 
     private AuditSentences() {}
