@@ -58,7 +58,9 @@ export function useVmColumns(filter: VmFilter, isPaged: boolean): Column<Row>[] 
     },
     optional("identifier", "list.identifier", ({ vm }) => vm.name),
     {
-      ...plain("state", "table.state", ({ vm }) => words.vm(vm.state)),
+      ...plain("state", "table.state", ({ vm }) =>
+        vm.isSuspended ? words.t("suspend.suspended") : words.vm(vm.state),
+      ),
       className: undefined,
       render: (_, { vm }) => <State vm={vm} />,
     },
