@@ -5,6 +5,7 @@ import { alertType, client, type Schemas, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
+import "./storage.css";
 
 type Datastore = Schemas["Datastore"];
 
@@ -147,6 +148,13 @@ export function ChapLogin({ help }: { help: string | null }) {
 export function Location({ kind, imported = false }: Pick<Typed, "kind"> & { imported?: boolean }) {
   const words = useWords();
   const { clusters } = useLive();
+  const kinds = [
+    ["nfs", "NFS"],
+    ["san", words.t("datastores.san")],
+    ["ceph", "Ceph"],
+    ["directory", words.t("datastores.directory")],
+    ["iscsi", words.t("datastores.rawLuns")],
+  ] as const;
   return (
     <>
       <Form.Item name="name" label={words.t("table.name")} rules={nameRules}>
@@ -156,15 +164,14 @@ export function Location({ kind, imported = false }: Pick<Typed, "kind"> & { imp
         <Select options={clusters.map(({ name }) => ({ value: name }))} />
       </Form.Item>
       <Form.Item name="kind" label={words.t("datastores.kind")}>
-        <Radio.Group
-          options={[
-            { value: "nfs", label: "NFS" },
-            { value: "iscsi", label: "iSCSI" },
-            { value: "san", label: "SAN" },
-            { value: "ceph", label: "Ceph" },
-            { value: "directory", label: words.t("datastores.directory") },
-          ]}
-        />
+        <Radio.Group className="datastore-kinds">
+          {kinds.map(([value, label]) => (
+            <div key={value}>
+              <Radio value={value}>{label}</Radio>
+              <span className="cell-note">{words.t(`datastores.kinds.${value}`)}</span>
+            </div>
+          ))}
+        </Radio.Group>
       </Form.Item>
       {fieldsOf[kind].map((field) => (
         <Form.Item key={field} name={field} label={words.t(`datastores.${field}`)} rules={required}>

@@ -4,12 +4,13 @@ import { useState } from "react";
 import { client, unwrap } from "../api/client";
 import { FormDialog } from "../common/FormDialog";
 import { useWords } from "../common/Words";
-import { ImageName, imageName } from "./ImageFields";
+import { ImageName, ImageStore, imageName } from "./ImageFields";
 import { useDirectories } from "./volumes";
 
 interface Wanted {
   url: string;
   displayName: string;
+  datastore?: string;
   checksum?: string;
 }
 
@@ -34,17 +35,27 @@ export function FetchImage({ datastore }: { datastore?: string }) {
       <Button icon={<CloudDownloadOutlined />} disabled={!target} onClick={() => setOpen(true)}>
         {words.t("volume.fetch")}
       </Button>
-      {isOpen && target ? <FetchDialog datastore={target} onClose={() => setOpen(false)} /> : null}
+      {isOpen && target ? (
+        <FetchDialog datastore={target} asksStore={!datastore} onClose={() => setOpen(false)} />
+      ) : null}
     </>
   );
 }
 
-function FetchDialog({ datastore, onClose }: { datastore: string; onClose: () => void }) {
+function FetchDialog({
+  datastore,
+  asksStore,
+  onClose,
+}: {
+  datastore: string;
+  asksStore: boolean;
+  onClose: () => void;
+}) {
   const words = useWords();
   const [form] = Form.useForm<Wanted>();
   const save = async (wanted: Wanted) => {
     const displayName = imageName(wanted.displayName, fileOf(wanted.url));
-    unwrap("volume", await client.POST("/volumes", { body: { ...wanted, displayName, datastore, image: true } }));
+    unwrap("volume", await client.POST("/volumes", { body: { datastore, ...wanted, displayName, image: true } }));
     return words.t("volumeAction.fetching", { name: displayName });
   };
   return (
@@ -52,6 +63,7 @@ function FetchDialog({ datastore, onClose }: { datastore: string; onClose: () =>
       title={words.t("volume.fetch")}
       okText={words.t("volume.fetchBegin")}
       form={form}
+      initial={{ datastore }}
       save={save}
       onClose={onClose}
     >
@@ -66,6 +78,7 @@ function FetchDialog({ datastore, onClose }: { datastore: string; onClose: () =>
         />
       </Form.Item>
       <ImageName autoFocus={false} />
+      {asksStore ? <ImageStore /> : null}
       <Form.Item name="checksum" label={words.t("volume.checksum")}>
         <Input />
       </Form.Item>

@@ -1,5 +1,7 @@
-import { Form, Input } from "antd";
+import { Form, Input, Select } from "antd";
+import { may, placeOf, useIdentity } from "../access/identity";
 import { useWords } from "../common/Words";
+import { useDirectories } from "./volumes";
 
 const longest = 128;
 
@@ -17,4 +19,27 @@ export function ImageName({ autoFocus = true }: { autoFocus?: boolean }) {
 export function imageName(typed: string, file: string): string {
   const name = typed.trim();
   return /\.iso$/i.test(file) && !/\.iso$/i.test(name) ? `${name}.iso` : name;
+}
+
+/** The datastores to which this person may send an image. */
+export function useImageStores() {
+  const who = useIdentity();
+  return (useDirectories().data ?? []).filter((store) => may(who, "operator", placeOf(store)));
+}
+
+/** The field `datastore`. */
+export function ImageStore() {
+  const words = useWords();
+  const stores = useImageStores();
+  const hasClusters = new Set(stores.map(({ cluster }) => cluster.id)).size > 1;
+  return (
+    <Form.Item name="datastore" label={words.t("volume.datastore")}>
+      <Select
+        options={stores.map(({ id, name, cluster }) => ({
+          value: id,
+          label: hasClusters ? `${name} · ${cluster.name}` : name,
+        }))}
+      />
+    </Form.Item>
+  );
 }

@@ -3,14 +3,14 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Form, Input, Modal, Progress } from "antd";
 import { useRef, useState } from "react";
 import { useWords } from "../common/Words";
-import { ImageName, imageName } from "./ImageFields";
-import { uploadImage, useDirectories, useVolumesChanged } from "./volumes";
+import { ImageName, ImageStore, imageName, useImageStores } from "./ImageFields";
+import { uploadImage, useVolumesChanged } from "./volumes";
 
 /** Sends an ISO file, or the image of a disk, to a shared directory. */
 export function UploadImage({ datastore }: { datastore?: string }) {
   const words = useWords();
-  const directories = useDirectories();
-  const target = datastore ?? directories.data?.[0]?.id;
+  const stores = useImageStores();
+  const target = datastore ?? stores[0]?.id;
   const changed = useVolumesChanged();
   const input = useRef<HTMLInputElement>(null);
   const [share, setShare] = useState(0);
@@ -19,7 +19,7 @@ export function UploadImage({ datastore }: { datastore?: string }) {
     mutationFn: ({ file, ...typed }: { file: File } & Typed) => {
       setChosen(undefined);
       setShare(0);
-      return uploadImage(file, typed, target ?? "", setShare);
+      return uploadImage(file, typed, typed.datastore ?? target ?? "", setShare);
     },
     // Its task tells of a success. After a failure the dialog comes back, with the reason.
     onError: (_, { file }) => setChosen(file),
@@ -55,7 +55,8 @@ export function UploadImage({ datastore }: { datastore?: string }) {
       {chosen ? (
         <NameDialog
           file={chosen}
-          proposal={upload.variables ?? { displayName: chosen.name }}
+          proposal={upload.variables ?? { displayName: chosen.name, datastore: target }}
+          asksStore={!datastore}
           error={upload.error}
           onName={(typed) =>
             upload.mutate({ ...typed, displayName: imageName(typed.displayName, chosen.name), file: chosen })
@@ -69,18 +70,20 @@ export function UploadImage({ datastore }: { datastore?: string }) {
 
 interface Typed {
   displayName: string;
+  datastore?: string;
   checksum?: string;
 }
 
 interface NameProps {
   file: File;
   proposal: Typed;
+  asksStore: boolean;
   error: Error | null;
   onName: (typed: Typed) => void;
   onClose: () => void;
 }
 
-function NameDialog({ file, proposal, error, onName, onClose }: NameProps) {
+function NameDialog({ file, proposal, asksStore, error, onName, onClose }: NameProps) {
   const words = useWords();
   const [form] = Form.useForm<Typed>();
   return (
@@ -94,6 +97,7 @@ function NameDialog({ file, proposal, error, onName, onClose }: NameProps) {
       <p style={{ marginBottom: 16, overflowWrap: "anywhere" }}>{file.name}</p>
       <Form form={form} name="upload" layout="vertical" initialValues={proposal} onFinish={onName}>
         <ImageName />
+        {asksStore ? <ImageStore /> : null}
         <Form.Item name="checksum" label={words.t("volume.checksum")}>
           <Input />
         </Form.Item>

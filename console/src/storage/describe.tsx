@@ -9,7 +9,7 @@ import type { Light } from "../model/types";
 type Datastore = Schemas["Datastore"];
 
 export const kindOf = ({ nfs, iscsi, san, ceph }: Datastore, words: Words) =>
-  nfs ? "NFS" : iscsi ? "iSCSI" : san ? "SAN" : ceph ? "Ceph" : words.t("datastores.directory");
+  nfs ? "NFS" : iscsi ? words.t("datastores.rawLuns") : san ? "SAN" : ceph ? "Ceph" : words.t("datastores.directory");
 
 export const locationOf = ({ nfs, iscsi, san, ceph, sharedPath }: Datastore) =>
   nfs

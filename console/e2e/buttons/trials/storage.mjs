@@ -84,6 +84,7 @@ export async function images({ person, manager, scene }) {
   await (await chooser).setFiles({ name: "Rescue CD (x64) 2026.iso", mimeType: "", buffer: disc });
   assert.equal(await person.field("table.name").inputValue(), "Rescue CD (x64) 2026.iso");
   await person.fill({ "table.name": "救援盘 2026" });
+  await person.choose(person.field("volume.datastore"), "files");
   await person.picture("upload");
   await person.page.route(/\/content\?.*offset=0/, (request) => request.abort(), { times: 1 });
   await person.submit([
@@ -92,7 +93,8 @@ export async function images({ person, manager, scene }) {
     "upload PUT /volumes/{volume}/content",
   ]);
   const { name } = (await manager.get("/volumes")).items.find(({ displayName }) => displayName === "救援盘 2026.iso");
-  const { file } = await manager.volumeIsReady(name);
+  const { file, datastore } = await manager.volumeIsReady(name);
+  assert.equal(datastore.name, "files");
   assert.match(file, /\.iso$/);
   await person.page.locator(".notice", { hasText: person.text("tasks.done") }).waitFor();
   assert.equal(await person.page.locator(".notice", { hasText: "救援盘" }).count(), 1);
