@@ -64,7 +64,7 @@ control holdfast-cli $'libc6 (>= 2.36), zlib1g\nRecommends: bash-completion, les
 managing='ipmitool, gpg, gpg-agent, osinfo-db'
 outlets='fence-agents, snmp, telnet'
 control holdfast-manager "holdfast-cli (= $version), $managing"$'\nSuggests: '"$outlets" 'Holdfast: a management node'
-control holdfast-host "holdfast-cli (= $version), libvirt-daemon-system, qemu-system-x86, qemu-utils, qemu-block-extra, ovmf, swtpm, swtpm-tools, mtools, galera-arbitrator-4, $managing"$'\nRecommends: libnbd0, nfs-common, xz-utils, bzip2, zstd\nSuggests: '"$outlets"', lvm2, multipath-tools, open-iscsi, ceph-mon, ceph-mgr, ceph-osd, openvswitch-switch, lldpd, restic, fuse3, grub-common, virt-v2v, nbdkit, libnbd-bin' \
+control holdfast-host "holdfast-cli (= $version), libvirt-daemon-system, qemu-system-x86, qemu-utils, qemu-block-extra, ovmf, swtpm, swtpm-tools, mtools, galera-arbitrator-4, $managing"$'\nRecommends: libnbd0, xorriso, nfs-common, xz-utils, bzip2, zstd\nSuggests: '"$outlets"', lvm2, multipath-tools, open-iscsi, ceph-mon, ceph-mgr, ceph-osd, openvswitch-switch, lldpd, restic, fuse3, grub-common, virt-v2v, nbdkit, libnbd-bin' \
   'Holdfast: a hypervisor'
 for package in holdfast-cli holdfast-manager holdfast-host; do build $package; done
 install -m 755 "$home/packaging/debian/install" "$repository/install.sh"

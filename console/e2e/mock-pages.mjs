@@ -9,6 +9,21 @@ const hosts = [1, 2, 3].map((number) => ({ id: `h${number}`, name: `host${number
 const vms = ["billing", "ledger", "gateway", "mail"].map((name, index) => ({ id: `v${index + 1}`, name }));
 const cpuFeatures = ["aes", "avx", "avx2", "ibpb", "sse4.2", "xsaves"];
 const nfs = { id: "d2", name: "nfs" };
+const goldenTemplate = {
+  id: "t1",
+  name: "web-2026",
+  datastore: nfs,
+  image: true,
+  format: "qcow2",
+  sizeBytes: 20 * 2 ** 30,
+  stage: "ready",
+  template: {
+    cpuCores: 2,
+    memoryBytes: 4 * 2 ** 30,
+    networks: ["business"],
+    otherDisks: [{ id: "t2", name: "web-2026-disk1", sizeBytes: 100 * 2 ** 30, ready: true }],
+  },
+};
 const reached = hosts.map((host) => ({ host, state: "ok", lastWriteMillis: 4 }));
 const sum = (unplannedMillis, percent) => ({ serviceMillis: 172_800_000, unplannedMillis, plannedMillis: 0, percent });
 const said = (en, zh) => ({ code: en, text: { en, zh } });
@@ -452,15 +467,18 @@ const answers = {
     })),
   },
   "/volumes": {
-    items: vms.map((vm) => ({
-      id: vm.id,
-      name: `${vm.name}-disk1`,
-      datastore: nfs,
-      format: "qcow2",
-      sizeBytes: 40 * gib,
-      stage: "ready",
-      vms: [vm],
-    })),
+    items: [
+      goldenTemplate,
+      ...vms.map((vm) => ({
+        id: vm.id,
+        name: `${vm.name}-disk1`,
+        datastore: nfs,
+        format: "qcow2",
+        sizeBytes: 40 * gib,
+        stage: "ready",
+        vms: [vm],
+      })),
+    ],
   },
 };
 

@@ -32,7 +32,15 @@ const global = (to: string, key: string, role?: Role): Page => ({ to, key, role,
 
 const entries: readonly Entry[] = [
   { key: "overview", icon: <AppstoreOutlined />, pages: [ofClusters("/cluster", "cluster")], also: "/clusters" },
-  { key: "vms", icon: <DesktopOutlined />, pages: [{ to: "/vms", key: "vms" }], also: "/folders" },
+  {
+    key: "vms",
+    icon: <DesktopOutlined />,
+    pages: [
+      { to: "/vms", key: "vms" },
+      { to: "/templates", key: "templates", on: "some-folder" },
+    ],
+    also: "/folders",
+  },
   { key: "hosts", icon: <CloudServerOutlined />, pages: [ofClusters("/hosts", "hosts")] },
   {
     key: "storage",

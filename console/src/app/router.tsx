@@ -54,6 +54,11 @@ const vmsRoute = createRoute({
   path: "/vms",
   component: lazyRouteComponent(() => import("../vms/VmsPage"), "VmsPage"),
 });
+const templatesRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/templates",
+  component: lazyRouteComponent(() => import("../vms/TemplatesPage"), "TemplatesPage"),
+});
 const datastoresRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/datastores",
@@ -237,6 +242,7 @@ export const router = createRouter({
     folderRoute,
     hostPerformanceRoute,
     vmsRoute,
+    templatesRoute,
     vmPerformanceRoute,
     screenRoute,
     consoleRoute,

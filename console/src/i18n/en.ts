@@ -13,6 +13,7 @@ import { servicesEn } from "./serviceTexts";
 import { shutdownEn } from "./shutdownTexts";
 import { suspendEn } from "./suspendTexts";
 import { tasksEn } from "./taskTexts";
+import { customizationEn, templatesEn } from "./templateTexts";
 import { vmCardEn } from "./vmCardTexts";
 import { vmPageEn } from "./vmPageTexts";
 import { vmEn } from "./vmTexts";
@@ -23,6 +24,7 @@ export const en = {
     cluster: "Cluster",
     hosts: "Hosts",
     vms: "Virtual machines",
+    templates: "Templates",
     datastores: "Datastores",
     volumes: "Disks and images",
     snapshots: "Snapshots",
@@ -244,7 +246,7 @@ export const en = {
     cloneHint:
       "The new one has copies of all disks and new network addresses. This one does not start until they are made.",
     templateHint:
-      "A template is an image of the first disk, with the hardware. New virtual machines can begin with it.",
+      "The template gets copies of all disks, and the settings. This virtual machine does not start until they are made.",
     address: "Address of the guest",
     addressHint: "Leave it empty for DHCP.",
     gateway: "Gateway",
@@ -262,6 +264,8 @@ export const en = {
     network: "Network",
     firmware: "Firmware",
   },
+  templates: templatesEn,
+  customization: customizationEn,
   ...vmEn,
   ...vmPageEn,
   suspend: suspendEn,

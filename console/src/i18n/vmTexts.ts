@@ -85,8 +85,6 @@ export const vmEn = {
     user: "A user with an SSH key",
     userData: "Own user-data",
     userDataRule: "Paste the whole file. It begins with a line such as #cloud-config.",
-    renew: "Give the copy its own name and user",
-    renewHint: "The guest needs cloud-init. Without this, the copy of a cloud image has no network.",
   },
   download: "Download {{name}}",
   schedule: {
@@ -220,8 +218,6 @@ export const vmZh: typeof vmEn = {
     user: "用户和 SSH 公钥",
     userData: "自定义 user-data",
     userDataRule: "请粘贴完整的文件，首行通常为 #cloud-config。",
-    renew: "为克隆设置新的主机名和用户",
-    renewHint: "客户机需装有 cloud-init。若不设置，云镜像的克隆将无法联网。",
   },
   download: "下载 {{name}}",
   schedule: {

@@ -14,6 +14,7 @@ import { servicesZh } from "./serviceTexts";
 import { shutdownZh } from "./shutdownTexts";
 import { suspendZh } from "./suspendTexts";
 import { tasksZh } from "./taskTexts";
+import { customizationZh, templatesZh } from "./templateTexts";
 import { vmCardZh } from "./vmCardTexts";
 import { vmPageZh } from "./vmPageTexts";
 import { vmZh } from "./vmTexts";
@@ -24,6 +25,7 @@ export const zh: Texts = {
     cluster: "集群",
     hosts: "主机",
     vms: "虚拟机",
+    templates: "模板",
     datastores: "数据存储",
     volumes: "磁盘与镜像",
     snapshots: "快照",
@@ -243,7 +245,7 @@ export const zh: Texts = {
     button: "新建虚拟机",
     create: "创建并启动",
     cloneHint: "新虚拟机拥有全部磁盘的副本和新的网络地址。复制完成前，原虚拟机不会启动。",
-    templateHint: "模板是第一块磁盘的镜像，并保留硬件配置，可作为新虚拟机的系统来源。",
+    templateHint: "模板包含全部磁盘的副本和各项设置。复制完成前，该虚拟机不会启动。",
     address: "客户机地址",
     addressHint: "留空则使用 DHCP。",
     gateway: "网关",
@@ -261,6 +263,8 @@ export const zh: Texts = {
     network: "网络",
     firmware: "固件",
   },
+  templates: templatesZh,
+  customization: customizationZh,
   ...vmZh,
   ...vmPageZh,
   suspend: suspendZh,

@@ -69,7 +69,7 @@ export function VolumeTable({ store }: { store?: Schemas["Datastore"] }) {
 }
 
 /** How far it is; a failure says why, and that it is tried again. */
-function Stage({ volume }: { volume: Volume }) {
+export function Stage({ volume }: { volume: Volume }) {
   const words = useWords();
   const formats = useFormats();
   const failure = volume.progress?.failure;
@@ -82,7 +82,7 @@ function useColumns(withDatastore: boolean): Column<Volume>[] {
   const words = useWords();
   const formats = useFormats();
   const placed = new Set(useLive().vms.flatMap((vm) => (vm.hostId ? vm.id : [])));
-  const kind = (volume: Volume) => words.t(`volume.${volumeKind(volume)}`);
+  const kind = (volume: Volume) => words.t(volume.template ? "templates.kind" : `volume.${volumeKind(volume)}`);
   return [
     {
       title: words.t("table.name"),
@@ -137,13 +137,14 @@ function useColumns(withDatastore: boolean): Column<Volume>[] {
       key: "vms",
       csv: ({ vms }) => vms.map(nameOf).join(", "),
       className: "wrap",
-      render: (_, { vms, leftoverSnapshots, replaced, replacedBy }) => (
+      render: (_, { vms, partOf, leftoverSnapshots, replaced, replacedBy }) => (
         <div className="link-list">
           {vms.slice(0, mostVms).map((vm) => (
             <VmLink key={vm.id} vm={vm} />
           ))}
           {vms.length > mostVms ? words.t("cluster.more", { number: vms.length - mostVms }) : null}
-          {vms.length ? null : words.t("table.none")}
+          {vms.length || partOf ? null : words.t("table.none")}
+          {partOf ? <div>{words.t("templates.partOf", { name: partOf.name })}</div> : null}
           {replacedBy ? <div>{words.t("volume.oldCopy", { name: replacedBy.name })}</div> : null}
           {replaced && !replacedBy ? <div>{words.t("volume.outdated")}</div> : null}
           {leftoverSnapshots?.length ? (

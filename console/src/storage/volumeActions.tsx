@@ -33,7 +33,12 @@ export const volumeActions: Action<Volume>[] = [
     place: placeOfVolume,
     isDanger: true,
     isForMany: true,
-    whyNot: (volume, words) => (volume.vms.length > 0 ? words.t("volumeAction.inUse") : null),
+    whyNot: ({ vms, partOf }, words) =>
+      partOf
+        ? words.t("templates.partOf", { name: partOf.name })
+        : vms.length > 0
+          ? words.t("volumeAction.inUse")
+          : null,
     ask: (volumes, words) => ({
       title: words.t("volume.deleteAsk", { name: someNames(volumes.map((volume) => ({ name: nameOf(volume) }))) }),
       consequences: words.t("volumeAction.deleteEffect"),

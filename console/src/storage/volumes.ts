@@ -45,7 +45,7 @@ export function useUnusedVolumes(enabled: boolean) {
     enabled,
     queryFn: async () =>
       unwrap("volumes", await client.GET("/volumes")).items.filter(
-        ({ image, stage, vms }) => !image && stage === "ready" && vms.length === 0,
+        ({ image, partOf, stage, vms }) => !image && !partOf && stage === "ready" && vms.length === 0,
       ),
   });
 }

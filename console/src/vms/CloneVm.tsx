@@ -4,7 +4,7 @@ import { client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
 import { DisplayNameField } from "./DisplayNameField";
-import { cloudInit, type Guest, GuestFields } from "./GuestFields";
+import { type Guest, GuestFields, guestRequest } from "./GuestFields";
 import { useSupplies } from "./useSupplies";
 import { loadVm } from "./useVmDetail";
 import { type DialogProps, VmDialog } from "./VmDialog";
@@ -12,34 +12,31 @@ import { type DialogProps, VmDialog } from "./VmDialog";
 interface Wanted extends Guest {
   displayName: string;
   datastore?: string;
-  renew?: boolean;
   newTpm?: boolean;
   disconnected?: boolean;
 }
 
-/** Makes an image of the VM's first disk. New VMs can begin with it. */
-export async function makeTemplate(vm: string, displayName: string) {
+/** Copies all disks and the settings of a VM; by default to the datastore of its first disk. */
+export async function makeTemplate(vm: string, displayName: string, datastore?: string) {
   const { cluster, disks } = await loadVm(vm);
-  const [disk] = disks;
   const body = {
     cluster: cluster.id,
-    datastore: disk?.datastore.id ?? "",
+    datastore: datastore ?? disks[0]?.datastore.id ?? "",
     displayName,
-    image: true,
-    copyOf: disk?.volume,
+    templateOf: vm,
   };
   return unwrap("volume", await client.POST("/volumes", { body }));
 }
 
-/** Makes a VM with copies of this one's disks. With `renew`, cloud-init tells the copy who it is. */
+/** Makes a VM with copies of this one's disks. */
 export async function makeClone(vm: Pick<Vm, "id" | "clusterId">, wanted: Wanted) {
   const body = {
     displayName: wanted.displayName.trim(),
     cluster: vm.clusterId,
     copyOf: vm.id,
     ...(wanted.datastore ? { datastore: wanted.datastore } : {}),
-    ...(wanted.renew ? { cloudInit: cloudInit(wanted) } : {}),
     ...(wanted.disconnected ? { disconnected: true } : {}),
+    ...guestRequest(wanted),
     ...(wanted.newTpm ? { tpmState: "new" as const } : {}),
   };
   return unwrap("vm", await client.POST("/vms", { body }));
@@ -54,7 +51,8 @@ export function CloneDialog(props: DialogProps<Vm>) {
     <VmDialog<Vm, Wanted>
       {...props}
       label={words.t("vmAction.clone")}
-      initial={{ displayName: words.t("vmPage.cloneName", { name: vm.displayName }) }}
+      initial={{ displayName: words.t("vmPage.cloneName", { name: vm.displayName }), way: "none" }}
+      width={600}
       send={makeClone}
     >
       <p>{words.t(vm.state === "stopped" ? "newVm.cloneHint" : "vmPage.cloneRunning")}</p>
@@ -76,15 +74,23 @@ export function CloneDialog(props: DialogProps<Vm>) {
 
 export function TemplateDialog(props: DialogProps<Vm>) {
   const words = useWords();
+  const { stores = [] } = useSupplies(undefined, props.things[0]?.clusterId);
   return (
-    <VmDialog<Vm, { displayName: string }>
+    <VmDialog<Vm, { displayName: string; datastore?: string }>
       {...props}
       label={words.t("vmAction.template")}
       initial={{ displayName: words.t("vmPage.templateName", { name: props.things[0]?.displayName }) }}
-      send={(vm, { displayName }) => makeTemplate(vm.id, displayName.trim())}
+      send={(vm, { displayName, datastore }) => makeTemplate(vm.id, displayName.trim(), datastore)}
     >
       <p>{words.t("newVm.templateHint")}</p>
       <DisplayNameField />
+      <Form.Item name="datastore" label={words.t("volume.datastore")}>
+        <Select
+          allowClear
+          placeholder={words.t("templates.asFirstDisk")}
+          options={stores.map((store) => ({ value: store.id, label: store.name }))}
+        />
+      </Form.Item>
     </VmDialog>
   );
 }
@@ -92,7 +98,6 @@ export function TemplateDialog(props: DialogProps<Vm>) {
 function CloneGuest({ vm }: { vm: string }) {
   const words = useWords();
   const hardware = useQuery({ queryKey: ["vm", vm], queryFn: () => loadVm(vm) }).data?.hardware;
-  const isRenewed = Form.useWatch("renew");
   return (
     <>
       {hardware?.tpm ? (
@@ -100,10 +105,7 @@ function CloneGuest({ vm }: { vm: string }) {
           <Checkbox>{words.t("hardware.newTpm")}</Checkbox>
         </Form.Item>
       ) : null}
-      <Form.Item name="renew" valuePropName="checked" extra={words.t("guest.renewHint")}>
-        <Checkbox>{words.t("guest.renew")}</Checkbox>
-      </Form.Item>
-      {isRenewed ? <GuestFields /> : null}
+      <GuestFields windows={hardware?.windows === true} />
     </>
   );
 }

@@ -4,17 +4,20 @@ import { Link } from "@tanstack/react-router";
 import { Alert, Button, Checkbox, Form, InputNumber, Modal, Select } from "antd";
 import { useState } from "react";
 import { may, useIdentity } from "../access/identity";
-import { useOutcome } from "../actions";
+import { nameOf, useOutcome } from "../actions";
 import { client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { FolderSelect } from "../folders/FolderSelect";
 import { placeOfFolder, useFolders } from "../folders/folders";
+import { useFormats } from "../i18n/format";
 import { useImages, useUnusedVolumes, type Volume, volumeKind } from "../storage/volumes";
 import { DisplayNameField } from "./DisplayNameField";
 import { firmwares } from "./firmwares";
-import { cloudInit, type Guest, GuestFields } from "./GuestFields";
+import { type Guest, GuestFields, guestRequest } from "./GuestFields";
 import { bytesOf, gib, sizeRules } from "./sizes";
+import { isWhole, otherDisks } from "./templates";
 import { useSupplies } from "./useSupplies";
+import type { DialogProps } from "./VmDialog";
 import { start } from "./vmActions";
 
 interface Wanted extends Guest {
@@ -29,6 +32,8 @@ interface Wanted extends Guest {
   system?: string;
   drivers?: string;
   network?: string;
+  /** Of a template's second and later network adapters. */
+  moreNetworks?: (string | undefined)[];
   tpm?: boolean;
   keepTpm?: boolean;
   firmwareVolume?: string;
@@ -41,20 +46,32 @@ interface Place {
   cluster?: string;
 }
 
-/** The buttons that make a VM, for those who may. What is left as it is in the form suits most systems. */
-export function NewVm(place: Place) {
-  const words = useWords();
+/** Where this person makes a VM; undefined: nowhere. */
+function useWhere(place: Place): Place | undefined {
   const who = useIdentity();
-  const [isOpen, setOpen] = useState(false);
-  const operatesCluster = may(who, "operator", "some-cluster");
   const folders = useFolders();
   const own = folders.data?.items.find(
     (folder) =>
-      (place.folder ?? folder.id) === folder.id && may(who, "operator", placeOfFolder(folder.cluster, folder)),
+      (place.folder ?? folder.id) === folder.id &&
+      (place.cluster ?? folder.cluster.id) === folder.cluster.id &&
+      may(who, "operator", placeOfFolder(folder.cluster, folder)),
   );
-  const isInFolder = !operatesCluster || place.folder !== undefined;
-  if (isInFolder && !own) return null;
-  const where = isInFolder ? { folder: own?.id, cluster: own?.cluster.id } : place;
+  if (may(who, "operator", "some-cluster") && place.folder === undefined) return place;
+  return own && { folder: own.id, cluster: own.cluster.id };
+}
+
+export function DeployDialog({ things: [template], onClose }: DialogProps<Volume>) {
+  const where = useWhere({ cluster: template?.template?.cluster });
+  return where ? <NewVmForm {...where} deployed={template} onClose={onClose} /> : null;
+}
+
+/** The buttons that make a VM, for those who may. What is left as it is in the form suits most systems. */
+export function NewVm(place: Place) {
+  const words = useWords();
+  const [isOpen, setOpen] = useState(false);
+  const operatesCluster = may(useIdentity(), "operator", "some-cluster");
+  const where = useWhere(place);
+  if (!where) return null;
   return (
     <>
       {operatesCluster && !place.folder ? <Link to="/vms/import">{words.t("imports.title")}</Link> : null}
@@ -66,9 +83,9 @@ export function NewVm(place: Place) {
   );
 }
 
-function choices(images: Volume[], kind: "disc" | "diskImage") {
+function choices(images: Volume[], kind: "disc" | "diskImage" | "template") {
   return images
-    .filter((image) => volumeKind(image) === kind)
+    .filter((image) => (image.template ? "template" : volumeKind(image)) === kind)
     .map((image) => ({ value: image.id, label: image.displayName || image.name }));
 }
 
@@ -98,8 +115,9 @@ function KeptFirmware({ stores, onChoose }: { stores: readonly string[]; onChoos
   );
 }
 
-function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }) {
+function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: Volume; onClose: () => void }) {
   const words = useWords();
+  const formats = useFormats();
   const [form] = Form.useForm<Wanted>();
   const outcome = useOutcome();
   const { stores, networksOf } = useSupplies(folder, cluster);
@@ -109,7 +127,7 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
   const networks = networksOf(clusterId);
   const isStarted = Form.useWatch("isStarted", form) ?? true;
   const volumes = useImages();
-  const images = (volumes.data ?? []).filter((volume) => volume.stage === "ready");
+  const images = (volumes.data ?? []).filter(isWhole);
   const systems = useQuery({
     queryKey: ["operating-systems"],
     queryFn: async () => unwrap("systems", await client.GET("/operating-systems")).items,
@@ -117,27 +135,52 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
   const suit = (id: string) => {
     const os = systems.data?.find((one) => one.id === id);
     if (!os) return;
+    if (os.windows && form.getFieldValue("way") === "cloudInit") form.setFieldValue("way", "none");
     const { cpuCores, firmware, tpm } = os;
     form.setFieldsValue({ cpuCores, firmware, tpm, memoryGib: os.memoryBytes / gib, diskGib: os.diskBytes / gib });
   };
+  const valuesOf = (image: Volume | undefined): Partial<Wanted> => {
+    if (!image?.template) return {};
+    const { cpuCores, memoryBytes, networks: its = [] } = image.template;
+    const store = stores?.find(({ id }) => id === image.datastore.id);
+    const [network, ...moreNetworks] = its;
+    const sizes = { cpuCores, memoryGib: memoryBytes / gib, diskGib: image.sizeBytes / gib };
+    return { ...sizes, ...(store ? { datastore: store.id } : {}), network, moreNetworks, way: "none" };
+  };
   const begin = (id: string | undefined) => {
-    const image = images.find((volume) => volume.id === id);
-    if (!image?.template) return;
-    const { cpuCores, memoryBytes, hardware } = image.template;
-    const sizes = { memoryGib: memoryBytes / gib, diskGib: image.sizeBytes / gib };
-    form.setFieldsValue({ cpuCores, firmware: hardware.firmware, tpm: hardware.tpm, ...sizes });
+    const isWindows = systems.data?.find((one) => one.id === form.getFieldValue("system"))?.windows;
+    // A cloud image has no user without cloud-init. A template brings its own way.
+    form.setFieldsValue({ way: isWindows ? "none" : "cloudInit", ...valuesOf(images.find((one) => one.id === id)) });
   };
   const chosenId = Form.useWatch("image", form);
-  const chosen = images.find((volume) => volume.id === chosenId);
+  const chosen = deployed ?? images.find((volume) => volume.id === chosenId);
+  const template = chosen?.template;
   const firmware = Form.useWatch("firmware", form) ?? "bios";
   const firmwareVolume = Form.useWatch("firmwareVolume", form);
   const system = Form.useWatch("system", form);
-  const windows = (systems.data?.find((one) => one.id === system) ?? chosen?.template?.hardware)?.windows === true;
+  const windows = (template?.hardware ?? systems.data?.find((one) => one.id === system))?.windows === true;
+  const networkChoices = networks.map((name) => ({ value: name, label: name }));
   const create = useMutation({
     mutationFn: async (wanted: Wanted) => {
-      const image = images.find((volume) => volume.id === wanted.image);
+      const image = chosen;
       const drivers = images.find((volume) => volume.id === wanted.drivers);
       const isDisc = image !== undefined && volumeKind(image) === "disc";
+      const sizeBytes = bytesOf(wanted.diskGib);
+      const ofTemplate = ({ id, sizeBytes: least }: Volume) => ({
+        template: id,
+        datastore: wanted.datastore,
+        ...(sizeBytes === bytesOf(least / gib) ? {} : { firstDiskBytes: sizeBytes }),
+      });
+      const anew = {
+        disks: [{ datastore: wanted.datastore, sizeBytes, ...(image && !isDisc ? { image: image.id } : {}) }],
+        hardware: {
+          firmware: wanted.firmware,
+          tpm: wanted.tpm === true,
+          windows,
+          ...(drivers ? { drivers: { datastore: drivers.datastore.id, volume: drivers.file } } : {}),
+          ...(isDisc ? { disc: { datastore: image.datastore.id, volume: image.file } } : {}),
+        },
+      };
       const vm = unwrap(
         "vm",
         await client.POST("/vms", {
@@ -147,24 +190,11 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
             ...(wanted.folder ? { folder: wanted.folder } : {}),
             cpuCores: wanted.cpuCores,
             memoryBytes: bytesOf(wanted.memoryGib),
-            disks: [
-              {
-                datastore: wanted.datastore,
-                sizeBytes: bytesOf(wanted.diskGib),
-                ...(image && !isDisc ? { image: image.id } : {}),
-              },
-            ],
-            ...(image && !isDisc && !windows ? { cloudInit: cloudInit(wanted) } : {}),
+            ...(image?.template ? ofTemplate(image) : anew),
+            ...guestRequest(wanted),
             ...(wanted.keepTpm ? { tpmState: "copy" as const } : {}),
             ...(wanted.firmwareVolume ? { firmwareVolume: wanted.firmwareVolume } : {}),
-            nics: wanted.network ? [{ network: wanted.network }] : [],
-            hardware: {
-              firmware: wanted.firmware,
-              tpm: wanted.tpm === true,
-              windows,
-              ...(drivers ? { drivers: { datastore: drivers.datastore.id, volume: drivers.file } } : {}),
-              ...(isDisc ? { disc: { datastore: image.datastore.id, volume: image.file } } : {}),
-            },
+            nics: [wanted.network, ...(wanted.moreNetworks ?? [])].flatMap((network) => (network ? [{ network }] : [])),
           },
         }),
       );
@@ -179,7 +209,7 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
       open
       width={600}
       centered
-      title={words.t("newVm.button")}
+      title={deployed ? words.t("templates.deployTitle", { name: nameOf(deployed) }) : words.t("newVm.button")}
       okText={words.t(isStarted ? "newVm.create" : "vmPage.create")}
       confirmLoading={create.isPending}
       okButtonProps={{ disabled: !stores?.length }}
@@ -202,6 +232,7 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
             firmware: "bios",
             folder,
             isStarted: true,
+            ...valuesOf(deployed),
           }}
         >
           <div className="form-row">
@@ -210,28 +241,32 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
               <FolderSelect cluster={clusterId} />
             </Form.Item>
           </div>
-          <Form.Item name="image" label={words.t("newVm.begin")}>
-            <Select
-              allowClear
-              placeholder={words.t("newVm.emptyDisk")}
-              options={[
-                { label: words.t("newVm.installed"), options: choices(images, "diskImage") },
-                { label: words.t("newVm.install"), options: choices(images, "disc") },
-              ].filter((group) => group.options.length > 0)}
-              onChange={begin}
-            />
-          </Form.Item>
-          <Form.Item name="system" label={words.t("hardware.system")}>
-            <Select
-              showSearch={{ optionFilterProp: "label" }}
-              placeholder={words.t("hardware.systemHint")}
-              loading={systems.isPending}
-              options={(systems.data ?? []).map((os) => ({ value: os.id, label: os.name }))}
-              onChange={suit}
-            />
-          </Form.Item>
-          {chosen && volumeKind(chosen) === "diskImage" && !windows ? <GuestFields /> : null}
-          {windows ? (
+          {deployed ? null : (
+            <Form.Item name="image" label={words.t("newVm.begin")}>
+              <Select
+                allowClear
+                placeholder={words.t("newVm.emptyDisk")}
+                options={[
+                  { label: words.t("page.templates"), options: choices(images, "template") },
+                  { label: words.t("newVm.installed"), options: choices(images, "diskImage") },
+                  { label: words.t("newVm.install"), options: choices(images, "disc") },
+                ].filter((group) => group.options.length > 0)}
+                onChange={begin}
+              />
+            </Form.Item>
+          )}
+          {template ? null : (
+            <Form.Item name="system" label={words.t("hardware.system")}>
+              <Select
+                showSearch={{ optionFilterProp: "label" }}
+                placeholder={words.t("hardware.systemHint")}
+                loading={systems.isPending}
+                options={(systems.data ?? []).map((os) => ({ value: os.id, label: os.name }))}
+                onChange={suit}
+              />
+            </Form.Item>
+          )}
+          {windows && !template ? (
             <Form.Item
               name="drivers"
               label={words.t("hardware.drivers")}
@@ -248,10 +283,23 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
             <Form.Item name="memoryGib" label={words.t("newVm.memory")} rules={sizeRules}>
               <InputNumber />
             </Form.Item>
-            <Form.Item name="diskGib" label={words.t("newVm.disk")} rules={sizeRules}>
+            <Form.Item
+              name="diskGib"
+              label={words.t(template ? "templates.firstDisk" : "newVm.disk")}
+              rules={sizeRules}
+            >
               <InputNumber />
             </Form.Item>
           </div>
+          {chosen && otherDisks(chosen).length > 0 ? (
+            <p className="muted">
+              {words.t("templates.otherDisks", {
+                sizes: otherDisks(chosen)
+                  .map(({ sizeBytes }) => formats.bytes(sizeBytes))
+                  .join(", "),
+              })}
+            </p>
+          ) : null}
           <div className="form-row">
             <Form.Item name="datastore" label={words.t("volume.datastore")}>
               <Select
@@ -264,34 +312,48 @@ function NewVmForm({ folder, cluster, onClose }: Place & { onClose: () => void }
               />
             </Form.Item>
             <Form.Item name="network" label={words.t("newVm.network")}>
-              <Select allowClear options={networks.map((name) => ({ value: name, label: name }))} />
+              <Select allowClear options={networkChoices} />
             </Form.Item>
-            <Form.Item name="firmware" label={words.t("newVm.firmware")}>
-              <Select options={firmwares} />
-            </Form.Item>
+            {template ? null : (
+              <Form.Item name="firmware" label={words.t("newVm.firmware")}>
+                <Select options={firmwares} />
+              </Form.Item>
+            )}
           </div>
-          <Form.Item name="tpm" valuePropName="checked" extra={words.t("hardware.tpmHint")}>
-            <Checkbox
-              onChange={(event) => {
-                if (event.target.checked && form.getFieldValue("firmware") === "bios")
-                  form.setFieldValue("firmware", "secure-boot");
-              }}
+          {[...(template?.networks ?? []).slice(1).keys()].map((index) => (
+            <Form.Item
+              key={index}
+              name={["moreNetworks", index]}
+              label={words.t("templates.network", { number: index + 2 })}
             >
-              {words.t("hardware.tpm")}
-            </Checkbox>
-          </Form.Item>
-          {firmware === "bios" ? null : (
+              <Select allowClear options={networkChoices} />
+            </Form.Item>
+          ))}
+          {template ? null : (
+            <Form.Item name="tpm" valuePropName="checked" extra={words.t("hardware.tpmHint")}>
+              <Checkbox
+                onChange={(event) => {
+                  if (event.target.checked && form.getFieldValue("firmware") === "bios")
+                    form.setFieldValue("firmware", "secure-boot");
+                }}
+              >
+                {words.t("hardware.tpm")}
+              </Checkbox>
+            </Form.Item>
+          )}
+          {template || firmware === "bios" ? null : (
             <KeptFirmware
               key={clusterId}
               stores={stores.filter((store) => store.cluster.id === clusterId).map(({ id }) => id)}
               onChoose={() => form.setFieldValue("tpm", true)}
             />
           )}
-          {chosen?.template?.hardware.tpm && !firmwareVolume ? (
+          {template?.hardware.tpm && !firmwareVolume ? (
             <Form.Item name="keepTpm" valuePropName="checked" preserve={false} extra={words.t("hardware.keepTpmHint")}>
               <Checkbox>{words.t("hardware.keepTpm")}</Checkbox>
             </Form.Item>
           ) : null}
+          {chosen && volumeKind(chosen) === "diskImage" ? <GuestFields windows={windows} /> : null}
           <Form.Item name="isStarted" valuePropName="checked">
             <Checkbox>{words.t("vmPage.startNow")}</Checkbox>
           </Form.Item>

@@ -3,6 +3,7 @@ import { Alert } from "antd";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
+import { CustomizationNotice } from "./CustomizationNotice";
 import { Unverified } from "./Unverified";
 import type { VmDetail } from "./useVmDetail";
 
@@ -27,6 +28,7 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
   return (
     <div className="stack vm-notices">
       <Unverified vm={detail} />
+      <CustomizationNotice vm={detail} />
       {fence ? (
         <Alert
           type="warning"

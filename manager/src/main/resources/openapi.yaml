@@ -1316,6 +1316,7 @@ paths:
         - {$ref: '#/components/parameters/PageAfter'}
         - {$ref: '#/components/parameters/PageFrom'}
         - {name: image, in: query, required: false, schema: {type: boolean}, description: 'Only images, or none'}
+        - {name: template, in: query, required: false, schema: {type: boolean}, description: 'Only templates, or none'}
         - {name: datastore, in: query, required: false, schema: {type: string}, description: Only those of this datastore}
         - {name: vm, in: query, required: false, schema: {type: string}, description: Only the disks and discs of this VM}
         - {name: usage, in: query, required: false, schema: {type: boolean}, description: 'Has hosts measure `usedBytes`, and waits up to 3 s for that'}
@@ -2325,6 +2326,24 @@ paths:
         - {name: period, in: query, required: false, description: '`live`: the last five minutes in steps of 3 s. The host is measured that often while somebody asks.', schema: {type: string, enum: [live, hour, day, week, month, year], default: hour}}
       responses:
         '200': {description: The history, content: {application/json: {schema: {$ref: '#/components/schemas/Performance'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/customization:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: getCustomization
+      x-role: viewer
+      x-scope: group
+      summary: How the customization of a new VM's guest stands
+      responses:
+        '200': {description: Its state, content: {application/json: {schema: {$ref: '#/components/schemas/CustomizationState'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: dismissCustomization
+      x-role: operator
+      x-scope: folder
+      summary: Give a customization up, or end the alarm of one that has failed; the guest stays as it is now
+      responses:
+        '204': {description: Given up}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/guest:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -3597,8 +3616,50 @@ components:
           type: object
           description: Only of an image that was made of a VM. A new VM whose first disk begins with it gets this, unless its request names something else.
           required: [cpuCores, memoryBytes, hardware]
-          properties: {cpuCores: {type: integer}, memoryBytes: {type: integer}, hardware: {$ref: '#/components/schemas/Hardware'}}
+          properties:
+            cpuCores: {type: integer}
+            memoryBytes: {type: integer}
+            hardware: {$ref: '#/components/schemas/Hardware'}
+            cluster: {type: string, description: The id of the cluster in which it can be deployed}
+            networks: {type: array, items: {type: string}, description: One for each network adapter}
+            otherDisks: {type: array, items: {$ref: '#/components/schemas/TemplateDisk'}, description: The image itself is the first disk}
+        partOf: {$ref: '#/components/schemas/Reference', description: 'The template of which it is a disk or the firmware, and with which it is deleted'}
         taskId: {type: string, description: Only in an answer that begins a task}
+    TemplateDisk:
+      type: object
+      required: [id, name, sizeBytes, ready]
+      properties:
+        id: {type: string, description: Of its volume}
+        name: {type: string}
+        sizeBytes: {type: integer}
+        ready: {type: boolean, description: The copy is whole}
+    CustomizationState:
+      type: object
+      required: [state]
+      properties:
+        state: {type: string, enum: [none, waiting, late, done, failed], description: '`late` and `failed` raise an alarm. `done` becomes `none` after an hour.'}
+        text: {$ref: '#/components/schemas/Text'}
+    Customization:
+      type: object
+      description: 'Gives an installed guest its own identity at its first start. Linux needs qemu-guest-agent. A VM whose hardware says `windows` gets an answer file, and must have been generalized by sysprep. Not together with `cloudInit`.'
+      properties:
+        hostName: {type: string, description: 'Default: the VM''s name. At most 15 characters for Windows'}
+        domain: {type: string, description: 'Linux: its DNS domain. Windows: the Active Directory domain that it joins'}
+        network:
+          type: object
+          description: 'Of the first network adapter; default: DHCP. The others get DHCP.'
+          required: [address]
+          properties:
+            address: {type: string, examples: [192.0.2.10/24]}
+            gateway: {type: string}
+            nameServers: {type: array, items: {type: string}}
+        adminPassword: {type: string, description: 'Windows: of the account Administrator'}
+        workgroup: {type: string, description: 'Windows: instead of a domain'}
+        domainUser: {type: string, description: 'Windows: who may join it to the domain'}
+        domainPassword: {type: string}
+        organizationalUnit: {type: string, examples: ['OU=Servers,DC=example,DC=com']}
+        locale: {type: string, description: 'Windows: language, region and keyboard. Without it, Setup asks', examples: [en-US]}
+        productKey: {type: string, description: Windows}
     BackupRepository:
       type: object
       required: [name, location, appendOnly]
@@ -3927,6 +3988,7 @@ components:
         url: {type: string, description: 'Fetch it from this web server, by http or https. Addresses that only this machine reaches are refused.'}
         sha256: {type: string, description: 'What the fetched file must have'}
         copyOf: {type: string, description: 'Name or id of another volume. No VM may write to it until the copy is made. An image of the first disk of a VM is a template: it keeps that VM''s hardware and firmware.'}
+        templateOf: {type: string, description: 'Name or id of a VM that is off. The volume becomes a template with all its disks and settings. It takes only `datastore`, `cluster` and the names.'}
         checksum: {type: string, description: 'In place of `sha256`: its SHA-1, SHA-256 or SHA-512, in hexadecimal digits'}
         replaces:
           type: object
@@ -6106,6 +6168,9 @@ components:
         cluster: {type: string, default: default}
         copyOf: {type: string, description: 'Name or id of another VM: all that is not said is as there. One that runs is copied from a snapshot, which is deleted afterwards. Its writable disks are copied, network cards get new addresses.'}
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
+        template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}
+        firstDiskBytes: {type: integer, description: 'With `template`: a larger size for the first disk'}
+        customization: {$ref: '#/components/schemas/Customization'}
         firmwareDatastore: {type: string, description: 'For the volume with the UEFI variables and the TPM state. Default: that of the first writable disk that is no single iSCSI LUN'}
         firmwareVolume: {type: string, description: 'Name or id of a volume that was kept with `keepFirmware`. The VM begins with a copy of its UEFI variables and its TPM.'}
         tpmState: {type: string, enum: [copy, new], description: 'Whether it gets the keys in the TPM of its original. Default: `copy` for a clone, `new` with a template'}

@@ -53,6 +53,7 @@ import io.holdfast.cli.vmbackups.RepositoryCommands;
 import io.holdfast.cli.vmbackups.SiteBackupCommands;
 import io.holdfast.cli.vmbackups.VmBackupCommands;
 import io.holdfast.cli.vms.SnapshotCommands;
+import io.holdfast.cli.vms.TemplateCommands;
 import io.holdfast.cli.vms.VmCommands;
 import io.holdfast.cli.volumes.ImageCommands;
 import io.holdfast.cli.volumes.VolumeCommands;
@@ -147,6 +148,7 @@ public final class Main {
         commands.put("balance", () -> new BalanceCommand(root));
         commands.put("host", () -> new HostCommands(root));
         commands.put("vm", () -> new VmCommands(root));
+        commands.put("template", () -> new TemplateCommands(root));
         commands.put("folder", () -> new FolderCommands(root));
         commands.put("snapshot", () -> new SnapshotCommands(root));
         commands.put("vm-backup", () -> new VmBackupCommands(root));

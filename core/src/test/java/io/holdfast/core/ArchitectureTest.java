@@ -165,6 +165,7 @@ class ArchitectureTest {
                 "ALARM_IMPORT_SOURCE_RAN",
                 "ALARM_IMPORT_HELD_UP",
                 "ALARM_COPY_FAILED",
+                "ALARM_GUEST_CUSTOMIZATION",
                 "ALARM_DEFINITIONS_STALE",
                 "ALARM_ROLE_GIVEN_TO_GROUP",
                 "ALARM_BACKUP_LATE",

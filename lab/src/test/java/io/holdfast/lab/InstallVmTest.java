@@ -130,6 +130,7 @@ final class InstallVmTest {
         Path saved = root.resolve("cloud.qcow2");
         done("volume", "download", "cloud-disk0", saved.toString());
         assertThat(saved).hasSameBinaryContentAs(store.resolve(file(store, "cloud-disk0")));
+        templateBringsAllDisksAndWindowsItsAnswerFile(store);
         done("vm", "clone", "cloud", "twin", "--start");
         bootedFromItsDisk(store, "twin", 16 << 20);
         done("import", ova(root).toString(), "--start");
@@ -143,6 +144,38 @@ final class InstallVmTest {
         stopAndDelete("moved");
         done("volume", "delete", "cloud-seed");
         done("image", "delete", "tiny");
+    }
+
+    private static void templateBringsAllDisksAndWindowsItsAnswerFile(Path store) {
+        done("vm create model --os win11 --cpu 1 --memory 64MiB --firmware bios --image tiny --disk store:16MiB --disk store:8MiB"
+                .split(" "));
+        Waiting.until(
+                () -> holdfast("template", "create", "model", "golden").code() == 0,
+                1000,
+                60_000,
+                () -> "no template is made");
+        done("vm", "delete", "model", "--disks");
+        done("template", "deploy", "golden", "desk7", "--customize", "--start");
+        bootedFromItsDisk(store, "desk7", 16 << 20);
+        Api.Vm vm = SharedLab.lab().client().vm("desk7");
+        assertThat(vm.disks()).hasSize(2);
+        LabHost serving = SharedLab.lab().host(vm.host().name());
+        assertThat(serving.run("virsh", "-q", "domblklist", serving.domain("desk7")))
+                .contains("desk7-answers");
+        assertThat(latin(store.resolve(file(store, "desk7-answers")))).contains("<ComputerName>desk7<");
+        done("vm", "customization", "desk7", "--dismiss");
+        Waiting.until(
+                () -> files(store).stream().noneMatch(name -> name.startsWith("desk7-answers")),
+                500,
+                60_000,
+                () -> "the answer file stays");
+        holdfast("vm", "stop", "desk7", "--force");
+        Waiting.until(
+                () -> holdfast("vm", "delete", "desk7", "--disks").code() == 0,
+                1000,
+                60_000,
+                () -> "desk7 is not deleted");
+        done("template", "delete", "golden");
     }
 
     private static void bootedFromItsDisk(Path store, String vm, long size) {

@@ -17,8 +17,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,6 +39,11 @@ final class TwinAgents implements AutoCloseable {
     volatile @Nullable Duration clocksWrongBy;
     /** No guest answers the probe of a service. */
     volatile boolean probesFail;
+
+    /** Of each command that a guest agent runs. */
+    volatile int guestExitCode;
+
+    final Queue<List<String>> guestCommands = new ConcurrentLinkedQueue<>();
 
     /** False: the copy of a disk that moves under its guest stays at 40 %. */
     volatile boolean mirrorsCatchUp;

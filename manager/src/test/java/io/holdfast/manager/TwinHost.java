@@ -329,8 +329,11 @@ final class TwinHost {
             case CHANGE_SWITCH -> switches.carryOut(command.getChangeSwitch(), result);
             case GUARD_RUN -> result.getGuardBuilder().setGeneration(boot).setHeldUntilNanos(Long.MAX_VALUE);
             case PROBE_GUEST -> {
+                world.guestCommands.add(command.getProbeGuest().getCommandList());
                 if (world.probesFail) {
                     result.setOutcome(Outcome.FAILED).setMessage("connection refused");
+                } else if (world.guestExitCode != 0) {
+                    result.setOutcome(Outcome.FAILED).setMessage("the command has ended with " + world.guestExitCode);
                 }
             }
             case START_VM -> {

@@ -238,6 +238,15 @@ final class VmTrials {
     private static void copies(Trials trials) {
         trials.type("vm clone imported twin", "twin");
         trials.type("vm template imported golden", "golden");
+        trials.type("template create imported silver --datastore shared", "silver");
+        trials.type("template list", "silver", "golden");
+        trials.type("template rename silver Silver-2026", "Silver-2026");
+        trials.type("template deploy silver deployed --cpu 1 --customize --domain example.com", "deployed");
+        trials.type("vm customization deployed", "deployed");
+        trials.type("vm customization deployed --dismiss", "deployed");
+        trials.await("/volumes/deployed-disk0", "/stage", "ready");
+        trials.type("vm delete deployed --disks", "deployed");
+        trials.type("template delete silver", "silver");
         trials.type("vm create fresh --memory 64MiB --image golden --user admin --ssh-key $here/id.pub", "fresh");
         trials.type(
                 "vm create safe --memory 64MiB --disk shared:16MiB --firmware uefi --tpm --firmware-datastore shared",

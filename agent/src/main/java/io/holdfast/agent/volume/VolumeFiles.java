@@ -296,7 +296,9 @@ public final class VolumeFiles {
                 asked.getDatastore(),
                 asked.getFile(),
                 Seed.BYTES,
-                draft -> Seed.write(draft.path(), asked.getContentsMap()));
+                asked.containsContents(AnswerIso.FILE)
+                        ? draft -> AnswerIso.write(draft.path(), asked.getContentsOrThrow(AnswerIso.FILE))
+                        : draft -> Seed.write(draft.path(), asked.getContentsMap()));
     }
 
     /** Gives a draft its content. */

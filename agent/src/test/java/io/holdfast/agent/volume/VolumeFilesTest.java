@@ -122,6 +122,27 @@ public class VolumeFilesTest {
         assertThat(files()).containsExactly("seed");
     }
 
+    @Test
+    void answerFileForWindowsLiesInTheRootOfAnIso(@TempDir Path read) throws IOException, InterruptedException {
+        Command command = Command.newBuilder()
+                .setOperationId("op")
+                .setMakeSeed(MakeSeed.newBuilder()
+                        .setDatastore(datastore())
+                        .setFile("answers.iso")
+                        .putContents("Autounattend.xml", "<unattend>密码</unattend>"))
+                .build();
+        CommandResult made = volumes().create(command);
+        assertThat(made.getOutcome()).as(made.getMessage()).isEqualTo(Outcome.DONE);
+        Path image = folder.resolve("answers.iso");
+        assertThat(Files.getPosixFilePermissions(image)).doesNotContain(PosixFilePermission.OTHERS_READ);
+        // Windows reads the names of Joliet, not those of Rock Ridge.
+        String extract = "osirrox -read_fs norock -indev " + image + " -extract /Autounattend.xml " + read + "/found";
+        DiskTools.run(List.of(extract.split(" ")));
+        assertThat(Files.readString(read.resolve("found"))).isEqualTo("<unattend>密码</unattend>");
+        assertThat(volumes().create(command).getOutcome()).as("repeated").isEqualTo(Outcome.DONE);
+        assertThat(files()).containsExactly("answers.iso");
+    }
+
     private CommandResult copy(String source, long size, boolean givenUp) {
         List<CommandResult> answers = new ArrayList<>();
         VolumeCopy copy = new VolumeCopy(

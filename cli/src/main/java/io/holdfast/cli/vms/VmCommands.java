@@ -10,7 +10,6 @@ import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.services.GuestEnd;
-import io.holdfast.cli.volumes.VolumeProgress;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -168,27 +167,18 @@ public final class VmCommands implements Runnable {
         return then.follow(session, session.api().post("/vms", body.json()));
     }
 
-    @Command(
-            name = "template",
-            description =
-                    "Makes an image of the first disk of a VM that is off, with its hardware; new VMs begin with it",
-            footer = {"", "Example: vm template web1 web-2026; then: vm create web7 --image web-2026"})
+    @Command(name = "template", description = "The same as template create")
     int template(
             @Parameters(paramLabel = "VM", description = "Name or id") String vm,
-            @Parameters(paramLabel = "NAME", description = "Of the image") String name) {
-        Session session = root.session();
-        Api.Disk disk = session.api().read(ApiClient.path("vms", vm), Api.Vm::new).disks().stream()
-                .findFirst()
-                .orElseGet(Api.Disk::new);
-        Api.NewVolume body = new Api.NewVolume()
-                .datastore(disk.datastore().id())
-                .name(Names.isDisplayName(name) ? null : name)
-                .displayName(Names.isDisplayName(name) ? name : null)
-                .image(true)
-                .copyOf(disk.volume());
-        String id = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new)
-                .id();
-        return VolumeProgress.end(session, VolumeProgress.follow(session, id, name), name);
+            @Parameters(paramLabel = "NAME", description = "Of the template") String name) {
+        return new TemplateCommands(root).create(vm, name, null);
+    }
+
+    @Command(name = "customization", description = "Shows how the customization of a new VM's guest stands")
+    int customization(
+            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Option(names = "--dismiss", description = "Give it up, and end its alarm") boolean dismiss) {
+        return VmCustomization.state(root.session(), name, dismiss);
     }
 
     @Command(
@@ -543,7 +533,7 @@ public final class VmCommands implements Runnable {
                 .readOnly(readOnly);
     }
 
-    private static Api.Nic nic(String text) {
+    static Api.Nic nic(String text) {
         String[] parts = text.split("=", 2);
         return new Api.Nic().network(parts[0]).mac(parts.length == 2 ? parts[1] : null);
     }

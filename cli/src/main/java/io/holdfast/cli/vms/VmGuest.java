@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** For {@code vm create}: the image of which the first disk is made, and what cloud-init in the guest is told. */
@@ -58,6 +59,9 @@ final class VmGuest {
     @Nullable
     Path userData;
 
+    @Mixin
+    VmCustomization customization = new VmCustomization();
+
     /** Puts it into the body of a new VM. */
     void put(Holdfast root, Session session, Api.NewVm body) {
         if (image != null) {
@@ -69,9 +73,30 @@ final class VmGuest {
             }
             body.disks().getFirst().image(image);
         }
+        if (address == null && (gateway != null || nameServers != null)) {
+            throw root.wrong("--gateway and --dns need --address");
+        }
+        Api.Customization custom = customization.given(root);
+        if (customization.asked) {
+            if (user != null || userData != null || keys != null) {
+                throw root.wrong("--user, --ssh-key and --user-data are for cloud-init; leave them or --customize out");
+            }
+            if (address != null) {
+                custom.network(new Api.Customization.Network()
+                        .address(address)
+                        .gateway(gateway)
+                        .nameServers(nameServers));
+            }
+            body.customization(custom.hostName(hostName));
+            return;
+        }
+        if (!custom.json().isEmpty()) {
+            throw root.wrong("--domain and the options for Windows need --customize");
+        }
         if (user == null && userData == null) {
             if (keys != null || hostName != null || address != null) {
-                throw root.wrong("--ssh-key, --host-name and --address need --user, or --user-data");
+                throw root.wrong(
+                        "--ssh-key, --host-name and --address need --user, or --user-data; without cloud-init, add --customize");
             }
             return;
         }
@@ -92,8 +117,6 @@ final class VmGuest {
                     .address(address)
                     .gateway(gateway)
                     .nameServers(nameServers));
-        } else if (gateway != null || nameServers != null) {
-            throw root.wrong("--gateway and --dns need --address");
         }
     }
 

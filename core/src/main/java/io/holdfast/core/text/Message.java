@@ -568,6 +568,10 @@ public enum Message implements Wording {
             WARNING,
             "Volume {0} on datastore {1} could not be made. A virtual machine that needs it does not start meanwhile. The volume shows the reason. Mend that, or delete {2} to give the copy up.",
             "无法在数据存储 {1} 上创建卷 {0}。在此期间，需要该卷的虚拟机无法启动。该卷会显示失败原因。请排除故障，或删除 {2} 以放弃复制。"),
+    ALARM_GUEST_CUSTOMIZATION(
+            WARNING,
+            "The guest of {0} is not customized, and may have the name and address of its original. {1}",
+            "{0} 的客户机自定义未完成，可能仍在使用原虚拟机的名称和地址。{1}"),
     ALARM_STORAGE_SLOW(
             WARNING, "Host {0} is degraded: its writes to datastore {1} are slow.", "主机 {0} 降级：写入数据存储 {1} 缓慢。"),
     ALARM_PATH_LOST(

@@ -208,6 +208,9 @@ public enum Refusal implements Text {
     REJECT_TEMPLATE_FIRMWARE(
             "Volume {0} holds the UEFI variables and the TPM of template {1}. It is deleted with that template.",
             "卷 {0} 保存着模板 {1} 的 UEFI 变量和 TPM，它会随该模板一起删除。"),
+    REJECT_TEMPLATE_DISK(
+            "Volume {0} is a disk of template {1}. Deploy or delete that template instead.",
+            "卷 {0} 是模板 {1} 的一块磁盘。请改为部署或删除该模板。"),
     REJECT_UEFI_STORE(
             "UEFI keeps its variables in a small volume, and single iSCSI LUNs have none. Name a shared directory, a SAN or a Ceph pool as the firmware datastore.",
             "UEFI 变量保存在一个小卷中，而单个 iSCSI LUN 无法创建卷。请指定共享目录、SAN 或 Ceph 存储池作为固件数据存储。"),

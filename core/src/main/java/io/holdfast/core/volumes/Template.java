@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nics tell which of the slots held cards
  * @param firmware the volume with the VM's UEFI variables and TPM state; null: it had a BIOS
+ * @param whole null: only the first disk was copied
  */
 public record Template(
         int cpuCores,
@@ -20,7 +22,20 @@ public record Template(
         Hardware hardware,
         List<Nic> nics,
         List<Slot> slots,
-        @Nullable VolumeId firmware) {
+        @Nullable VolumeId firmware,
+        @Nullable Whole whole) {
+    /**
+     * The rest of a template that has all disks of its VM.
+     *
+     * @param vm as it was, with the disks that were copied
+     * @param otherDisks the copies of its second and later disks, in their order
+     */
+    public record Whole(Vm vm, List<VolumeId> otherDisks) {
+        public Whole {
+            otherDisks = List.copyOf(otherDisks);
+        }
+    }
+
     public Template {
         nics = List.copyOf(nics);
         slots = List.copyOf(slots);
@@ -34,7 +49,21 @@ public record Template(
                 vm.hardware().with(null).withDrivers(null),
                 vm.nics(),
                 Slots.of(vm).all(),
-                firmware);
+                firmware,
+                null);
+    }
+
+    public Template with(@Nullable Whole rest) {
+        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, rest);
+    }
+
+    public List<VolumeId> otherDisks() {
+        return whole == null ? List.of() : whole.otherDisks();
+    }
+
+    /** The volumes that come and go with its image. */
+    public List<VolumeId> parts() {
+        return Stream.concat(otherDisks().stream(), Stream.ofNullable(firmware)).toList();
     }
 
     /** A new VM with its devices where the template's were, since boot entries and a guest's settings name places. */

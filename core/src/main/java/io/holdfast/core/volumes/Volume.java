@@ -5,6 +5,9 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,6 +246,13 @@ public record Volume(
     /** This volume as the firmware volume of a VM. */
     public Disk asFirmware() {
         return new Disk(Disk.FIRMWARE, datastore, file, sizeBytes, false, format);
+    }
+
+    /** The other disks and the firmware of this template, among these volumes. */
+    public List<Volume> parts(Map<VolumeId, Volume> all) {
+        return template == null
+                ? List.of()
+                : template.parts().stream().map(all::get).filter(Objects::nonNull).toList();
     }
 
     /** This image as a template. */

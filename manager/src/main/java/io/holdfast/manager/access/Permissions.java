@@ -241,6 +241,8 @@ public final class Permissions {
             fencer            POST   /vms/{vm}/actions/release                       group    one
             operator          POST   /vms/{vm}/actions/accept                        group    two
             viewer            GET    /vms/{vm}/move-targets                          cluster
+            viewer            GET    /vms/{vm}/customization                         group
+            operator          DELETE /vms/{vm}/customization                         folder   one
             viewer            GET    /vms/{vm}/guest                                 group
             operator          POST   /vms/{vm}/disks                                 folder   one
             operator          DELETE /vms/{vm}/disks/{disk}                          cluster  one

@@ -19,6 +19,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import java.util.List;
 import java.util.function.Function;
@@ -41,6 +42,7 @@ final class AddedFields {
             Field.of(ofFeature("vsphere.VsphereVm$FlatDisk"), "uuid", "\"\""),
             Field.of(ofFeature("vsphere.Original$Baseline"), "contents", "\"\""),
             Field.of(Volume.class, "template", "null"),
+            Field.of(Template.class, "whole", "null"),
             Field.of(Volume.Source.Copy.class, "snapshot", "null"),
             Field.of(Forgotten.class, "datastores", "[]"),
             Field.of(Forgotten.class, "networks", "[]"),

@@ -361,7 +361,8 @@ public final class VmView {
                 && status.withoutHugePages();
     }
 
-    private static @Nullable VmStatus served(State state, Vm vm, @Nullable Placement placement) {
+    /** What the host says of the run that serves the guest; null: nothing. */
+    public static @Nullable VmStatus served(State state, Vm vm, @Nullable Placement placement) {
         return placement == null || !placement.live()
                 ? null
                 : status(PlaneView.health(state, placement.servingHost()).report(), vm, placement.servingRun());

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.manager.customization.GuestAddress;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.text.SavedText;
-import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ final class CloudInit {
 
     private static final String USER = "[a-z_][a-z0-9_-]{0,31}";
     private static final String PUBLIC_KEY = "(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]+( .*)?";
-    private static final String ADDRESS = "[0-9]+([.][0-9]+){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*";
 
     private CloudInit() {}
 
@@ -92,45 +91,18 @@ final class CloudInit {
         ObjectNode config = object().put("version", 2);
         ObjectNode card = config.putObject("ethernets").putObject("nic0");
         card.putObject("match").put("macaddress", nics.getFirst().mac());
-        String address = fields.text("address");
-        int slash = address.indexOf('/');
-        String bits = address.substring(slash + 1);
-        int most = address.contains(":") ? 128 : 32;
-        if (slash < 0
-                || !isAddress(address.substring(0, slash))
-                || !bits.matches("[0-9]{1,3}")
-                || Integer.parseInt(bits) > most) {
-            throw ProblemException.about(fields.path("address"), ProblemText.GUEST_ADDRESS, address);
-        }
-        card.putArray("addresses").add(address);
-        String gateway = fields.text("gateway", "");
-        if (!gateway.isEmpty()) {
+        GuestAddress asked = GuestAddress.of(fields);
+        card.putArray("addresses").add(asked.address());
+        if (!asked.gateway().isEmpty()) {
             card.putArray("routes")
                     .addObject()
-                    .put("to", gateway.contains(":") ? "::/0" : "0.0.0.0/0")
-                    .put("via", plain(fields.path("gateway"), gateway));
+                    .put("to", asked.gateway().contains(":") ? "::/0" : "0.0.0.0/0")
+                    .put("via", asked.gateway());
         }
         if (fields.has("nameServers")) {
-            var servers = card.putObject("nameservers").putArray("addresses");
-            fields.texts("nameServers").forEach(server -> servers.add(plain(fields.path("nameServers"), server)));
+            asked.nameServers().forEach(card.putObject("nameservers").putArray("addresses")::add);
         }
-        fields.end();
         return config.toString();
-    }
-
-    private static String plain(String field, String address) {
-        if (!isAddress(address)) {
-            throw ProblemException.about(field, ProblemText.GUEST_ADDRESS, address);
-        }
-        return address;
-    }
-
-    private static boolean isAddress(String text) {
-        try {
-            return text.matches(ADDRESS) && !InetAddress.ofLiteral(text).isAnyLocalAddress();
-        } catch (IllegalArgumentException none) {
-            return false;
-        }
     }
 
     private static ObjectNode object() {

@@ -17,11 +17,14 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.customization.Customization;
+import io.holdfast.manager.customization.NewCustomization;
 import io.holdfast.manager.folders.Folder;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
@@ -44,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the body of a request for a new VM asks for: the VM, and the volumes that are made for it. */
 public final class NewVm {
-    public static final String SEED = "seed";
+    public static final String SEED = VolumeWorks.SEED;
 
     private final VmId id;
     /** Makes the ids of the new volumes. A repeated request has the same one. */
@@ -57,6 +60,7 @@ public final class NewVm {
     private Request.@Nullable AddSnapshot snapshot;
     private final List<Words> doubts = new ArrayList<>();
     private Map<Belonging, List<String>> ofOriginal = Map.of();
+    private @Nullable Customization customization;
     private final Vm vm;
 
     /** @throws ProblemException a field is wrong, by itself */
@@ -72,7 +76,7 @@ public final class NewVm {
                         .filter(other -> !other.id().equals(id))
                         .map(Vm::name));
         String folder = folder(fields);
-        vm = read(fields)
+        vm = customized(read(fields), fields)
                 .but()
                 .displayName(DisplayNames.read(fields, "", name))
                 .folder(folder)
@@ -92,6 +96,9 @@ public final class NewVm {
 
     /** For an import, which makes only the guest's disks itself: the firmware volume is made when the VM is there. */
     public NewVm imported() {
+        if (customization != null) {
+            throw ProblemException.about(NewCustomization.FIELD, TemplateProblem.CUSTOMIZATION_NO_SYSTEM);
+        }
         if (vm.firmwareDisk() instanceof Disk disk) {
             for (Volume volume : List.copyOf(made.keySet())) {
                 if (volume.is(disk)) {
@@ -120,6 +127,12 @@ public final class NewVm {
     /** What must be taken before the copies of a VM that runs; null: nothing. */
     Request.@Nullable AddSnapshot snapshot() {
         return snapshot;
+    }
+
+    /** Null: its guest stays as it is. */
+    @Nullable
+    Customization customization() {
+        return customization;
     }
 
     /** What a clone lacks of its original, and what was asked for but is unwise. */
@@ -160,13 +173,17 @@ public final class NewVm {
     }
 
     private Vm read(Fields fields) {
-        Vm model = fields.has("copyOf")
+        TemplateVm deployed = TemplateVm.of(state, fields);
+        Vm original = fields.has("copyOf")
                 ? Directory.vmIn(state, "copyOf", fields.text("copyOf")).atNextStart()
                 : null;
         List<Disk> disks = new ArrayList<>();
+        Vm model = deployed == null ? original : deployed.vm();
+        if (original != null) {
+            snapshot = CloneSnapshots.wanted(state, original, id);
+            ofOriginal = Belonging.of(state, original);
+        }
         if (model != null) {
-            snapshot = CloneSnapshots.wanted(state, model, id);
-            ofOriginal = Belonging.of(state, model);
             clone(model, fields, disks);
         }
         for (Fields disk : fields.objects("disks")) {
@@ -178,14 +195,15 @@ public final class NewVm {
             disks.add(seed(cloudInit, disks, nics));
         }
         Boot from = boot(fields, model == null ? Boot.FROM_DISK : model.boot());
-        Template template = model == null ? template(fields) : Template.of(model, null);
+        Template template =
+                deployed != null ? deployed.template() : model == null ? template(fields) : Template.of(model, null);
         Hardware hardware;
         if (template == null) {
             hardware = HardwareFields.of(fields, state, !from.kernel().isEmpty());
         } else {
             hardware = model == null ? HardwareFields.of(fields, state, template.hardware()) : template.hardware();
         }
-        NewFirmware firmware = new NewFirmware(state, fields, model, template);
+        NewFirmware firmware = new NewFirmware(state, fields, original, template);
         if (firmware.volume(id, name, hardware, disks) instanceof Volume volume) {
             disks.add(volume.asFirmware());
             if (volume.source() == null) {
@@ -221,6 +239,22 @@ public final class NewVm {
         return model == null ? HardwareFields.withKnownBootDisks(placed, List.of()) : placed;
     }
 
+    /** Windows finds its answer file in the drive. */
+    private Vm customized(Vm plain, Fields fields) {
+        if (!(NewCustomization.of(state, plain, fields) instanceof NewCustomization asked)) {
+            return plain;
+        }
+        if (!plain.hardware().devices().windows()) {
+            customization = asked.customization();
+            return plain;
+        }
+        Volume iso = volume(
+                NewCustomization.isoDatastore(state, plain), "answers.iso", false, DiskFormat.RAW, CloudInit.SEED_BYTES);
+        made.put(iso, asked.files());
+        customization = asked.customization().withIso(iso.id());
+        return plain.withHardware(plain.hardware().with(new Hardware.Disc(iso.datastore(), iso.file())));
+    }
+
     /** The disks of a clone may have any numbers. */
     private static String freeId(List<Disk> disks) {
         List<String> taken = disks.stream().map(Disk::id).toList();
@@ -234,13 +268,21 @@ public final class NewVm {
     /** Null: the first disk does not begin with one. */
     private @Nullable Template template(Fields fields) {
         List<Fields> disks = fields.objects("disks");
-        return disks.isEmpty() || !disks.getFirst().has("image")
-                ? null
-                : Directory.volumeIn(
-                                state,
-                                disks.getFirst().path("image"),
-                                disks.getFirst().text("image"))
-                        .template();
+        if (disks.isEmpty() || !disks.getFirst().has("image")) {
+            return null;
+        }
+        Volume image = Directory.volumeIn(
+                state, disks.getFirst().path("image"), disks.getFirst().text("image"));
+        if (image.template() instanceof Template template
+                && !template.otherDisks().isEmpty()) {
+            doubts.add(Words.fill(
+                    "template-first-disk",
+                    "{0} has only the first disk of template {1}. To get all its disks, deploy the template.",
+                    "{0} 只有模板 {1} 的第一块磁盘。如需全部磁盘，请部署该模板。",
+                    name,
+                    image.name()));
+        }
+        return image.template();
     }
 
     private static Boot boot(Fields fields, Boot otherwise) {
@@ -313,7 +355,7 @@ public final class NewVm {
         return state.volumes().values().stream()
                 .filter(volume -> volume.datastore().equals(disk.datastore())
                         && volume.file().equals(disk.volume()))
-                .mapToLong(Volume::sizeBytes)
+                .mapToLong(volume -> Math.max(volume.sizeBytes(), volume.image() ? disk.sizeBytes() : 0))
                 .findFirst()
                 .orElse(disk.sizeBytes());
     }

@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.customization.Customizer;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
@@ -62,6 +63,7 @@ public final class VmRoutes {
     private final VolumeWorks works;
     private final RunChanges runs;
     private final CloneSnapshots clones;
+    private final Customizer customizer;
     private final AdmissionControl admission;
     private final LastPolicy lastPolicy;
 
@@ -75,7 +77,9 @@ public final class VmRoutes {
             VolumeWorks works,
             AdmissionControl admission,
             RunChanges runs,
+            Customizer customizer,
             CloneSnapshots clones) {
+        this.customizer = customizer;
         this.clones = clones;
         this.runs = runs;
         this.admission = admission;
@@ -145,6 +149,7 @@ public final class VmRoutes {
         Vm vm = look.at(loop.state(), asked.vm(), asked.files());
         // Only now the sizes of its disks are known.
         loop.previewLimits(List.of(new Request.AddVm(vm)));
+        customizer.expect(id, asked.customization());
         if (snapshot == null) {
             add(context, loop, vm, asked);
         } else {

@@ -1,6 +1,7 @@
 package io.holdfast.manager.vms;
 
 import io.holdfast.core.backup.BackupPolicy;
+import io.holdfast.manager.customization.Customizer;
 import io.holdfast.manager.engine.PowerScheduleTimer;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.readiness.AdmissionControl;
@@ -37,6 +38,7 @@ public final class VmsFeature {
                         volumes.works(),
                         admission,
                         volumes.runs(),
+                        Customizer.add(frame, volumes.runs()),
                         new CloneSnapshots(frame.clusters(), volumes.snapshots(), frame.workers()))
                 .routes());
         frame.serve(new MoveTargetRoutes(frame.directory()).routes());

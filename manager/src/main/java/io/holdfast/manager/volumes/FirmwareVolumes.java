@@ -28,11 +28,13 @@ import io.holdfast.protocol.agent.DeleteVolume;
 import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,25 +172,33 @@ public final class FirmwareVolumes {
     boolean addTemplate(Context context, ClusterLoop loop, Volume volume) {
         State state = loop.state();
         Vm vm = volume.image() && volume.source() instanceof Source.Copy copy ? bootingFrom(state, copy) : null;
-        if (vm == null || state.volumes().containsKey(volume.id())) {
-            return vm != null;
+        if (vm != null) {
+            addTemplate(context, loop, vm, List.of(volume), null);
         }
-        if (!vm.hardware().firmware().uefi()) {
-            writes.carryOut(
-                    context, loop, "AddVolume", new Request.AddVolume(volume.withTemplate(Template.of(vm, null))));
-            return true;
+        return vm != null;
+    }
+
+    /** @param disks the image, and then the other disks */
+    void addTemplate(Context context, ClusterLoop loop, Vm vm, List<Volume> disks, Template.@Nullable Whole whole) {
+        State state = loop.state();
+        Volume first = disks.getFirst();
+        if (state.volumes().containsKey(first.id())) {
+            return;
         }
-        Volume firmware = blank(state, volume.id().value(), volume.name(), volume.datastore())
-                .madeOf(of(vm, false));
-        Volume image = volume.withTemplate(Template.of(vm, firmware.id()));
-        writes.carryOut(
-                context,
-                loop,
-                "AddVolume",
-                _ -> List.of(new Request.AddVolume(image), new Request.AddVolume(firmware)));
+        Volume firmware = vm.hardware().firmware().uefi()
+                ? blank(state, first.id().value(), first.name(), first.datastore())
+                        .madeOf(of(vm, false))
+                : null;
+        Volume image = first.withTemplate(
+                Template.of(vm, firmware == null ? null : firmware.id()).with(whole));
+        List<Request> requests = new ArrayList<>(List.of(new Request.AddVolume(image)));
+        Stream.concat(disks.stream().skip(1), Stream.ofNullable(firmware))
+                .forEach(part -> requests.add(new Request.AddVolume(part)));
+        writes.carryOut(context, loop, "AddVolume", _ -> requests);
         try {
-            await(loop, firmware);
-            return true;
+            if (firmware != null) {
+                await(loop, firmware);
+            }
         } catch (ProblemException failed) {
             works.discard(context, loop, image);
             throw failed;

@@ -16,6 +16,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.folders.Folders;
 import io.holdfast.manager.http.Writes;
@@ -311,6 +312,34 @@ public final class RunChanges {
                 }
                 throw ProblemException.of(ProblemText.DEVICE_UNCERTAIN, vm.name(), failed.reason());
             }
+        }
+    }
+
+    /**
+     * Takes this ISO out of the VM's first drive, without a request of a person.
+     *
+     * @throws ProblemException it may still lie there
+     */
+    public void eject(ClusterLoop loop, VmId id, Hardware.Disc disc) {
+        Drive drive = new Drive(id, false, true);
+        synchronized (turn(id)) {
+            State before = loop.state();
+            if (!disc.equals(drive.disc(before))) {
+                return;
+            }
+            Vm vm = vm(judged(before, drive.holding(before, null)), id);
+            Run run = answering(before, vm);
+            if (run != null && tell(before, drive, run, null) instanceof Work.Failed failed) {
+                throw ProblemException.of(ProblemText.DISC_KEPT, vm.name(), failed.reason());
+            }
+            // A run that began meanwhile has the ISO open.
+            Commits.store(
+                    loop,
+                    Commits.HOLDFAST,
+                    "ChangeDisc",
+                    state -> state.vms().containsKey(id) && Objects.equals(Run.of(state, id), run)
+                            ? List.of(drive.holding(state, null))
+                            : List.of());
         }
     }
 

@@ -30,6 +30,8 @@ import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.tasks.Task;
+import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.usage.VolumeUsage;
 import io.holdfast.manager.view.DisplayNames;
@@ -87,6 +89,7 @@ public final class VolumeRoutes {
 
     private void list(Context context) {
         Boolean image = Page.flag(context, "image");
+        Boolean template = Page.flag(context, "template");
         DatastoreId on = context.queryParam("datastore") instanceof String name
                 ? directory.datastore(name).thing().id()
                 : null;
@@ -98,6 +101,7 @@ public final class VolumeRoutes {
             Predicate<Volume> seen = Rights.present().seenVolumes(state);
             state.volumes().values().stream()
                     .filter(volume -> image == null || image == volume.image())
+                    .filter(volume -> template == null || template == (volume.template() != null))
                     .filter(volume -> on == null || volume.datastore().equals(on))
                     .filter(volume -> user == null || volume.usedBy(user))
                     .filter(seen)
@@ -132,6 +136,10 @@ public final class VolumeRoutes {
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields);
         State state = loop.state();
+        if (fields.has(NewTemplate.FIELD)) {
+            createTemplate(context, loop, fields);
+            return;
+        }
         DatastoreId datastore = Directory.datastoreIn(state, "datastore", fields.text("datastore"))
                 .id();
         boolean image = fields.flag("image", false);
@@ -167,14 +175,31 @@ public final class VolumeRoutes {
         }
     }
 
-    private static Volume volume(String id, DatastoreId datastore, boolean image, Fields fields, State state) {
-        String name = DisplayNames.name(
+    private void createTemplate(Context context, ClusterLoop loop, Fields fields) {
+        NewTemplate asked = NewTemplate.of(Writes.id(context), fields, loop.state(), works);
+        fields.end();
+        works.requireRoom(loop.state(), asked.volumes());
+        works.firmware().addTemplate(context, loop, asked.vm(), asked.volumes(), asked.whole());
+        Volume image = asked.image();
+        writes.submit(
+                context,
+                loop,
+                WriteRequest.of("AddVolume", _ -> List.of(), now -> answer(now, image.id(), 201))
+                        .begins(_ -> VolumeTask.of(TaskKind.COPY, Task.Subject.of(image), "", asked.volumes())));
+    }
+
+    static String name(String id, String kind, Fields fields, State state) {
+        return DisplayNames.name(
                 fields,
-                image ? "image" : "volume",
+                kind,
                 id,
                 state.volumes().values().stream()
                         .filter(other -> !other.id().value().equals(id))
                         .map(Volume::name));
+    }
+
+    private static Volume volume(String id, DatastoreId datastore, boolean image, Fields fields, State state) {
+        String name = name(id, image ? "image" : "volume", fields, state);
         DiskFormat thin =
                 Objects.requireNonNull(state.datastores().get(datastore)).formatFor(DiskFormat.QCOW2);
         if (fields.has("copyOf")) {
@@ -310,7 +335,7 @@ public final class VolumeRoutes {
         works.broken().drop(found.loop().state(), found.thing());
         works.removeFile(found.loop(), found.thing());
         if (found.thing().template() instanceof Template template) {
-            works.firmware().remove(context, found.loop(), template.firmware());
+            template.parts().forEach(part -> works.firmware().remove(context, found.loop(), part));
         }
         VolumeId id = found.thing().id();
         writes.submit(

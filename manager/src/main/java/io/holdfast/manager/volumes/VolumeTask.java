@@ -143,6 +143,7 @@ public record VolumeTask(VolumeMaker maker) implements Follower {
         List<Request> requests = new ArrayList<>(vm == null ? List.of() : List.of(new Request.RemoveVm(vm.id())));
         volumes(task, state).stream()
                 .filter(volume -> volume.stage() == Volume.Stage.CREATING
+                        || volume.template() != null
                         || (vm != null && vm.disks().stream().anyMatch(volume::is)))
                 .forEach(volume -> requests.add(new Request.DeleteVolume(volume.id())));
         return requests;

@@ -2,6 +2,7 @@ package io.holdfast.manager.volumes;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
@@ -11,6 +12,7 @@ import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.view.References;
 import io.holdfast.manager.view.VmView;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Volumes as the interface shows them. */
@@ -41,9 +43,18 @@ public final class VolumeView {
         }
         if (volume.template() instanceof Template template) {
             result.template(new Api.Volume.Template()
+                    .cluster(state.cluster().id().value())
                     .cpuCores(template.cpuCores())
                     .memoryBytes(template.memoryBytes())
-                    .hardware(VmView.hardware(state, template.hardware())));
+                    .hardware(VmView.hardware(state, template.hardware()))
+                    .networks(template.nics().stream().map(Nic::network).toList())
+                    .otherDisks(otherDisks(state, template)));
+        } else if (!volume.image()) {
+            state.volumes().values().stream()
+                    .filter(image -> image.template() instanceof Template its
+                            && its.parts().contains(volume.id()))
+                    .findFirst()
+                    .ifPresent(image -> result.partOf(References.of(image.shownId(), image.title())));
         }
         Rights rights = Rights.present();
         List<Api.Reference> users = state.vms().values().stream()
@@ -57,5 +68,17 @@ public final class VolumeView {
                 .map(Snapshot::name)
                 .toList();
         return result.vms(users).leftoverSnapshots(leftovers);
+    }
+
+    private static List<Api.TemplateDisk> otherDisks(State state, Template template) {
+        return template.otherDisks().stream()
+                .map(state.volumes()::get)
+                .filter(Objects::nonNull)
+                .map(disk -> new Api.TemplateDisk()
+                        .id(disk.shownId())
+                        .name(disk.name())
+                        .sizeBytes(disk.sizeBytes())
+                        .ready(disk.stage() == Volume.Stage.READY))
+                .toList();
     }
 }

@@ -41,6 +41,9 @@ import org.slf4j.LoggerFactory;
  * does late harms nobody: the name of a volume's file is never used again.
  */
 public final class VolumeWorks {
+    /** The id of the disk that cloud-init reads. */
+    public static final String SEED = "seed";
+
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWorks.class);
 
     private final Writes writes;

@@ -42,16 +42,18 @@ final class FirmwareRules {
         return uefi && vm.firmwareDisk() == null && disk.equals(vm.disks().getFirst());
     }
 
-    /** Why this volume can't be deleted or written: it holds the firmware of a template. Null: it does not. */
+    /** Why this volume can't be deleted or written: it is a part of a template. Null: it is not. */
     static @Nullable Rejected ofTemplate(StepDraft turn, Volume volume) {
         for (Volume image : turn.volumes().values()) {
             if (image.template() instanceof Template template
-                    && volume.id().equals(template.firmware())
+                    && template.parts().contains(volume.id())
                     && image.stage() != Volume.Stage.DELETING) {
                 return reject(
                         Rejected.Code.CONFLICT,
                         "volume",
-                        Refusal.REJECT_TEMPLATE_FIRMWARE,
+                        volume.id().equals(template.firmware())
+                                ? Refusal.REJECT_TEMPLATE_FIRMWARE
+                                : Refusal.REJECT_TEMPLATE_DISK,
                         volume.name(),
                         image.name());
             }
@@ -81,10 +83,6 @@ final class FirmwareRules {
 
     /** The same for a template. */
     static void removed(StepDraft turn, Volume image) {
-        if (image.template() instanceof Template template
-                && template.firmware() != null
-                && turn.volumes().get(template.firmware()) instanceof Volume volume) {
-            turn.change(new Change.PutVolume(volume.deleting()));
-        }
+        image.parts(turn.volumes()).forEach(part -> turn.change(new Change.PutVolume(part.deleting())));
     }
 }

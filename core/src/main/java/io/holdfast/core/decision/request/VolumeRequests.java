@@ -252,8 +252,9 @@ final class VolumeRequests {
                 return reject(Rejected.Code.NOT_NOW, "volume", Refusal.REJECT_VOLUME_READ, volume.name(), other.name());
             }
         }
+        List<Volume> parts = volume.parts(turn.volumes());
         for (Vm vm : turn.vms().values()) {
-            if (has(turn, vm, identity)) {
+            if (has(turn, vm, identity) || parts.stream().anyMatch(part -> has(turn, vm, identity(turn, part)))) {
                 return reject(Rejected.Code.CONFLICT, "volume", Refusal.REJECT_VOLUME_USED, volume.name(), vm.name());
             }
         }

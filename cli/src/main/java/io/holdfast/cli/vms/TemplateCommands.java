@@ -1,0 +1,169 @@
+package io.holdfast.cli.vms;
+
+import io.holdfast.api.Api;
+import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.Json;
+import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.Names;
+import io.holdfast.cli.command.Session;
+import io.holdfast.cli.command.View;
+import io.holdfast.cli.output.Bytes;
+import io.holdfast.cli.output.NameOrder;
+import io.holdfast.cli.output.Table;
+import io.holdfast.cli.volumes.VolumeProgress;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast template …}. */
+@Command(name = "template", description = "Templates: the disks and settings of a VM, from which new ones are deployed")
+public final class TemplateCommands implements Runnable {
+    private final Holdfast root;
+
+    public TemplateCommands(Holdfast root) {
+        this.root = root;
+    }
+
+    @Override
+    public void run() {
+        throw root.wrong("say what to do with templates: list, create, deploy, rename or delete");
+    }
+
+    @Command(name = "list", description = "All templates")
+    int list(@Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster) {
+        Session session = root.session();
+        String path = ApiClient.query("/volumes", Map.of("cluster", cluster, "template", "true"));
+        return session.show(session.api().get(path), Api.ListVolumesAnswer::new, answer -> {
+            Table table = session.table("name", ">cpu", ">memory", ">disks", ">size", "datastore", "stage");
+            for (Api.Volume image : NameOrder.byName(answer.items(), Api.Volume::name)) {
+                List<Api.TemplateDisk> others = image.template().otherDisks();
+                table.row(
+                        Names.both(image.name(), image.displayName()),
+                        View.value(image.template().cpuCores()),
+                        View.size(image.template().memoryBytes()),
+                        View.value(1 + others.size()),
+                        View.size(image.sizeBytes()
+                                + others.stream()
+                                        .mapToLong(Api.TemplateDisk::sizeBytes)
+                                        .sum()),
+                        View.value(image.datastore().name()),
+                        View.code(
+                                session,
+                                image.stage().equals("ready") && !others.stream().allMatch(Api.TemplateDisk::ready)
+                                        ? "creating"
+                                        : image.stage()));
+            }
+            table.print(session.terminal(), session.words().of("none.templates"));
+        });
+    }
+
+    @Command(
+            name = "create",
+            description = "Copies all disks and the settings of a VM that is off; the VM stays",
+            footer = {"", "Example: template create web1 web-2026"})
+    int create(
+            @Parameters(paramLabel = "VM", description = "Name or id") String vm,
+            @Parameters(paramLabel = "NAME", description = "Of the template") String name,
+            @Option(names = "--datastore", paramLabel = "NAME", description = "Default: that of the first disk")
+                    @Nullable
+                    String datastore) {
+        Session session = root.session();
+        Api.Vm original = session.api().read(ApiClient.path("vms", vm), Api.Vm::new);
+        Api.Disk first = original.disks().stream().findFirst().orElseGet(Api.Disk::new);
+        Api.NewVolume body = new Api.NewVolume()
+                .cluster(original.cluster().id())
+                .datastore(datastore == null ? first.datastore().id() : datastore)
+                .name(Names.isDisplayName(name) ? null : name)
+                .displayName(Names.isDisplayName(name) ? name : null)
+                .templateOf(original.id());
+        Api.Volume image = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new);
+        for (Api.TemplateDisk disk : image.template().otherDisks()) {
+            String answer = VolumeProgress.follow(session, disk.id(), disk.name());
+            if (!VolumeProgress.made(answer)) {
+                return VolumeProgress.end(session, answer, name);
+            }
+        }
+        String answer = VolumeProgress.follow(session, image.id(), name);
+        return VolumeProgress.made(answer)
+                ? session.done(
+                        answer,
+                        "template.created",
+                        name,
+                        1 + image.template().otherDisks().size(),
+                        image.name())
+                : VolumeProgress.end(session, answer, name);
+    }
+
+    @Command(
+            name = "deploy",
+            description = "Makes a VM with copies of all disks of a template, and with its settings",
+            footer = {
+                "",
+                "Example: template deploy web-2026 web7 --customize --address 192.0.2.7/24 --gateway 192.0.2.1 --start"
+            })
+    int deploy(
+            @Parameters(paramLabel = "TEMPLATE", description = "Name or id") String template,
+            @Parameters(paramLabel = "NAME", description = Names.OF_NEW) String name,
+            @Mixin VmNaming naming,
+            @Option(names = "--datastore", paramLabel = "NAME", description = "Default: that of the template") @Nullable
+                    String datastore,
+            @Option(names = "--cpu", paramLabel = "CORES") @Nullable Integer cpuCores,
+            @Option(names = "--memory", paramLabel = "SIZE") @Nullable String memory,
+            @Option(names = "--disk-size", paramLabel = "SIZE", description = "A larger first disk") @Nullable
+                    String diskSize,
+            @Option(
+                            names = "--nic",
+                            paramLabel = "NETWORK[=MAC]",
+                            description = "Instead of the template's network adapters; may be repeated")
+                    @Nullable
+                    List<String> nics,
+            @Mixin VmFirmware state,
+            @Mixin VmGuest guest,
+            @Mixin VmStart then) {
+        if (guest.image != null) {
+            throw root.wrong("the VM gets the disks of the template; leave out --image");
+        }
+        Session session = root.session();
+        Api.Volume image = find(session, template);
+        Api.NewVm body = naming.body(name)
+                .cluster(image.template().cluster())
+                .template(image.id())
+                .datastore(datastore)
+                .cpuCores(cpuCores)
+                .memoryBytes(memory == null ? null : root.size("--memory", memory, Bytes::ofDevice))
+                .firstDiskBytes(diskSize == null ? null : root.size("--disk-size", diskSize, Bytes::ofDevice))
+                .nics(nics == null ? null : nics.stream().map(VmCommands::nic).toList());
+        state.put(body);
+        guest.put(root, session, body);
+        return then.follow(session, session.api().post("/vms", body.json()));
+    }
+
+    @Command(name = "rename", description = "Changes its display name")
+    int rename(
+            @Parameters(paramLabel = "TEMPLATE", description = "Name or id") String template,
+            @Parameters(paramLabel = "TEXT", description = Names.DISPLAY) String displayName) {
+        Session session = root.session();
+        String path = ApiClient.path("volumes", find(session, template).id());
+        Api.VolumeChange body = new Api.VolumeChange().displayName(displayName);
+        return session.done(session.api().patch(path, body.json()), "template.renamed", template, displayName);
+    }
+
+    @Command(name = "delete", description = "Deletes it with all its disks; deployed VMs keep theirs")
+    int delete(@Parameters(paramLabel = "TEMPLATE", description = "Name or id") String template) {
+        Session session = root.session();
+        session.api().delete(ApiClient.path("volumes", find(session, template).id()));
+        return session.removed("template.deleted", template);
+    }
+
+    private Api.Volume find(Session session, String template) {
+        Api.Volume image = session.api().read(ApiClient.path("volumes", template), Api.Volume::new);
+        if (!image.template().exists()) {
+            throw root.wrong(template + " is not a template; see holdfast template list");
+        }
+        return image;
+    }
+}

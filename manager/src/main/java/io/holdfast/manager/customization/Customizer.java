@@ -1,0 +1,297 @@
+package io.holdfast.manager.customization;
+
+import io.holdfast.api.Api;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeId;
+import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.customization.Customization.Stage;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.http.Answers;
+import io.holdfast.manager.http.Route;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.records.RecordKind;
+import io.holdfast.manager.records.Records;
+import io.holdfast.manager.volumes.RunChanges;
+import io.holdfast.manager.work.Jobs;
+import io.holdfast.manager.work.StandingAlarms;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.ProbeGuest;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sees each stored customization through, under any leader. Only the VM's own run writes to its disks: Linux runs a
+ * script of its guest agent, and Windows reads an ISO, which is deleted afterwards.
+ */
+public final class Customizer {
+    private static final Logger LOG = LoggerFactory.getLogger(Customizer.class);
+    private static final RecordKind<Customization> KIND = new RecordKind<>("guest-customization", Customization.class);
+    /** As the agent tells it for a {@code ProbeGuest}. */
+    private static final Pattern EXIT_CODE = Pattern.compile("has ended with (-?\\d{1,9})$");
+
+    private static final Duration SCRIPT_LIMIT = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofSeconds(3);
+    /** The record is stored before its VM, which may first wait for a snapshot. */
+    private static final Duration CREATION = Duration.ofHours(6);
+
+    private static final Duration SUCCESS_SHOWN = Duration.ofHours(1);
+
+    private final Frame frame;
+    private final RunChanges runs;
+    private final Records records;
+    private final StandingAlarms alarms;
+    /** One at a time on each host, whose probes of services share the way to the guest agents. */
+    private final Jobs<HostId> scripts;
+
+    private final Jobs<VmId> removals;
+    private final Map<VmId, Watch> watches = new ConcurrentHashMap<>();
+
+    /** What this process has seen of a VM. */
+    private static final class Watch {
+        private volatile long nextTryNanos;
+        /** Only the worker's thread writes it. Null: it does not run. */
+        private volatile @Nullable Long runsSinceNanos;
+
+        private volatile String lastAnswer = "";
+
+        Watch(long nowNanos) {
+            nextTryNanos = nowNanos;
+        }
+    }
+
+    private Customizer(Frame frame, RunChanges runs) {
+        this.frame = frame;
+        this.runs = runs;
+        records = new Records(frame.ledger(), frame.leadership()::epoch, List.of(KIND));
+        alarms = frame.alarms().standing();
+        scripts = frame.workers().jobs("guest-customization");
+        removals = frame.workers().jobs("answer-file-removal");
+    }
+
+    public static Customizer add(Frame frame, RunChanges runs) {
+        Customizer customizer = new Customizer(frame, runs);
+        frame.workers().every("customizations", Duration.ofSeconds(1), customizer::look);
+        frame.serve(List.of(
+                Route.get("/vms/{vm}/customization", customizer::show),
+                Route.delete("/vms/{vm}/customization", customizer::dismiss)));
+        return customizer;
+    }
+
+    /** Call it before the VM is stored. Null takes back what a refused request with the same key has asked for. */
+    public synchronized void expect(VmId vm, @Nullable Customization wanted) {
+        if (wanted != null || find(vm).isPresent()) {
+            records.store(List.of(
+                    KIND.row(vm.value(), wanted == null ? null : wanted.at(Stage.WAITING, frame.wallMillis(), null))));
+        }
+    }
+
+    private Optional<Customization> find(VmId vm) {
+        return records.current().find(KIND, vm.value());
+    }
+
+    private synchronized void change(VmId vm, UnaryOperator<Customization> change) {
+        find(vm).ifPresent(present -> records.store(List.of(KIND.row(vm.value(), change.apply(present)))));
+    }
+
+    private void end(VmId vm, @Nullable Words failure) {
+        Stage end = failure == null ? Stage.DONE : Stage.FAILED;
+        change(vm, now -> now.stage() == Stage.WAITING ? now.at(end, frame.wallMillis(), failure) : now);
+    }
+
+    private void look() {
+        List<ClusterLoop> loops = List.copyOf(frame.clusters().all());
+        Set<String> alarmed = new HashSet<>();
+        if (loops.isEmpty() || !loops.stream().allMatch(loop -> loop.state().leading())) {
+            watches.clear();
+        } else {
+            records.current().all(KIND).forEach((id, wanted) -> {
+                VmId vm = new VmId(id);
+                ClusterLoop home = loops.stream()
+                        .filter(loop -> loop.state().vms().containsKey(vm))
+                        .findFirst()
+                        .orElse(null);
+                if (home == null) {
+                    orphan(loops, vm, wanted);
+                } else if (home.state().vms().get(vm) instanceof Vm present
+                        && look(home, present, wanted) instanceof Words trouble) {
+                    alarmed.add(id);
+                    alarms.raise(Message.ALARM_GUEST_CUSTOMIZATION, id, List.of(present.name(), trouble.asArgument()));
+                }
+            });
+        }
+        alarms.clearExcept(alarmed);
+    }
+
+    private void orphan(List<ClusterLoop> loops, VmId vm, Customization wanted) {
+        if (wanted.stage() == Stage.WAITING && !watches.containsKey(vm) && !older(wanted, CREATION)) {
+            return;
+        }
+        ClusterLoop holding = loops.stream()
+                .filter(loop -> wanted.iso() != null && loop.state().volumes().containsKey(wanted.iso()))
+                .findFirst()
+                .orElse(null);
+        if (holding == null) {
+            forget(vm);
+        } else {
+            removeIso(holding, vm, wanted);
+        }
+    }
+
+    private void forget(VmId vm) {
+        expect(vm, null);
+        watches.remove(vm);
+    }
+
+    /** Takes the next step, and gives what an alarm must say; null: nothing. */
+    private @Nullable Words look(ClusterLoop loop, Vm vm, Customization wanted) {
+        Watch watch = watch(vm.id());
+        if (wanted.stage() == Stage.WAITING) {
+            advance(loop.state(), vm, wanted, watch);
+        } else if (wanted.iso() != null) {
+            removeIso(loop, vm.id(), wanted);
+        } else if (wanted.stage() == Stage.DISMISSED || (wanted.stage() == Stage.DONE && older(wanted, SUCCESS_SHOWN))) {
+            forget(vm.id());
+        }
+        return trouble(wanted, watch);
+    }
+
+    private void advance(State state, Vm vm, Customization wanted, Watch watch) {
+        GuestRun run = GuestRun.of(state, vm.id());
+        if (run == null) {
+            watch.runsSinceNanos = null;
+        } else if (watch.runsSinceNanos == null) {
+            watch.runsSinceNanos = frame.workers().nanos();
+        }
+        if (wanted.windows() && trouble(wanted, watch) instanceof Words overdue) {
+            // Its passwords must not stay in the drive for ever.
+            end(vm.id(), overdue);
+        } else if (run != null && run.hasGuestAgent() && due(watch)) {
+            scripts.begin(run.host().id(), () -> {
+                try {
+                    runScript(state, vm, wanted, run, watch);
+                } finally {
+                    pause(watch);
+                }
+            });
+        }
+    }
+
+    private void runScript(State state, Vm vm, Customization wanted, GuestRun run, Watch watch) {
+        ProbeGuest.Builder script = ProbeGuest.newBuilder()
+                .setVmId(vm.id().value())
+                .setRun(run.number())
+                .setTimeoutMillis((int) SCRIPT_LIMIT.toMillis())
+                .addAllCommand(GuestScript.command(vm, wanted));
+        CommandResult answer = frame.calls()
+                .answer(state, run.host(), Command.newBuilder().setProbeGuest(script), SCRIPT_LIMIT.plusSeconds(10));
+        if (answer != null && answer.getOutcome() == Outcome.DONE) {
+            end(vm.id(), null);
+            return;
+        }
+        watch.lastAnswer = String.valueOf(frame.calls().failure(answer));
+        Matcher code = EXIT_CODE.matcher(watch.lastAnswer);
+        if (code.find() && GuestScript.failure(wanted, Integer.parseInt(code.group(1))) instanceof Words failure) {
+            end(vm.id(), failure);
+        }
+    }
+
+    /** A Linux guest that is late is still customized when its guest agent answers. */
+    private @Nullable Words trouble(Customization wanted, Watch watch) {
+        if (wanted.stage() != Stage.WAITING) {
+            return wanted.failure();
+        }
+        Duration running = watch.runsSinceNanos instanceof Long since
+                ? Duration.ofNanos(frame.workers().nanos() - since)
+                : null;
+        Duration age = Duration.ofMillis(frame.wallMillis() - wanted.sinceMillis());
+        return Deadlines.missed(wanted.windows(), age, running, watch.lastAnswer);
+    }
+
+    /** {@code LeftoverTimer} removes the file. */
+    private void removeIso(ClusterLoop loop, VmId vm, Customization wanted) {
+        Watch watch = watch(vm);
+        if (!(wanted.iso() instanceof VolumeId id) || !due(watch)) {
+            return;
+        }
+        removals.begin(vm, () -> {
+            try {
+                if (loop.state().volumes().get(id) instanceof Volume iso && iso.stage() != Volume.Stage.DELETING) {
+                    if (loop.state().vms().containsKey(vm)) {
+                        runs.eject(loop, vm, new Hardware.Disc(iso.datastore(), iso.file()));
+                    }
+                    Commits.store(loop, "DeleteVolume", List.of(new Request.DeleteVolume(id)));
+                }
+                change(vm, now -> now.withIso(null));
+            } catch (ProblemException later) {
+                LOG.info("The answer file of {} is removed later: {}", vm, later.getMessage());
+            } finally {
+                pause(watch);
+            }
+        });
+    }
+
+    private Watch watch(VmId vm) {
+        return watches.computeIfAbsent(vm, _ -> new Watch(frame.workers().nanos()));
+    }
+
+    private boolean due(Watch watch) {
+        return frame.workers().nanos() - watch.nextTryNanos >= 0;
+    }
+
+    private void pause(Watch watch) {
+        watch.nextTryNanos = frame.workers().nanos() + PAUSE.toNanos();
+    }
+
+    private boolean older(Customization wanted, Duration time) {
+        return frame.wallMillis() - wanted.sinceMillis() > time.toMillis();
+    }
+
+    private void show(Context context) {
+        var found = frame.directory().vm(context.pathParam("vm"));
+        VmId vm = found.thing().id();
+        Customization wanted = find(vm).orElse(null);
+        if (wanted == null || wanted.stage() == Stage.DISMISSED) {
+            Answers.json(context, new Api.CustomizationState().state("none"));
+            return;
+        }
+        Words trouble = trouble(wanted, watch(vm));
+        CustomizationText usual = wanted.stage() == Stage.DONE
+                ? CustomizationText.DONE
+                : GuestRun.of(found.loop().state(), vm) == null ? CustomizationText.AT_START : CustomizationText.UNDER_WAY;
+        Answers.json(
+                context,
+                new Api.CustomizationState()
+                        .state(trouble != null && wanted.stage() == Stage.WAITING ? "late" : Texts.code(wanted.stage()))
+                        .text((trouble == null ? usual.of(wanted.hostName()) : trouble).text()));
+    }
+
+    private void dismiss(Context context) {
+        VmId vm = frame.directory().vm(context.pathParam("vm")).thing().id();
+        change(vm, now -> now.at(Stage.DISMISSED, frame.wallMillis(), null));
+        context.status(204);
+    }
+}

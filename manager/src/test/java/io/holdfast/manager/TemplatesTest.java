@@ -1,0 +1,235 @@
+package io.holdfast.manager;
+
+import static io.holdfast.manager.OnTheClock.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CopyVolume;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xml.sax.InputSource;
+
+/** Templates with all disks, and the customization of the guests that are deployed from them. */
+class TemplatesTest {
+    private static final String ADDRESS =
+            "'network': {'address': '192.0.2.7/24', 'gateway': '192.0.2.1', 'nameServers': ['192.0.2.2']}";
+    private static final String ALARM = "alarm-guest-customization";
+
+    @TempDir
+    Path directory;
+
+    private final TwinAgents agents = new TwinAgents();
+    private final TestManager.Panel panel = new TestManager.Panel();
+    private TestManager manager;
+    private SmallCluster cluster;
+
+    @BeforeEach
+    void begin() {
+        manager = TestManager.start(directory, agents, panel);
+        cluster = SmallCluster.build(manager, agents, panel, 2, 0);
+    }
+
+    @AfterEach
+    void end() {
+        manager.close();
+        agents.close();
+    }
+
+    private JsonNode send(int status, String method, String path, String body) {
+        RestClient.Answer answer = manager.send(method, path, body.isEmpty() ? null : body.replace('\'', '"'));
+        assertThat(answer.status()).as(String.valueOf(answer.body())).isEqualTo(status);
+        return answer.body();
+    }
+
+    private JsonNode get(String path) {
+        return manager.get(path).body();
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(1)).until(condition);
+    }
+
+    private void awaitVolumes() {
+        until(() -> !get("/volumes").toString().contains("creating"));
+    }
+
+    private JsonNode template(String hardware) {
+        JsonNode original = send(201, "POST", "/vms", """
+                {'name': 'a', 'cpuCores': 3, 'memoryBytes': 67108864, 'nics': [{'network': 'business'}],
+                 'priority': 'low', 'limits': {'diskIops': 50}, 'hardware': {%s},
+                 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}, {'datastore': 'shared', 'sizeBytes': 2097152}]}
+                """.formatted(hardware));
+        awaitVolumes();
+        send(201, "POST", "/volumes", "{'datastore': 'shared', 'name': 'golden', 'templateOf': 'a'}");
+        awaitVolumes();
+        return original;
+    }
+
+    private JsonNode deploy(int status, String name, String customization) {
+        String body = "{'name': '%s', 'template': 'golden', 'customization': {%s}}";
+        return send(status, "POST", "/vms", body.formatted(name, customization));
+    }
+
+    private void start(String vm) {
+        send(202, "POST", "/vms/" + vm + "/actions/start", "");
+        until(() -> get("/vms/" + vm).path("state").asText().equals("running"));
+    }
+
+    private void awaitCustomization(String vm, String state) {
+        until(() -> get("/vms/" + vm + "/customization").path("state").asText().equals(state));
+    }
+
+    @Test
+    void aTemplateHasAllDisksAndSettingsAndOutlivesItsVm() {
+        JsonNode original = template("'firmware': 'uefi', 'tpm': true");
+        send(204, "DELETE", "/vms/a?disks=true", "");
+        assertThat(manager.get("/volumes?template=true").items()).hasSize(1);
+        assertThat(get("/volumes/golden-disk1").at("/partOf/name").asText()).isEqualTo("golden");
+        assertThat(send(409, "DELETE", "/volumes/golden-disk1", "").path("code").asText())
+                .isEqualTo("reject-template-disk");
+        send(422, "POST", "/vms", "{'name': 'b', 'template': 'golden-disk1'}");
+        send(422, "POST", "/vms", "{'name': 'b', 'template': 'golden', 'firstDiskBytes': 512}");
+        agents.copies.clear();
+
+        JsonNode made = send(201, "POST", "/vms", "{'name': 'b', 'template': 'golden', 'firstDiskBytes': 4194304}");
+
+        awaitVolumes();
+        for (String same : List.of("/cpuCores", "/hardware", "/priority", "/limits", "/disks/1/address")) {
+            assertThat(made.at(same)).as(same).isEqualTo(original.at(same)).isNotEqualTo(made.at("/nothing"));
+        }
+        assertThat(made.path("disks").findValuesAsText("sizeBytes")).containsExactly("4194304", "2097152");
+        assertThat(made.at("/nics/0/mac")).isNotEqualTo(original.at("/nics/0/mac"));
+        assertThat(agents.copies.stream().map(CopyVolume::getSourceVolume))
+                .contains(
+                        get("/volumes/golden").path("file").asText(),
+                        get("/volumes/golden-disk1").path("file").asText());
+        assertThat(agents.copies).anyMatch(copy -> copy.getFirmware().getNewTpm());
+        String first = "{'name': 'c', 'disks': [{'datastore': 'shared', 'image': 'golden'}]}";
+        assertThat(send(201, "POST", "/vms", first).at("/warnings/0/code").asText())
+                .isEqualTo("template-first-disk");
+        awaitVolumes();
+
+        send(201, "POST", "/vms/c/disks", "{'datastore': 'shared', 'volume': 'golden-disk1', 'readOnly': true}");
+        assertThat(send(409, "DELETE", "/volumes/golden", "").path("code").asText())
+                .isEqualTo("reject-volume-used");
+        send(204, "DELETE", "/vms/c", "");
+        send(204, "DELETE", "/volumes/golden", "");
+        assertThat(agents.files).noneMatch(name -> name.startsWith("golden"));
+
+        send(201, "POST", "/volumes", "{'datastore': 'shared', 'name': 'old', 'image': true, 'copyOf': 'b-disk0'}");
+        awaitVolumes();
+        JsonNode ofOneVolume = send(201, "POST", "/vms", "{'name': 'd', 'template': 'old'}");
+        assertThat(ofOneVolume.path("disks")).hasSize(1);
+        assertThat(ofOneVolume.path("hardware")).isEqualTo(original.path("hardware"));
+    }
+
+    @Test
+    void linuxIsCustomizedOnceAlsoByTheNextLeaderAndTroubleIsAnAlarm() {
+        template("");
+        for (String wrong : List.of(
+                "'hostName': 'a b'",
+                "'domain': 'a;b'",
+                "'adminPassword': 'x'",
+                "'network': {'address': '192.0.2.7/25', 'gateway': '192.0.2.129'}")) {
+            assertThat(deploy(422, "b", wrong).path("code").asText()).startsWith("customization-");
+        }
+        start("a");
+        until(() -> manager.post("/vms/preview", "{\"name\": \"b\", \"copyOf\": \"a\", \"customization\": {}}")
+                .code()
+                .equals("customization-no-guest-agent"));
+        String mac = deploy(201, "b", "'hostName': 'web7.example.com', " + ADDRESS)
+                .at("/nics/0/mac")
+                .asText();
+        manager.close();
+        agents.detach();
+        manager = TestManager.start(directory, agents, panel);
+        until(() -> manager.post("/vms/b/actions/start", "").status() == 202);
+        until(() -> get("/vms/b/customization").toString().contains("is being customized"));
+        assertThat(agents.guestCommands).isEmpty();
+
+        cluster.guestsAnswer();
+        awaitCustomization("b", "done");
+        agents.advance(Duration.ofSeconds(5));
+        assertThat(agents.guestCommands).hasSize(1);
+        assertThat(agents.guestCommands.element())
+                .endsWith("web7", "example.com", mac, "192.0.2.7/24", "192.0.2.1", "192.0.2.2");
+        assertThat(get("/alarms").toString()).doesNotContain(ALARM);
+
+        agents.guestExitCode = 12;
+        deploy(201, "c", "");
+        start("c");
+        awaitCustomization("c", "failed");
+        until(() -> get("/alarms").toString().contains("netplan"));
+        send(204, "DELETE", "/vms/c/customization", "");
+        until(() -> !get("/alarms").toString().contains(ALARM));
+    }
+
+    private String answer(String path) throws XPathExpressionException {
+        String plain = String.valueOf(agents.seeds.get("Autounattend.xml")).replaceFirst(" xmlns=\"[^\"]*\"", "");
+        return XPathFactory.newInstance().newXPath().evaluate(path, new InputSource(new StringReader(plain)));
+    }
+
+    @Test
+    void windowsGetsAnAnswerFileWhosePasswordsAreNowhereElseAndGoWithIt() throws Exception {
+        template("'windows': true");
+        deploy(422, "a-name-too-long-for-windows", "");
+        deploy(400, "b", "'domain': 'example.com'");
+        String join = "'domain': 'example.com', 'domainUser': 'joiner', 'domainPassword': '<&Secret1', ";
+        JsonNode made = deploy(201, "b", join + "'adminPassword': 'Secret2', " + ADDRESS);
+        String iso = made.at("/hardware/disc/volume").asText();
+        assertThat(agents.files).contains(iso);
+        assertThat(get("/volumes?image=true").toString()).doesNotContain(iso);
+        assertThat(answer("//settings[@pass='specialize']//ComputerName")).isEqualTo("b");
+        assertThat(answer("//Identification/Credentials/Password")).isEqualTo("<&Secret1");
+        assertThat(answer("//settings[@pass='oobeSystem']//AdministratorPassword/Value"))
+                .isEqualTo("Secret2");
+        assertThat(answer("//Interface/Identifier"))
+                .isEqualToIgnoringCase(made.at("/nics/0/mac").asText().replace(':', '-'));
+        assertThat(answer("//UnicastIpAddresses/IpAddress")).isEqualTo("192.0.2.7/24");
+        assertThat(answer("count(//*[not(node())])")).isEqualTo("0");
+
+        agents.guestExitCode = 10;
+        cluster.guestsAnswer();
+        start("b");
+        until(() -> agents.guestCommands.size() > 1);
+        assertThat(agents.files).as("while Setup runs").contains(iso);
+        agents.refuses = Command::hasChangeDisc;
+        agents.guestExitCode = 0;
+        awaitCustomization("b", "done");
+        agents.advance(Duration.ofSeconds(5));
+        assertThat(get("/volumes/b-answers.iso").path("stage").asText())
+                .as("while QEMU has it")
+                .isEqualTo("ready");
+        agents.refuses = _ -> false;
+        until(() -> !agents.files.contains(iso));
+        assertThat(get("/vms/b").at("/hardware/disc/volume").asText()).isEmpty();
+
+        String unused = deploy(201, "c", "").at("/hardware/disc/volume").asText();
+        awaitVolumes();
+        awaitCustomization("c", "waiting");
+        send(204, "DELETE", "/vms/c?disks=true", "");
+        until(() -> !agents.files.contains(unused));
+        assertThat(get("/audit").toString()).contains("domainPassword").doesNotContain("Secret1", "Secret2");
+        try (Stream<Path> stored = Files.list(directory)) {
+            for (Path file : stored.filter(Files::isRegularFile).toList()) {
+                String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+                assertThat(content.contains("Secret1") || content.contains("Secret2"))
+                        .as(file.toString())
+                        .isFalse();
+            }
+        }
+    }
+}
