@@ -51,7 +51,7 @@ export function answer({ path, parts, query, cluster }) {
     return { items: cluster.events.filter(({ vm }) => vm === query.get("vm")).toReversed(), next: null };
   if (parts[0] !== "vms") return undefined;
   if (parts[2] === "policy") return pageAnswer("/clusters/lab/policy");
-  if (parts[2] !== "move-targets") return undefined;
+  if (parts[2] !== "move-targets" && parts[2] !== "start-targets") return undefined;
   const target = (index, freeGib, reason = null) => ({
     host: cluster.reference(cluster.hosts[index]),
     fits: index === 1,
@@ -66,6 +66,7 @@ export const dialogs = {
   "/vms": { "new-vm": ".page-head .ant-btn-primary" },
   "/vms/$vmName": {
     "vm-move": { action: "move" },
+    "vm-restart": { action: "restart" },
     "vm-snapshot": { action: "snapshot" },
     "vm-clone": { action: "clone" },
     "vm-power-off": { action: "powerOff" },

@@ -185,6 +185,8 @@ def power(task: Task, vm: Json, resized: bool) -> None:
             task.warn(f"{vm['name']} gets the change at its next start. With allow_restart, the task restarts it.")
     if (restart or state == "stopped") and not off:
         task.differs("state", vm["state"], "restarted" if restart else "stopped")
+        if restart and vm["desired"] == "started" and vm.get("host") and restarted(task, vm):
+            return
         stop(task, vm, for_restart=restart)
     if restart or (state == "started" and vm["desired"] != "started"):
         task.differs("state", task.before.get("state", vm["state"]), "restarted" if restart else "started")
@@ -198,6 +200,17 @@ def not_running(vm: Json) -> str | None:
     return None if vm["state"] == "running" else f"{vm['name']} is {vm['state']}."
 
 
+def restarted(task: Task, vm: Json) -> bool:
+    """One task of the manager, in which the VM stays wanted. False: the manager is too old for that."""
+    try:
+        task.write("POST", path("vms", vm["id"], "actions", "restart"), {"kill": task.options["force_power_off"]})
+    except Refusal as refusal:
+        if refusal.code != "no-path":
+            raise
+        return False
+    return True
+
+
 def stop(task: Task, vm: Json, for_restart: bool = False) -> None:
     """For a restart, the manager refuses the stop if it would refuse the start."""
     where = path("vms", vm["id"], "actions", "stop") + ("?forRestart=true" if for_restart else "")
@@ -205,6 +218,9 @@ def stop(task: Task, vm: Json, for_restart: bool = False) -> None:
     try:
         task.write("POST", where, {"kill": kill})
     except Refusal as refusal:
+        if for_restart and not refusal.status:
+            # Without this, HA would no longer protect the VM.
+            task.write("POST", path("vms", vm["id"], "actions", "start"), {}, wait=False)
         if kill or refusal.status:
             raise
         raise Refusal(f"{refusal} Its power was not cut. force_power_off allows that.") from None

@@ -9,6 +9,7 @@ import { listEn } from "./listTexts";
 import { networksEn, policyEn } from "./networkTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
+import { restartEn } from "./restartTexts";
 import { servicesEn } from "./serviceTexts";
 import { shutdownEn } from "./shutdownTexts";
 import { suspendEn } from "./suspendTexts";
@@ -272,6 +273,7 @@ export const en = {
   ...adminEn,
   ...frameEn,
   shutdown: shutdownEn,
+  ...restartEn,
   tasks: tasksEn,
   devices: devicesEn,
   vmCard: vmCardEn,

@@ -10,6 +10,7 @@ import { listZh } from "./listTexts";
 import { networksZh, policyZh } from "./networkTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
+import { restartZh } from "./restartTexts";
 import { servicesZh } from "./serviceTexts";
 import { shutdownZh } from "./shutdownTexts";
 import { suspendZh } from "./suspendTexts";
@@ -271,6 +272,7 @@ export const zh: Texts = {
   ...adminZh,
   ...frameZh,
   shutdown: shutdownZh,
+  ...restartZh,
   tasks: tasksZh,
   devices: devicesZh,
   vmCard: vmCardZh,

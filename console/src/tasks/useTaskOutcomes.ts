@@ -22,8 +22,10 @@ export function useTaskOutcomes(): void {
     told.current ??= new Set(ended.map(({ id }) => id));
     const known = told.current;
     const fresh = ended.filter(({ id }) => !known.has(id));
-    for (const { id, title, state, failure, warning } of fresh) {
+    for (const { id, kind, title, state, failure, warning } of fresh) {
       known.add(id);
+      // Its dialog has waited for that, and has said so.
+      if (kind === "create" && state === "done") continue;
       const text = t("tasks.ended", { title: formats.text(title.text), state: t(`tasks.${state}`) });
       if (state === "cancelled" || (state === "done" && !warning)) tell("done", text);
       else tell(state === "done" ? "info" : "failed", text, [formats.text((failure ?? warning)?.text)]);

@@ -52,6 +52,7 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
           title={words.t(shutdown.kill ? "shutdown.kills" : "shutdown.waits", {
             seconds: formats.integer(shutdown.graceMillis / 1000),
           })}
+          description={shutdown.restart ? words.t("vmRestart.again") : undefined}
         />
       ) : null}
       {move ? (

@@ -7,6 +7,7 @@ import type { Schemas } from "../api/client";
 import { show } from "../testing/render";
 import { apiVm } from "../testing/samples";
 import "../actions/Question";
+import { RestartDialog } from "./RestartDialog";
 import { vmActions } from "./vmActions";
 
 const web1 = adaptVm(apiVm("web1", "host1"));
@@ -33,12 +34,27 @@ it.each([
   await waitFor(() => expect(sent).toEqual([body]));
 });
 
+it("a restart cuts the power only when the person ticks that", async () => {
+  const sent: unknown[] = [];
+  vi.stubGlobal("fetch", async (request: Request) => {
+    if (request.url.endsWith("/actions/restart")) sent.push(await request.json());
+    return Response.json({});
+  });
+  signIn("operator");
+  await show(<RestartDialog things={[web1]} onClose={() => {}} />);
+  expect((await screen.findByRole<HTMLInputElement>("checkbox")).checked).toBe(false);
+  fireEvent.click(screen.getByRole("checkbox"));
+  fireEvent.submit(document.querySelector("form") as HTMLFormElement);
+  await waitFor(() => expect(sent).toEqual([{ kill: true }]));
+});
+
 it("a role on a tag offers power, screen and snapshots, and nothing else", async () => {
   signIn(`operator@${web1.clusterName}/shop`);
   await show(<ActionBar actions={asButtons} things={[{ ...web1, tags: ["shop"] }]} />);
   const offered = [...document.querySelectorAll("[data-action]")].map((one) => one.getAttribute("data-action"));
   expect(offered).toEqual([
     "start",
+    "restart",
     "shutDown",
     "powerOff",
     "reset",

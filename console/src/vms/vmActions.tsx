@@ -10,24 +10,25 @@ import {
   FileAddOutlined,
   PauseCircleOutlined,
   PlayCircleOutlined,
+  PlaySquareOutlined,
   PoweroffOutlined,
   ReloadOutlined,
   StopOutlined,
   SwapOutlined,
+  SyncOutlined,
   ThunderboltOutlined,
   UnlockOutlined,
 } from "@ant-design/icons";
 import { lazy } from "react";
 import { currentIdentity, may } from "../access/identity";
 import type { Action } from "../actions";
-import { tell } from "../actions/notices";
 import { client, succeed, unwrap } from "../api/client";
 import type { Words } from "../common/Words";
 import { moveToFolder } from "../folders/moveToFolder";
-import { currentLocale, i18next } from "../i18n";
-import { formats } from "../i18n/format";
+import { i18next } from "../i18n";
 import type { Vm } from "../model/types";
 import { bulkActions } from "./bulkActions";
+import { warned } from "./reserveWarning";
 import { mayChange, mayPlace, mayUse } from "./rights";
 
 const namesShown = 10;
@@ -61,9 +62,7 @@ const asks =
   };
 
 export async function start({ id: vm }: { id: string }) {
-  const answer = unwrap("start", await client.POST("/vms/{vm}/actions/start", { params: { path: { vm } } }));
-  if (answer.reserveWarning) tell("info", formats[currentLocale()].text(answer.reserveWarning.text));
-  return answer;
+  return warned(unwrap("start", await client.POST("/vms/{vm}/actions/start", { params: { path: { vm } } })));
 }
 
 async function stop(vm: Vm, body: { force: true } | { force: false; kill: false }) {
@@ -97,6 +96,26 @@ export const powerActions: Action<Vm>[] = [
     isForMany: true,
     isShown: (vm) => mayUse(vm) && !!vm.isSuspended,
     run: start,
+  },
+  {
+    key: "startOn",
+    label: (words) => words.t("vmStartOn.label"),
+    icon: <PlaySquareOutlined />,
+    group: "power",
+    isForMany: true,
+    isShown: mayPlace,
+    whyNot: needs((vm) => isOff(vm) && !vm.isWanted, "isOn"),
+    Dialog: lazy(async () => ({ default: (await import("./StartOnDialog")).StartOnDialog })),
+  },
+  {
+    key: "restart",
+    label: (words) => words.t("vmRestart.label"),
+    icon: <SyncOutlined />,
+    group: "power",
+    isForMany: true,
+    isShown: mayUse,
+    whyNot: needs((vm) => hasGuest(vm) && vm.isWanted, "notRunning"),
+    Dialog: lazy(async () => ({ default: (await import("./RestartDialog")).RestartDialog })),
   },
   {
     ...named("shutDown"),

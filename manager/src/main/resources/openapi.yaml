@@ -2039,6 +2039,39 @@ paths:
       x-scope: group
       summary: Ask for the VM to run; the core places it
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                host: {type: string, description: 'Name or id; needs a role on the cluster. For this start only, which is refused if the host does not fit now'}
+            examples:
+              onHost: {value: {host: host2}}
+      responses:
+        '202': {description: Accepted and recorded, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/restart:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: restartVm
+      x-role: operator
+      x-scope: group
+      summary: Shut the guest down and start it again, with the changes that wait for its next start
+      description: The VM stays `started`, so HA protects it throughout. If the guest outlives its grace, the task fails; the VM still starts again if the guest shuts down within a day.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                kill: {type: boolean, description: 'Default false. True: its power is cut after the grace'}
+                graceMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'Default: `shutdownGraceMillis` of the VM'}
+            examples:
+              kill: {value: {kill: true, graceMillis: 120000}}
       responses:
         '202': {description: Accepted and recorded, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2358,6 +2391,19 @@ paths:
           content:
             application/json:
               schema: {type: object, required: [hostName, addresses], properties: {hostName: {type: string}, addresses: {type: array, items: {type: string}}, system: {type: string}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/start-targets:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: listStartTargets
+      x-role: viewer
+      x-scope: cluster
+      summary: The hosts on which a VM that is off can start now, and why not on the others
+      description: At most 32 hosts are judged, those with the most free memory. The ones that fit come first.
+      parameters:
+        - {name: search, in: query, required: false, description: A part of the host's name, schema: {type: string}}
+      responses:
+        '200': {description: The hosts, content: {application/json: {schema: {$ref: '#/components/schemas/MoveTargets'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/move-targets:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -5720,6 +5766,7 @@ components:
             since: {type: string, format: date-time}
             graceMillis: {type: integer}
             kill: {type: boolean, description: Its power is cut after the grace}
+            restart: {type: boolean, description: 'True: the VM starts again when its guest has ended'}
         heartbeat: {type: string, enum: [none, answers, silent, hung], description: '`none`: its guest has not answered since its start'}
         addresses: {type: array, items: {type: string}, description: 'By the word of its guest agent, some minutes old at most. Only of a VM that has run for a minute, like `system` and `use`.'}
         system: {type: string, description: 'The operating system, by the word of its guest agent; else empty'}

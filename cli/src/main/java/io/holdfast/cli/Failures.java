@@ -28,10 +28,17 @@ final class Failures {
     int wrongUsage(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         err.line("holdfast: " + wrong.getMessage());
-        if (!CommandLine.UnmatchedArgumentException.printSuggestions(wrong, err.out())) {
+        if (advisesReset(wrong) || !CommandLine.UnmatchedArgumentException.printSuggestions(wrong, err.out())) {
             err.line("See: " + command.getCommandSpec().qualifiedName() + " --help");
         }
         return ExitCode.USAGE;
+    }
+
+    /** Whoever has mistyped a reboot must not be sent to the reset button, which loses a guest's unsaved data. */
+    private static boolean advisesReset(ParameterException wrong) {
+        return wrong instanceof CommandLine.UnmatchedArgumentException unknown
+                && unknown.getSuggestions().contains("reset")
+                && !unknown.getUnmatched().getFirst().startsWith("rese");
     }
 
     int failed(Exception failure) {

@@ -388,4 +388,10 @@ class ChangeTest {
         assertThat(run.err()).startsWith("holdfast: ");
         assertThat(run.out()).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"vm rebot web", "vm restrat web", "vm re-start web"})
+    void aMistypedRebootIsNotSentToTheResetButton(String line) {
+        assertThat(Run.of(server, line).err()).doesNotContain("reset");
+    }
 }

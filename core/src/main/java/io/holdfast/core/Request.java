@@ -318,6 +318,16 @@ public sealed interface Request {
     /** Requested state STARTED, and a new try if it waits. */
     record StartVm(VmId vm) implements Request {}
 
+    /** The same for a VM that is off, on a host that can take it now. The wish holds for this start only. */
+    record StartVmOn(VmId vm, HostId host) implements Request {}
+
+    /**
+     * Shuts a guest down and starts it again, with the changes that wait. The requested state stays STARTED.
+     *
+     * @param kills after the grace the guest's power is cut; else it runs on
+     */
+    record RestartVm(VmId vm, int graceMillis, boolean kills) implements Request {}
+
     /**
      * Starts a VM or shuts it down, if a time of its schedule has come. A time that is not admitted counts as missed.
      */

@@ -102,11 +102,7 @@ final class RunningVmTest {
                 .findFirst()
                 .orElseThrow();
         done("vm", "move", VM, to);
-        Waiting.until(
-                () -> vm().host().name().equals(to) && vm().state().equals("running"),
-                200,
-                LIMIT_MILLIS,
-                () -> "it is not on " + to + ": " + SharedLab.cluster().describe(VM));
+        runsOn(to);
         assertThat(disks()).as("what was plugged in travels with it").contains("vdb");
         assertThat(link(mac)).as("a disconnected adapter stays so").contains("down");
         done("vm", "nic", VM, mac, "--connect");
@@ -126,6 +122,34 @@ final class RunningVmTest {
         done("vm", "reset", VM);
         assertThat(heard("ACK ")).contains("ACK ");
         assertThat(vm().run()).isEqualTo(run);
+
+        restartsWithItsSavedChange(run, to);
+        startsOn(from);
+    }
+
+    /** The guest obeys its power button, so nothing is killed. */
+    private static void restartsWithItsSavedChange(long run, String host) {
+        done("vm", "reboot", VM);
+        runsOn(host);
+        assertThat(vm().run()).isGreaterThan(run);
+        assertThat(vm().next().exists()).isFalse();
+        assertThat(host().run("virsh", "-q", "vcpucount", "--live", "--active", host().domain(VM)))
+                .isEqualToIgnoringWhitespace("2");
+    }
+
+    private static void startsOn(String host) {
+        done("vm", "stop", VM, "--force");
+        Waiting.until(() -> !vm().host().exists(), 200, LIMIT_MILLIS, () -> "it does not stop");
+        done("vm", "start", VM, "--host", host);
+        runsOn(host);
+    }
+
+    private static void runsOn(String host) {
+        Waiting.until(
+                () -> vm().host().name().equals(host) && vm().state().equals("running"),
+                200,
+                LIMIT_MILLIS,
+                () -> "it is not on " + host + ": " + SharedLab.cluster().describe(VM));
     }
 
     /** What its serial console says until this is in it. */

@@ -114,7 +114,7 @@ class FoldersTest extends InventoryRig {
                         .at("/folder/path")
                         .asText())
                 .isEqualTo("/shop/test");
-        assertThat(each(operator, "/tasks", "kind")).containsExactly("copy");
+        assertThat(each(operator, "/tasks", "kind")).containsExactly("copy", "create");
         await().until(() -> !each(root, "/volumes", "stage").contains("creating"));
         refused("folder-leaves-disks", operator, "DELETE", "/vms/web", "");
         done(operator, "DELETE", "/vms/web?disks=true", "");

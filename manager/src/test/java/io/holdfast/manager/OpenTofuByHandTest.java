@@ -239,16 +239,35 @@ class OpenTofuByHandTest {
     }
 
     @Test
+    void aRestartThatTheGuestIgnoresLeavesItProtectedAlsoUnderAnOlderManager() throws Exception {
+        String allowed = vm("allow_restart = true");
+        Tofu tofu = new Tofu(rig).write(allowed);
+        tofu.apply().succeeds();
+        rig.agents.guestsShutDown = false;
+
+        assertThat(tofu.write(allowed.replace("512", "768")).apply().fails()).contains("HA still protects it");
+        requireFirstRun();
+
+        rig.address.withoutRestart = true;
+        assertThat(tofu.write(allowed.replace("512", "1024")).apply().fails()).contains("force_power_off");
+        requireFirstRun();
+
+        rig.agents.guestsShutDown = true;
+        AutomationRig.until(() -> !rig.get("/vms/db").hasNonNull("shutdown"));
+        new Ansible(rig).tasks("- vm: {name: db, state: restarted}").succeeds();
+        assertThat(rig.vm("db", "/memoryBytes")).isEqualTo(Long.toString(1024L << 20));
+    }
+
+    @Test
     void aPlaybookHarmsNoGuestForARequestThatIsRefusedAndKeepsTheTpmWithTheDisks() throws Exception {
         Ansible ansible = new Ansible(rig);
         ansible.tasks(TASK).succeeds();
         joinService();
         useUpReserve();
         String removal = "- vm: {name: db, state: absent, allow_shutdown: true}\n";
+        String larger = "- {vm: {name: db, memory_mib: 1024, allow_restart: true}, ignore_errors: true}\n";
 
-        assertThat(ansible.tasks("- {vm: {name: db, state: restarted}, ignore_errors: true}\n" + removal)
-                        .fails())
-                .contains("reserve", "books", "changed=0 ");
+        assertThat(ansible.tasks(larger + removal).fails()).contains("reserve", "books");
         requireFirstRun();
 
         rig.send("DELETE", "/clusters/default/services/books", null);

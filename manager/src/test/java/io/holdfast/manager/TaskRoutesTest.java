@@ -197,9 +197,10 @@ class TaskRoutesTest {
                     .path("id")
                     .asText();
 
+            String created = world.get("/vms/" + own).path("id").asText();
             assertThat(shop.get("/tasks").items())
                     .extracting(task -> task.path("id").asText())
-                    .containsExactly(shown);
+                    .containsExactly(shown, created);
             assertThat(shop.get("/tasks").body().path("active").asInt()).isZero();
             assertThat(shop.get("/tasks/" + hidden).status()).isEqualTo(404);
             assertThat(shop.get("/tasks/nothing").body().path("detail").asText())

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** How a task of each kind is begun, and what it must have done. A new kind does not compile without its trial. */
@@ -93,7 +94,9 @@ final class TaskTrials {
 
     Trial of(TaskKind kind, int variant) {
         return switch (kind) {
+            case CREATE -> create(variant == 0 ? null : world.runningVm());
             case START -> power(world.stoppedVm(), "start", "running");
+            case RESTART -> restart();
             case SHUTDOWN -> power(world.runningVm(), "stop", "stopped");
             case MOVE -> move(variant == 0);
             case SNAPSHOT -> snapshot(variant == 0);
@@ -148,7 +151,13 @@ final class TaskTrials {
 
     /** The second variant is the cold one. */
     static int variants(TaskKind kind) {
-        return List.of(TaskKind.MOVE, TaskKind.SNAPSHOT, TaskKind.DISK_MOVE, TaskKind.REVERT, TaskKind.COPY)
+        return List.of(
+                                TaskKind.CREATE,
+                                TaskKind.MOVE,
+                                TaskKind.SNAPSHOT,
+                                TaskKind.DISK_MOVE,
+                                TaskKind.REVERT,
+                                TaskKind.COPY)
                         .contains(kind)
                 ? 2
                 : 1;
@@ -171,6 +180,36 @@ final class TaskTrials {
     private Trial power(String vm, String action, String state) {
         return post("/vms/" + vm + "/actions/" + action, "")
                 .then(() -> world.until(state, () -> world.state(vm).equals(state)));
+    }
+
+    /** Nobody repeats the request until the VM is there. The answer comes at the end, so it does not name this task. */
+    private Trial create(@Nullable String original) {
+        String name = world.name();
+        String body = "{'name': '" + name + "', 'cloudInit': {'userData': '#cloud-config\\nhostname: concealed'}, "
+                + (original == null
+                        ? "'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}"
+                        : "'copyOf': '" + original + "'}");
+        Supplier<RestClient.Answer> send = () -> world.send("POST", "/vms", body, "Idempotency-Key", name);
+        Runnable effect = () -> {
+            JsonNode vm = world.get("/vms/" + name);
+            assertThat(vm.path("disks")).hasSize(2);
+            world.until(
+                    "its disks", () -> world.agents.files.containsAll(vm.path("disks").findValuesAsText("volume")));
+            RestClient.Answer again = send.get();
+            assertThat(again.status()).isEqualTo(201);
+            assertThat(again.body().path("id")).isEqualTo(vm.path("id"));
+            assertThat(world.manager.ledger.access(List.of("task")).toString()).doesNotContain("concealed");
+        };
+        return new Trial(_ -> send.get(), false, _ -> {}, effect, "done", true);
+    }
+
+    private Trial restart() {
+        String vm = "/vms/" + world.runningVm();
+        world.must("PATCH", vm, "{'memoryBytes': 134217728}");
+        return post(vm + "/actions/restart", "").then(() -> {
+            assertThat(world.get(vm).path("run").asInt()).isEqualTo(2);
+            assertThat(world.get(vm).path("memoryBytes").asLong()).isEqualTo(134217728);
+        });
     }
 
     private Trial move(boolean live) {
@@ -212,8 +251,12 @@ final class TaskTrials {
         String vm = "/vms/" + world.runningVm();
         world.finish("POST", vm + "/snapshots", "{'name': 'before'}");
         return post(vm + "/snapshots/before/actions/revert?restart=true", "")
-                .then(() -> assertThat(world.get(vm).path("desired").asText()).isEqualTo("started"))
-                .orInterrupted();
+                .then(() -> {
+                    assertThat(world.get(vm).path("desired").asText()).isEqualTo("started");
+                    assertThat(world.get(vm).path("run").asInt())
+                            .as("one run for the revert, and one for the guest")
+                            .isEqualTo(3);
+                });
     }
 
     private Trial copy(String original) {

@@ -81,6 +81,8 @@ final class VmTrials {
         trials.type("vm reset web", "web");
         trials.type("vm set web --cpu-shares 200 --cpu-reservation 0.25", "web");
         trials.type("vm show web", "200", "0.25");
+        trials.type("vm reboot web", "web");
+        trials.awaitVm("web", "running");
         trials.type("volume move web disk1 --datastore second").untilTaken();
         trials.type("vm unplug web disk1", "disk1").untilTaken();
         trials.type("vm plug web --disk shared:8MiB --replaces disk1", "web");
@@ -135,7 +137,8 @@ final class VmTrials {
         trials.then(typist -> typist.agents.findings.diskWorkFailure = "");
         trials.type("snapshot revert web before --give-up", "before");
         trials.type("snapshot delete web before", "before").untilTaken();
-        trials.type("vm start web", "web").untilTaken();
+        trials.type("vm targets web --start", "host1");
+        trials.type("vm start web --host host1", "web").untilTaken();
         trials.awaitVm("web", "running");
     }
 

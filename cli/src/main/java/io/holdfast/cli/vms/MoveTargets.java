@@ -13,8 +13,10 @@ import java.util.Map;
 final class MoveTargets {
     private MoveTargets() {}
 
-    static int show(Session session, String vm, boolean live) {
-        String path = ApiClient.query(ApiClient.path("vms", vm, "move-targets"), Map.of("live", String.valueOf(live)));
+    static int show(Session session, String vm, boolean start, boolean live) {
+        String path = start
+                ? ApiClient.path("vms", vm, "start-targets")
+                : ApiClient.query(ApiClient.path("vms", vm, "move-targets"), Map.of("live", String.valueOf(live)));
         return session.show(session.api().get(path), Api.MoveTargets::new, targets -> {
             Table table = session.table("host", "fits", ">free", "whyNot");
             for (Api.MoveTarget target : targets.items()) {

@@ -38,7 +38,7 @@ public final class VmCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, export, accept or delete");
+                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, reboot, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, export, accept or delete");
     }
 
     @Command(name = "list", description = "All VMs")
@@ -251,14 +251,14 @@ public final class VmCommands implements Runnable {
         return EachVm.of(root, session, names, name -> deletion.delete(session, name));
     }
 
-    @Command(name = "start", description = "Asks for VMs to run; Holdfast chooses the hosts")
-    int start(@Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names) {
-        Session session = root.session();
-        return EachVm.of(
-                root,
-                session,
-                names,
-                name -> session.done(VmStart.ask(session, ApiClient.path("vms", name)), "vm.started", name));
+    @Command(name = "start", description = "Asks for VMs to run; Holdfast chooses the hosts, unless you name one")
+    int start(@Mixin VmPower.Start start) {
+        return start.run(root);
+    }
+
+    @Command(name = "reboot", aliases = "restart", description = "Shuts the guests down, and starts them again")
+    int reboot(@Mixin VmPower.Reboot reboot) {
+        return reboot.run(root);
     }
 
     @Command(name = "stop", description = "Asks the guests to shut down, and kills them after the grace time")
@@ -491,8 +491,9 @@ public final class VmCommands implements Runnable {
     @Command(name = "targets", description = "Shows the hosts to which a VM can be migrated, and why not to the others")
     int targets(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
-            @Option(names = "--cold", description = "For a migration that stops and starts it") boolean cold) {
-        return MoveTargets.show(root.session(), name, !cold);
+            @Option(names = "--cold", description = "For a migration that stops and starts it") boolean cold,
+            @Option(names = "--start", description = "For vm start --host of a VM that is off") boolean start) {
+        return MoveTargets.show(root.session(), name, start, !cold);
     }
 
     @Command(

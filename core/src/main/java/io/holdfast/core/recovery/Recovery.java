@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param waiting why it is not further: always in stage WAITING; in the others when there is something to tell, else
  *     null
  * @param preferredHost where a crashed process ran, where a person has sent it, or where room is held for it
- * @param leaving true: the former host is to be left, the run there is being stopped on purpose (its uplinks are lost)
+ * @param leaving true: the former host is to be left, the run there is being stopped on purpose (its uplinks are lost).
+ *     Without a failover and a former run: a person has named the preferred host
  * @param plannedHost in stage PLACED: where it will start when that host has a start slot free
  * @param operation the start command's operation in stage STARTING; sent again under the same id
  * @param localRetries failed starts on the present host
@@ -203,6 +204,12 @@ public record Recovery(
                 failedHosts,
                 lastError,
                 sinceWallMillis);
+    }
+
+    /** A person has named the host of its next run. */
+    public Recovery sentTo(HostId host) {
+        return new Recovery(
+                vm, failover, stage, waiting, host, true, plannedHost, operation, 0, List.of(), "", sinceWallMillis);
     }
 
     /** Its former run is not being stopped on purpose. */

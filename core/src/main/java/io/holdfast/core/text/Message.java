@@ -167,6 +167,10 @@ public enum Message implements Wording {
     VM_STOPPING("{0} is being stopped on host {1}.", "正在主机 {1} 上停止 {0}。"),
     VM_KILLED_AFTER_GRACE(
             WARNING, "{0} did not shut down within its grace time. Its power was cut.", "{0} 未在宽限时间内关机，已被强制断电。"),
+    VM_RESTART_LATE(
+            WARNING,
+            "{0} has not shut down for its restart within {1} s. It runs on. If it shuts down within a day, it starts again.",
+            "{0} 未在 {1} 秒内为重启而关机，仍在运行。若它在一天内关机，将自动再次启动。"),
     VM_SHUTDOWN_WITHDRAWN("{0} has not shut down, and no longer has to. It runs on.", "{0} 没有关机，现在也无需关机，继续运行。"),
     VM_NO_HEARTBEAT(
             WARNING,

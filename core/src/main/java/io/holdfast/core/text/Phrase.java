@@ -307,6 +307,7 @@ public enum Phrase implements Wording {
     DID_DISCONNECT_NIC("disconnected the network adapter of", "断开网卡："),
     DID_REMOVE_VM("removed virtual machine", "移除虚拟机"),
     DID_START_VM("started virtual machine", "启动虚拟机"),
+    DID_RESTART_VM("asked for a restart of virtual machine", "请求重启虚拟机"),
     DID_STOP_VM("stopped virtual machine", "停止虚拟机"),
     DID_DISABLE_VM("disabled virtual machine", "停用虚拟机"),
     DID_IGNORE_VM("ended the management of virtual machine", "不再管理虚拟机"),

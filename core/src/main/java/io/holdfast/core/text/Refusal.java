@@ -345,6 +345,15 @@ public enum Refusal implements Text {
     REJECT_HOST_FOR_RULES(
             "Without host {0} the strict rules {1} cannot all hold. Change or remove one of them, or make one of them soft.",
             "移除主机 {0} 后，严格规则 {1} 无法同时成立。请更改或删除其中之一，或将其改为宽松规则。"),
+    REJECT_RESTART_OFF(
+            "{0} is off, is being stopped, or is not managed. Start it instead.", "{0} 已关机、正在停止或未被管理。请改为启动。"),
+    REJECT_RESTART("{0} can't be restarted now: {1}. Try again afterwards.", "{0} 现在无法重启：{1}。请稍后重试。"),
+    REJECT_RESTART_CHANGES(
+            "No host could start {0} with its saved changes: {1}. Make room, or take the changes back.",
+            "没有主机能按已保存的更改启动 {0}：{1}。请腾出资源，或撤销这些更改。"),
+    REJECT_START_ON("{0} can't start on host {1}: {2}.", "{0} 无法在主机 {1} 上启动：{2}。"),
+    REJECT_START_ON_RUNS(
+            "{0} still runs on host {1}. Migrate it, or start it when it is off.", "{0} 仍在主机 {1} 上运行。请迁移它，或在其关机后再启动。"),
     REJECT_FORCE_WITHOUT_KILL(
             "A forced stop kills at once. Ask for force, or for no kill.", "强制停止会立即断电，不能同时要求不断电。请二选一。"),
     REJECT_VM_IGNORED(

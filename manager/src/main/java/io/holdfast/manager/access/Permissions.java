@@ -233,6 +233,7 @@ public final class Permissions {
             operator          DELETE /vms/{vm}                                       folder   two
             operator          POST   /vms/{vm}/actions/start                         group    one
             operator          POST   /vms/{vm}/actions/stop                          group    one
+            operator          POST   /vms/{vm}/actions/restart                       group    one
             operator          POST   /vms/{vm}/actions/move                          cluster  one
             operator          POST   /vms/{vm}/actions/disc                          folder   one
             operator          POST   /vms/{vm}/actions/reset                         group    one
@@ -240,6 +241,7 @@ public final class Permissions {
             fencer            POST   /vms/{vm}/actions/fence                         group    one
             fencer            POST   /vms/{vm}/actions/release                       group    one
             operator          POST   /vms/{vm}/actions/accept                        group    two
+            viewer            GET    /vms/{vm}/start-targets                         cluster
             viewer            GET    /vms/{vm}/move-targets                          cluster
             viewer            GET    /vms/{vm}/customization                         group
             operator          DELETE /vms/{vm}/customization                         folder   one

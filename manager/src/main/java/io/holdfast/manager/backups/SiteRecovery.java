@@ -343,12 +343,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
     }
 
     private static boolean runs(State state, VmId id) throws IOException {
-        return VmView.word(
-                        state,
-                        vm(state, id),
-                        state.placements().get(id),
-                        state.recoveries().get(id))
-                .equals("running");
+        return VmView.runs(state, vm(state, id));
     }
 
     private static Vm vm(State state, VmId id) throws IOException {

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for a cluster's loop. Each failure is a {@link ProblemException} that says whether anything was stored. */
@@ -41,7 +42,11 @@ public final class Commits {
 
     /** The same for requests that are made of the state when their turn comes. */
     public static void store(ClusterLoop loop, String actor, String cause, Function<State, List<Request>> requests) {
-        Submission submission = Submission.unanswered(actor, cause, requests, null);
+        store(loop, Submission.unanswered(actor, cause, requests, null));
+    }
+
+    /** The same for a submission that stores more than its requests. */
+    public static void store(ClusterLoop loop, Submission submission) {
         Answer _ = await(loop.ask(submission), submission, Duration.ofNanos(Long.MAX_VALUE));
     }
 
@@ -57,6 +62,12 @@ public final class Commits {
         } catch (ExecutionException failure) {
             throw problem(failure.getCause(), submission);
         }
+    }
+
+    /** Whether this failure is no verdict on the work: it may be stored, or the next leader may store it. */
+    public static boolean undecided(ProblemException failed) {
+        return Stream.of(ProblemText.NOT_LEADER, ProblemText.OUTCOME_UNKNOWN, ProblemText.TIMEOUT)
+                .anyMatch(text -> text.code().equals(failed.code()));
     }
 
     private static RuntimeException problem(@Nullable Throwable cause, Submission submission) {

@@ -311,8 +311,7 @@ public final class SnapshotRoutes {
         if (restart
                 && found.loop().state().placements().get(found.thing().vm()) instanceof Placement placement
                 && (placement.live() || memory)) {
-            var work = new RevertWithRestart(
-                    found.loop(), workers, admission, found.thing(), revert, Doorkeeper.name(context));
+            var work = new RevertWithRestart(found.loop(), admission, found.thing(), revert);
             work.requireRoom();
             String task = Writes.id(context);
             writes.submit(

@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 
 /** Taking a snapshot, deleting it, or reverting to it. The reference is the snapshot. */
 final class SnapshotTask implements Follower {
-    /** A further reference: the task has a follower of its own, so this one is asked only when that is gone. */
-    static final String OF_ONE_PROCESS = "restart";
+    /** A further reference, by which older versions mark a revert that ends with their process. */
+    private static final String OF_ONE_PROCESS = "restart";
 
     static NewTask of(TaskKind kind, VmId vm, State state, SnapshotId snapshot, String name) {
         return NewTask.of(kind, Task.Subject.of(state, vm), name, snapshot.value());
@@ -47,6 +47,9 @@ final class SnapshotTask implements Follower {
     public Progress look(Task task, State state) {
         if (task.references().contains(OF_ONE_PROCESS)) {
             return Progress.interrupted(TaskText.INTERRUPTED.of());
+        }
+        if (RevertRun.Order.of(task) instanceof RevertRun.Order order) {
+            return order.progress();
         }
         return progress(state, task.kind(), new SnapshotId(task.references().getFirst()), task.detail());
     }

@@ -15,6 +15,7 @@ public final class SnapshotsFeature {
         List.of(TaskKind.SNAPSHOT, TaskKind.SUSPEND, TaskKind.SNAPSHOT_DELETION, TaskKind.REVERT)
                 .forEach(kind -> frame.tasks().follow(kind, new SnapshotTask()));
         frame.serve(new AllSnapshots(frame, volumes.usage()).routes());
+        RevertRun.start(frame, admission);
         frame.serve(new SnapshotRoutes(
                         frame.directory(),
                         frame.writes(),

@@ -17,6 +17,7 @@ import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Template;
@@ -52,6 +53,7 @@ final class AddedFields {
             Field.of(Vm.class, "displayName", "\"\""),
             Field.of(Vm.class, "folder", "\"\""),
             Field.of(ofFeature("folders.Folder"), "allowed", "{\"networks\":null,\"datastores\":null}"),
+            Field.of(Shutdown.class, "restart", "\"NO\""),
             Field.of(Volume.class, "displayName", "\"\""),
             Field.of(
                     Volume.class,

@@ -84,6 +84,11 @@ public record Task(
         return Progress.cancelled(cancelledBy.isEmpty() ? otherwise : TaskText.CANCELLED.of(cancelledBy));
     }
 
+    Task referring(List<String> other) {
+        return new Task(
+                id, kind, subject, cluster, detail, other, actor, epoch, startedMillis, cancelledBy, endedMillis, end);
+    }
+
     Task cancelled(String by) {
         return new Task(
                 id, kind, subject, cluster, detail, references, actor, epoch, startedMillis, by, endedMillis, end);

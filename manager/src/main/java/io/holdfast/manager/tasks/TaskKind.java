@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** All kinds of tasks. Their names are stored. In a title, {0} is the subject and {1} the detail. */
 public enum TaskKind {
+    CREATE(Scope.GROUP, null, "Create {0}", "创建 {0}"),
     START(Scope.GROUP, "POST /vms/{vm}/actions/stop", "Start {0}", "启动 {0}"),
+    RESTART(Scope.GROUP, null, "Restart {0}", "重启 {0}"),
     SHUTDOWN(Scope.GROUP, null, "Stop {0}", "停止 {0}"),
     MOVE(Scope.GROUP, null, "Migrate {0} to host {1}", "将 {0} 迁移到主机 {1}"),
     SNAPSHOT(Scope.GROUP, null, "Take snapshot {1} of {0}", "为 {0} 创建快照 {1}"),

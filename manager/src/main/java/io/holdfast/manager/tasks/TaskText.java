@@ -11,6 +11,7 @@ public enum TaskText {
     STARTING("The VM starts", "正在启动虚拟机"),
     STOPPING("The VM stops", "正在停止虚拟机"),
     GUEST_ASKED("The guest was asked to shut down", "已请求客户机关机"),
+    MAKING_DISKS("The disks are made", "正在创建磁盘"),
     PREPARING("The target prepares", "目标主机正在准备"),
     COPYING_MEMORY("The memory is copied", "正在复制内存"),
     RESUMING("The guest goes on at the target", "客户机正在目标主机上恢复运行"),
@@ -48,6 +49,17 @@ public enum TaskText {
     VOLUME_GONE("A new volume was deleted.", "新卷已被删除。"),
     NOT_STARTED("{0} does not run. Its events say why.", "{0} 未运行。原因见其事件。"),
     NOT_STOPPED("{0} has not stopped, so it was not reverted. Look at its host.", "{0} 未能停止，因此没有还原。请检查其主机。"),
+    NOT_RESTARTED(
+            "{0} has not shut down within {1} s. Its power was not cut, and HA still protects it. If it shuts down within a day, it starts again.",
+            "{0} 未在 {1} 秒内关机。它没有被强制断电，仍受高可用保护。若它在一天内关机，将自动再次启动。"),
+    CHANGES_WAIT(
+            "{0} runs again, but its saved changes still wait: room was lacking, or a host has failed. Restart it again.",
+            "{0} 已重新运行，但已保存的更改尚未生效：资源不足或有主机故障。请再次重启。"),
+    STARTED_ELSEWHERE(
+            "{0} runs on host {1}, because the chosen host could no longer take it.", "所选主机已无法接收 {0}，它现在运行在主机 {1} 上。"),
+    CREATION_GIVEN_UP(
+            "No manager could go on with this in time. Delete the volumes {0} if no VM has them, and create it again.",
+            "没有管理节点能及时继续此任务。若卷 {0} 未被虚拟机使用，请删除它们，然后重新创建。"),
     NOT_MOVED("{0} does not run on host {1}. Its events say why.", "{0} 未在主机 {1} 上运行。原因见其事件。"),
     NOT_A_NODE("{0} has not become a node. See \"holdfast spare list\".", "{0} 未能成为管理节点。请查看 \"holdfast spare list\"。"),
     FAILED("It has failed, and has not said why.", "任务失败，且未说明原因。"),

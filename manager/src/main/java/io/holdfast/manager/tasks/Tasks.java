@@ -11,6 +11,7 @@ import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.engine.Submission;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
@@ -26,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +75,43 @@ public final class Tasks {
     /** Runs before each look, to {@link #note} work that has begun without a request. */
     public void find(Runnable finder) {
         finders.add(finder);
+    }
+
+    /**
+     * For work whose stage is in its task's references: hands each open task of this kind to {@code goOn} before each
+     * look, so that any leader takes the next step. It must not wait.
+     */
+    public void drive(TaskKind kind, Consumer<Task> goOn) {
+        find(() -> {
+            for (String id : records.open()) {
+                if (records.get(id) instanceof TaskStatus open && open.task().kind() == kind) {
+                    goOn.accept(open.task());
+                }
+            }
+        });
+    }
+
+    /**
+     * Stores the next stage of such work, in one transaction with the requests that lead to it.
+     *
+     * @throws ProblemException they are refused, or can't be stored
+     */
+    public void advance(Task task, List<String> references, String cause, Function<State, List<Request>> requests) {
+        Answer stage = new Answer(204, "").with(records.row(task.referring(references)), () -> refer(task.id(), references));
+        Commits.store(loop(task), new Submission(task.actor(), cause, requests, Map.of(), _ -> stage, null, "", null));
+    }
+
+    /** Ends such work. An ended task is kept for long, so its references go. */
+    public void finish(String id, Progress how) {
+        records.change(
+                id, known -> known == null ? null : new TaskStatus(known.task().referring(List.of()).ended(how, wallMillis()), how));
+        boolean _ = end(id, how);
+    }
+
+    private void refer(String id, List<String> references) {
+        records.change(
+                id,
+                known -> known == null ? null : new TaskStatus(known.task().referring(references), known.progress()));
     }
 
     /** Begins to look. All features have named their followers by now. */

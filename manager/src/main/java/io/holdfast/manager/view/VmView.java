@@ -159,7 +159,8 @@ public final class VmView {
         return new Api.Vm.Shutdown()
                 .since(Texts.instant(shutdown.sinceWallMillis()))
                 .graceMillis(shutdown.graceMillis())
-                .kill(shutdown.kills());
+                .kill(shutdown.kills())
+                .restart(shutdown.restarts() ? true : null);
     }
 
     /** What changes often about a VM, cheap to compare. Also takes note of since when the VM is in its state. */
@@ -331,6 +332,15 @@ public final class VmView {
             case ENDED -> wanted ? "down" : "stopped";
             case UNKNOWN -> recovery != null && recovery.stage() == Stage.STARTING ? "starting" : "unknown";
         };
+    }
+
+    /** Whether its host reports that the guest runs, also during a live migration. */
+    public static boolean runs(State state, Vm vm) {
+        Placement placement = state.placements().get(vm.id());
+        return placement != null
+                && !lost(PlaneView.health(state, placement.servingHost()))
+                && served(state, vm, placement) instanceof VmStatus status
+                && (status.state() == VmState.RUNNING || status.state() == VmState.MIGRATING);
     }
 
     private static @Nullable VmStatus status(@Nullable Report report, Vm vm, long run) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +41,11 @@ final class CloneSnapshots {
     /** Those of requests that have not stored their copies yet. */
     private final Set<SnapshotId> held = ConcurrentHashMap.newKeySet();
 
-    CloneSnapshots(Clusters clusters, SnapshotWorks works, Workers workers) {
+    /** The same for a creation that a former leader has begun. */
+    private final Predicate<SnapshotId> needed;
+
+    CloneSnapshots(Clusters clusters, SnapshotWorks works, Workers workers, Predicate<SnapshotId> needed) {
+        this.needed = needed;
         this.clusters = clusters;
         this.works = works;
         deletions = workers.jobs("clone-snapshot");
@@ -83,7 +88,9 @@ final class CloneSnapshots {
             storeCopies.run();
         } catch (ProblemException refused) {
             // After an unknown outcome the copies may still be stored.
-            if (refused.status() != ProblemText.OUTCOME_UNKNOWN.status() && isSpent(loop.state(), add.id())) {
+            if (refused.status() != ProblemText.OUTCOME_UNKNOWN.status()
+                    && !needed.test(add.id())
+                    && isSpent(loop.state(), add.id())) {
                 delete(loop, add.id());
             }
             throw refused;
@@ -97,7 +104,7 @@ final class CloneSnapshots {
             State state = loop.state();
             for (Snapshot snapshot : state.leading() ? state.snapshots().values() : List.<Snapshot>of()) {
                 SnapshotId id = snapshot.id();
-                if (SnapshotWorks.isOfClone(id) && !held.contains(id) && isSpent(state, id)) {
+                if (SnapshotWorks.isOfClone(id) && !held.contains(id) && !needed.test(id) && isSpent(state, id)) {
                     deletions.begin(id, () -> delete(loop, id));
                 }
             }

@@ -31,9 +31,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Where a VM can be moved. The core is asked as for the move itself, so the answer and the move agree. */
+/** Where a VM can be moved or started. The core is asked as for the request itself, so the two agree. */
 record MoveTargetRoutes(Directory directory) {
     /** Each is judged against the whole cluster. */
     private static final int MOST = 32;
@@ -48,14 +49,20 @@ record MoveTargetRoutes(Directory directory) {
     private record Room(Host host, long freeBytes) {}
 
     List<Route> routes() {
-        return List.of(Route.get("/vms/{vm}/move-targets", this::list));
+        return List.of(
+                Route.get("/vms/{vm}/move-targets", this::moves),
+                Route.get("/vms/{vm}/start-targets", context -> list(context, Request.StartVmOn::new)));
     }
 
-    private void list(Context context) {
+    private void moves(Context context) {
+        boolean live = !Boolean.FALSE.equals(Page.flag(context, "live"));
+        list(context, (vm, host) -> new Request.MoveVm(vm, host, live));
+    }
+
+    private void list(Context context, BiFunction<VmId, HostId, Request> request) {
         var found = directory.vm(context.pathParam("vm"));
         State state = found.loop().state();
         VmId vm = found.thing().id();
-        boolean live = !Boolean.FALSE.equals(Page.flag(context, "live"));
         String search =
                 Objects.requireNonNullElse(context.queryParam("search"), "").toLowerCase(Locale.ROOT);
         List<Room> others = state.hosts().values().stream()
@@ -70,7 +77,7 @@ record MoveTargetRoutes(Directory directory) {
         List<Api.MoveTarget> judged = others.stream()
                 .sorted(Comparator.comparing(room -> room.host().admin() != AdminState.ENABLED))
                 .limit(MOST)
-                .map(room -> judge(state, new Request.MoveVm(vm, room.host().id(), live), room))
+                .map(room -> judge(state, vm, request.apply(vm, room.host().id()), room))
                 .sorted(Comparator.comparing((Api.MoveTarget target) -> !target.fits())
                         .thenComparing(Api.MoveTarget::hasWarning))
                 .toList();
@@ -90,13 +97,14 @@ record MoveTargetRoutes(Directory directory) {
         return new Room(host, Math.max(0, free));
     }
 
-    private static Api.MoveTarget judge(State state, Request.MoveVm move, Room room) {
-        Rejected refusal = RequestPreview.refusal(state, move);
+    private static Api.MoveTarget judge(State state, VmId vm, Request request, Room room) {
+        HostId host = room.host().id();
+        Rejected refusal = RequestPreview.refusal(state, request);
         return new Api.MoveTarget()
-                .host(References.host(state, move.host()))
+                .host(References.host(state, host))
                 .fits(refusal == null)
                 .reason(refusal == null ? null : reason(state, room.host(), refusal))
-                .warning(refusal == null ? warning(state, move.vm(), move.host()) : null)
+                .warning(refusal == null ? warning(state, vm, host) : null)
                 .freeMemoryBytes(room.freeBytes());
     }
 
@@ -116,7 +124,7 @@ record MoveTargetRoutes(Directory directory) {
         if (host.admin() != AdminState.ENABLED) {
             return Texts.of(Phrase.TARGET_IN_MAINTENANCE, List.of());
         }
-        Sentence why = refusal.message() == Refusal.REJECT_MOVE
+        Sentence why = refusal.message() == Refusal.REJECT_MOVE || refusal.message() == Refusal.REJECT_START_ON
                 ? Sentence.read(refusal.arguments().getLast())
                 : null;
         if (why == null) {

@@ -48,7 +48,7 @@ final class ShutdownTask implements Follower {
                 .noting(alarm(state, Message.ALARM_SHUTDOWN_FAILED, vm));
     }
 
-    private static @Nullable Words alarm(State state, Message message, Vm vm) {
+    static @Nullable Words alarm(State state, Message message, Vm vm) {
         return state.alarms().get(message.name() + "/" + vm.id()) instanceof Alarm alarm ? Words.of(alarm) : null;
     }
 }

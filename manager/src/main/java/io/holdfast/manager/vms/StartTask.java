@@ -2,6 +2,7 @@ package io.holdfast.manager.vms;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
@@ -16,12 +17,18 @@ import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
+import io.holdfast.manager.view.References;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** A VM that a person has started, until it runs. */
+/** A VM that a person has started, until it runs. The reference, if any, is the host that was chosen. */
 final class StartTask implements Follower {
     static NewTask of(State state, VmId vm) {
         return NewTask.of(TaskKind.START, Task.Subject.of(state, vm), "");
+    }
+
+    static NewTask of(State state, VmId vm, HostId host) {
+        return NewTask.of(TaskKind.START, Task.Subject.of(state, vm), "", host.value());
     }
 
     @Override
@@ -37,13 +44,22 @@ final class StartTask implements Follower {
             return task.takenBack(TaskText.OVERTAKEN.of());
         }
         if (recovery == null) {
-            return live ? Progress.DONE : Progress.failed(TaskText.NOT_STARTED.of(vm.name()));
+            return placement != null && live
+                    ? Progress.DONE.noting(elsewhere(task, state, placement.servingHost()))
+                    : Progress.failed(TaskText.NOT_STARTED.of(vm.name()));
         }
         // Once a host has the command, the guest may be writing already.
         return (recovery.waiting() instanceof Waiting why
                         ? Progress.waiting(Words.of(why))
                         : Progress.running(TaskText.STARTING.of()))
                 .cancellableIf(!live);
+    }
+
+    private static @Nullable Words elsewhere(Task task, State state, HostId host) {
+        return task.references().isEmpty() || task.references().contains(host.value())
+                ? null
+                : TaskText.STARTED_ELSEWHERE.of(
+                        task.subject().name(), References.host(state, host).name());
     }
 
     @Override

@@ -26,27 +26,20 @@ import io.holdfast.manager.moves.MoveTask;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
-import io.holdfast.manager.tasks.NewTask;
-import io.holdfast.manager.tasks.Task;
-import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.volumes.RunChanges;
 import io.holdfast.manager.volumes.SnapshotWorks;
-import io.holdfast.manager.volumes.VolumeTask;
 import io.holdfast.manager.volumes.VolumeWorks;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Virtual machines. */
 public final class VmRoutes {
@@ -64,6 +57,7 @@ public final class VmRoutes {
     private final RunChanges runs;
     private final CloneSnapshots clones;
     private final Customizer customizer;
+    private final VmCreations creations;
     private final AdmissionControl admission;
     private final LastPolicy lastPolicy;
 
@@ -78,7 +72,9 @@ public final class VmRoutes {
             AdmissionControl admission,
             RunChanges runs,
             Customizer customizer,
-            CloneSnapshots clones) {
+            CloneSnapshots clones,
+            VmCreations creations) {
+        this.creations = creations;
         this.customizer = customizer;
         this.clones = clones;
         this.runs = runs;
@@ -96,7 +92,7 @@ public final class VmRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.get("/vms", this::list),
-                Route.post("/vms", this::create),
+                Route.post("/vms", context -> creations.serve(context, id -> create(context, id))),
                 Route.post("/vms/preview", this::preview),
                 Route.get("/vms/{vm}", this::show),
                 Route.patch("/vms/{vm}", this::change),
@@ -130,19 +126,12 @@ public final class VmRoutes {
         Answers.json(context, view.vm(found.loop().state(), found.thing()));
     }
 
-    private void create(Context context) {
-        if (writes.replayed(context)) {
-            return;
-        }
+    private void create(Context context, VmId id) {
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields, "folder");
-        VmId id = new VmId(Writes.id(context));
         NewVm asked = new NewVm(id, fields, loop.state());
         fields.end();
-        // A former try under the same key, which was broken off in the middle, is brought to its end first.
-        asked.made().keySet().stream()
-                .filter(volume -> loop.state().volumes().containsKey(volume.id()))
-                .forEach(volume -> make(context, loop, volume, asked));
+        creations.finishLeftovers(context, loop, asked);
         Request.AddSnapshot snapshot = asked.snapshot();
         refuse(loop, snapshot == null ? loop.state() : CloneSnapshots.after(loop.state(), snapshot), asked);
         works.requireRoom(loop.state(), asked.copies());
@@ -151,10 +140,10 @@ public final class VmRoutes {
         loop.previewLimits(List.of(new Request.AddVm(vm)));
         customizer.expect(id, asked.customization());
         if (snapshot == null) {
-            add(context, loop, vm, asked);
+            creations.add(context, loop, vm, asked);
         } else {
             SnapshotWorks.Store store = (cause, request) -> writes.carryOut(context, loop, cause, request);
-            clones.with(loop, store, snapshot, () -> add(context, loop, vm, asked));
+            clones.with(loop, store, snapshot, () -> creations.add(context, loop, vm, asked));
         }
     }
 
@@ -175,50 +164,6 @@ public final class VmRoutes {
                         .orElse(disk.volume()))
                 .toList();
         Answers.json(context, new Api.PreviewVmAnswer().name(asked.vm().name()).volumes(volumes));
-    }
-
-    private void add(Context context, ClusterLoop loop, Vm vm, NewVm asked) {
-        try {
-            asked.made().keySet().forEach(volume -> make(context, loop, volume, asked));
-            List<Request> requests = new ArrayList<>();
-            asked.copies().forEach(volume -> requests.add(new Request.AddVolume(volume)));
-            requests.add(new Request.AddVm(vm));
-            List<Api.Text> warnings = asked.warnings().stream().map(Words::text).toList();
-            Function<State, Answer> render = state -> new Answer(
-                    201,
-                    new Api.Vm(view.vm(state, present(state, vm.id())))
-                            .warnings(warnings.isEmpty() ? null : warnings)
-                            .toString());
-            writes.submit(
-                    context,
-                    loop,
-                    WriteRequest.of("AddVm", state -> requests, render).begins(_ -> copying(vm, asked)));
-        } catch (ProblemException refused) {
-            asked.made().keySet().stream()
-                    .filter(volume -> loop.state().volumes().containsKey(volume.id()))
-                    .forEach(volume -> works.discard(context, loop, volume));
-            throw refused;
-        }
-    }
-
-    /** The firmware alone takes but a moment. */
-    private static @Nullable NewTask copying(Vm vm, NewVm asked) {
-        return asked.copies().stream().allMatch(volume -> volume.source() instanceof Volume.Source.Firmware)
-                ? null
-                : VolumeTask.of(
-                        TaskKind.COPY,
-                        Task.Subject.of(vm),
-                        "",
-                        Stream.concat(asked.copies().stream(), asked.made().keySet().stream())
-                                .toList());
-    }
-
-    private void make(Context context, ClusterLoop loop, Volume volume, NewVm asked) {
-        Volume present = loop.state().volumes().get(volume.id());
-        if (present == null || present.stage() == Volume.Stage.CREATING) {
-            var seed = Objects.requireNonNull(asked.made().get(volume));
-            writes.carryOut(context, loop, "FinishVolume", works.make(context, loop, volume, seed));
-        }
     }
 
     /** Before anything is made: bad input changes nothing. */
@@ -371,12 +316,16 @@ public final class VmRoutes {
         }
         var found = directory.vm(context.pathParam("vm"));
         VmId id = found.thing().id();
-        Fields.of(context.body()).end();
+        Fields fields = Fields.of(context.body());
+        HostId host =
+                fields.has("host") ? directory.host(fields.text("host")).thing().id() : null;
+        fields.end();
+        Request start = host == null ? new Request.StartVm(id) : new Request.StartVmOn(id, host);
         writes.submit(
                 context,
                 found.loop(),
-                WriteRequest.of("StartVm", _ -> List.of(new Request.StartVm(id)), state -> answer(state, id, 202))
-                        .begins(state -> StartTask.of(state, id)));
+                WriteRequest.of("StartVm", _ -> List.of(start), state -> answer(state, id, 202))
+                        .begins(state -> host == null ? StartTask.of(state, id) : StartTask.of(state, id, host)));
     }
 
     private void stop(Context context) {

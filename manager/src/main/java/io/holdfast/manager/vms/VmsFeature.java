@@ -26,6 +26,8 @@ public final class VmsFeature {
         VmView view = frame.views().vms();
         frame.tasks().follow(TaskKind.START, new StartTask());
         frame.tasks().follow(TaskKind.SHUTDOWN, new ShutdownTask());
+        frame.tasks().follow(TaskKind.RESTART, new RestartTask());
+        VmCreations creations = VmCreations.start(frame, volumes.works());
         PowerScheduleTimer.start(frame.clusters(), admission::judge, frame.workers());
         frame.serve(new VerificationRoutes(frame.directory(), frame.writes(), view).routes());
         frame.serve(new VmRoutes(
@@ -39,8 +41,10 @@ public final class VmsFeature {
                         admission,
                         volumes.runs(),
                         Customizer.add(frame, volumes.runs()),
-                        new CloneSnapshots(frame.clusters(), volumes.snapshots(), frame.workers()))
+                        new CloneSnapshots(frame.clusters(), volumes.snapshots(), frame.workers(), creations::needs),
+                        creations)
                 .routes());
+        frame.serve(new RestartRoutes(frame.directory(), frame.writes(), view, admission).routes());
         frame.serve(new MoveTargetRoutes(frame.directory()).routes());
         frame.serve(new DeviceRoutes(
                         frame.directory(), frame.writes(), view, look, volumes.works(), frame.calls(), volumes.runs(), filters)

@@ -57,6 +57,11 @@ public final class SnapshotWorks {
         return new SnapshotId(OF_CLONE + vm);
     }
 
+    /** The id of the clone for which this snapshot is taken. */
+    public static String cloneOf(SnapshotId id) {
+        return id.value().substring(OF_CLONE.length());
+    }
+
     public static boolean isOfClone(SnapshotId id) {
         return id.value().startsWith(OF_CLONE);
     }

@@ -105,11 +105,22 @@ public final class VolumeWorks {
      * @param seed files that cloud-init reads there, by their names; none: the volume is empty
      */
     public Request.FinishVolume make(Context context, ClusterLoop loop, Volume volume, Map<String, String> seed) {
+        return make(store(context, loop), loop, volume, seed);
+    }
+
+    /** Stores in the name of this request. */
+    public SnapshotWorks.Store store(Context context, ClusterLoop loop) {
+        return (cause, request) -> writes.carryOut(context, loop, cause, request);
+    }
+
+    /** The same for work that may outlive its request. */
+    public Request.FinishVolume make(
+            SnapshotWorks.Store store, ClusterLoop loop, Volume volume, Map<String, String> seed) {
         if (removing.contains(volume.id())) {
             throw ProblemException.of(ProblemText.BUSY);
         }
         if (!loop.state().volumes().containsKey(volume.id())) {
-            writes.carryOut(context, loop, "AddVolume", new Request.AddVolume(volume));
+            store.carryOut("AddVolume", new Request.AddVolume(volume));
         }
         State state = loop.state();
         Datastore datastore = VolumeRoutes.datastore(state, volume);
@@ -130,7 +141,7 @@ public final class VolumeWorks {
             return new Request.FinishVolume(
                     volume.id(), volume.format(), made.getDiskContent().getSizeBytes(), "");
         } catch (ProblemException failed) {
-            discard(context, loop, volume);
+            discard(store, loop, volume);
             throw failed;
         }
     }
@@ -150,10 +161,15 @@ public final class VolumeWorks {
 
     /** After something failed: leaves nothing, as far as that can be done now. {@code LeftoverTimer} does the rest. */
     public void discard(Context context, ClusterLoop loop, Volume volume) {
+        discard(store(context, loop), loop, volume);
+    }
+
+    /** The same for work that may outlive its request. */
+    public void discard(SnapshotWorks.Store store, ClusterLoop loop, Volume volume) {
         try {
-            writes.carryOut(context, loop, "DeleteVolume", new Request.DeleteVolume(volume.id()));
+            store.carryOut("DeleteVolume", new Request.DeleteVolume(volume.id()));
             removeFile(loop, volume);
-            writes.carryOut(context, loop, "ForgetVolume", new Request.ForgetVolume(volume.id()));
+            store.carryOut("ForgetVolume", new Request.ForgetVolume(volume.id()));
         } catch (ProblemException later) {
             LOG.info("Volume {} is left to be deleted: {}", volume.name(), later.getMessage());
         }

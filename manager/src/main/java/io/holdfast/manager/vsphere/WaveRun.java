@@ -223,12 +223,7 @@ final class WaveRun {
         if (!(state.vms().get(move.id()) instanceof Vm vm)) {
             return false;
         }
-        if (VmView.word(
-                        state,
-                        vm,
-                        state.placements().get(vm.id()),
-                        state.recoveries().get(vm.id()))
-                .equals("running")) {
+        if (VmView.runs(state, vm)) {
             boolean _ = note(move, Wave.Step.RUNS);
         } else if (!move.has(Wave.Step.STARTED)) {
             if (RequestPreview.refusal(state, new Request.StartVm(vm.id())) != null) {

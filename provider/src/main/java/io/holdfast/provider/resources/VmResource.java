@@ -128,14 +128,13 @@ record VmResource(Connection manager) implements Resource {
         boolean resized = Stream.of("cpuCores", "memoryBytes", "hardware").anyMatch(settings::has);
         if (resized && new Api.Vm(manager.get(path)).next().exists()) {
             if (planned.path("allow_restart").asBoolean()) {
-                stop(planned, true);
-                start(change);
+                restart(change);
                 return;
             }
             change.warn(
                     "The change waits for the next start",
                     change.name()
-                            + " runs on as it was. Stop and start it. With allow_restart = true the provider does so.");
+                            + " runs on as it was. Restart it. With allow_restart = true the provider does so.");
         }
         if (change.differs("power")) {
             start(change);
@@ -150,6 +149,40 @@ record VmResource(Connection manager) implements Resource {
         JsonNode answer = manager.send("POST", path(change.planned()) + "/actions/start", Values.object());
         warn(change, new Api.Vm(answer));
         manager.finish(answer);
+    }
+
+    /** One task of the manager, in which the VM stays wanted. */
+    private void restart(Change change) {
+        JsonNode planned = change.planned();
+        boolean kill = planned.path("force_power_off").asBoolean();
+        if (change.differs("power")) {
+            stopAndStart(change);
+            return;
+        }
+        try {
+            JsonNode answer = manager.send(
+                    "POST",
+                    path(planned) + "/actions/restart",
+                    new Api.RestartVmRequest().kill(kill).json());
+            warn(change, new Api.Vm(answer));
+            manager.finish(answer);
+        } catch (ApiException refused) {
+            if (!refused.problem().code().equals("no-path")) {
+                throw refused;
+            }
+            stopAndStart(change);
+        }
+    }
+
+    /** For an older manager, and a guest that is told to stop already. A stop that fails is taken back. */
+    private void stopAndStart(Change change) {
+        try {
+            stop(change.planned(), true);
+        } catch (Refusal failed) {
+            manager.send("POST", path(change.planned()) + "/actions/start", Values.object());
+            throw failed;
+        }
+        start(change);
     }
 
     /** @param forRestart the manager refuses the stop if it would refuse the start */

@@ -6,6 +6,7 @@ import io.holdfast.core.Now;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.request.Requests;
 import io.holdfast.core.inventory.RequestedState;
@@ -54,7 +55,7 @@ public final class ReserveCheck {
         StepDraft turn = new StepDraft(state, now);
         if (!turn.settings().reserve().wanted()
                 || Requests.handle(turn, "", request) != null
-                || (!request.takesMoreRoom(state) && wanted(turn.vms()) <= wanted(state.vms()))) {
+                || (!grows(state, turn, request) && wanted(turn.vms()) <= wanted(state.vms()))) {
             return null;
         }
         Reserve reserve = new ReserveProof(Occupancy.of(turn), ReserveProof.MOST_WORK, 1).run();
@@ -62,6 +63,17 @@ public final class ReserveCheck {
             return sentence(turn, reserve.gaps().getFirst());
         }
         return reserve.complete() ? null : unfinished(reserve);
+    }
+
+    /** A restart counts with the size that it brings, which this gives the draft. */
+    private static boolean grows(State state, StepDraft turn, Request request) {
+        if (!(request instanceof Request.RestartVm restart)) {
+            return request.takesMoreRoom(state);
+        }
+        Vm now = turn.vm(restart.vm());
+        Vm next = now.atNextStart();
+        turn.put(next);
+        return next.cpuCores() > now.cpuCores() || HostCapacity.demand(turn, next) > HostCapacity.demand(turn, now);
     }
 
     /**

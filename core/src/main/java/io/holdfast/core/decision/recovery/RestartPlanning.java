@@ -132,7 +132,7 @@ public final class RestartPlanning {
         }
         turn.plannedNanos = turn.nanos();
         if (!vms.isEmpty()) {
-            apply(turn, planOnSoundHosts(turn, vms));
+            apply(turn, GuestRestarts.plan(turn, vms));
         }
     }
 
@@ -163,7 +163,7 @@ public final class RestartPlanning {
      * Hosts on which something that a VM uses is degraded are avoided where that can be, and those that have flapped
      * even more.
      */
-    private static Plan planOnSoundHosts(StepDraft turn, List<PlanVm> vms) {
+    static Plan planOnSoundHosts(StepDraft turn, List<PlanVm> vms) {
         return planAvoiding(problem(turn, vms), hostsToAvoid(turn, vms));
     }
 
@@ -310,7 +310,7 @@ public final class RestartPlanning {
                 : named(turn, waiting);
     }
 
-    private static PlanVm onlyOn(StepDraft turn, PlanVm vm, HostId only) {
+    static PlanVm onlyOn(StepDraft turn, PlanVm vm, HostId only) {
         return vm.with(
                 only,
                 turn.hosts().keySet().stream()

@@ -47,6 +47,7 @@ public final class RunEnds {
         if (told == null) {
             FileLocks.left(turn, placement);
         }
+        boolean restarts = GuestRestarts.ordered(turn, placement);
         // A guest that obeys the power button looks like one that has shut down of its own accord.
         boolean obeyed = Shutdowns.ended(turn, placement, told) && told == EndCause.GUEST_SHUTDOWN;
         EndCause cause = obeyed ? EndCause.COMMANDED : told;
@@ -68,6 +69,9 @@ public final class RunEnds {
         turn.planDue = true;
         tellProven(turn, placement, proofs);
         Services.ended(turn, vm);
+        if (restarts && cause == EndCause.COMMANDED) {
+            GuestRestarts.ended(turn, placement);
+        }
         follow(turn, placement, cause);
     }
 

@@ -74,12 +74,9 @@ public final class Shutdowns {
         send(turn, live.migrating() ? live.sourceOnly() : live, order);
     }
 
-    private static void send(StepDraft turn, Placement run, Shutdown order) {
+    static void send(StepDraft turn, Placement run, Shutdown order) {
         if (order.sinceWallMillis() == 0) {
-            store(
-                    turn,
-                    run.vm(),
-                    new Shutdown(order.run(), order.graceMillis(), order.kills(), order.forWork(), turn.wall()));
+            store(turn, run.vm(), order.since(turn.wall()));
         }
         if (order.kills()) {
             turn.stop(run, order.graceMillis() == 0, order.graceMillis());
@@ -88,7 +85,7 @@ public final class Shutdowns {
         }
     }
 
-    private static void store(StepDraft turn, VmId id, @Nullable Shutdown order) {
+    static void store(StepDraft turn, VmId id, @Nullable Shutdown order) {
         Vm vm = turn.vms().get(id);
         if (vm != null && !Objects.equals(vm.shutdown(), order)) {
             turn.put(vm.withShutdown(order));
@@ -106,13 +103,17 @@ public final class Shutdowns {
 
     /** A host reports this run as alive: if it is to end, the stop is sent again, or given up. */
     public static void reported(StepDraft turn, Placement run, VmStatus status) {
+        if (GuestRestarts.leavesAlone(turn, run)) {
+            return;
+        }
         Vm vm = turn.vms().get(run.vm());
         LeaderMemory.Stop stop = turn.stops.get(RunKey.of(run));
         if (stop == null && (awaitsMove(turn, run.vm()) || ForcedRelocation.spares(turn, run))) {
             return;
         }
         Shutdown order = of(turn, run);
-        if (vm != null && order != null && order.overdue(turn.wall()) && (stop == null || neverKills(stop))) {
+        boolean restarts = order != null && order.restarts();
+        if (vm != null && order != null && !restarts && order.overdue(turn.wall()) && (stop == null || neverKills(stop))) {
             if (!stillWanted(turn, vm, run, order)) {
                 withdraw(turn, run);
                 return;
@@ -129,7 +130,7 @@ public final class Shutdowns {
             repeat(turn, run, status, stop, order);
         } else if (vm == null) {
             turn.stop(run, false, 60_000);
-        } else if ((off(vm) && !turn.haFrozen()) || turn.stopsForWork(run)) {
+        } else if ((off(vm) && !turn.haFrozen()) || turn.stopsForWork(run) || restarts) {
             send(turn, run, order != null ? order : withoutOrder(turn, vm, run));
         }
     }
@@ -137,7 +138,7 @@ public final class Shutdowns {
     /** An order that never kills waits for the end of this VM's live move. */
     static boolean awaitsMove(StepDraft turn, VmId id) {
         Vm vm = turn.vms().get(id);
-        if (vm == null || vm.shutdown() == null || vm.shutdown().kills()) {
+        if (vm == null || vm.shutdown() == null || vm.shutdown().kills() || vm.shutdown().restarts()) {
             return false;
         }
         Move move = turn.moves().get(id);
@@ -229,7 +230,10 @@ public final class Shutdowns {
      */
     static boolean ended(StepDraft turn, Placement run, @Nullable EndCause cause) {
         Shutdown order = of(turn, run);
-        if (order != null && cause == EndCause.MIGRATED && awaitsMove(turn, run.vm())) {
+        boolean moved = cause == EndCause.MIGRATED && turn.placement(run.vm()).migrating();
+        if (order != null && moved && order.restarts()) {
+            store(turn, run.vm(), order.late(turn.placement(run.vm()).run()));
+        } else if (order != null && cause == EndCause.MIGRATED && awaitsMove(turn, run.vm())) {
             long next = turn.placement(run.vm()).run();
             if (order.forWork()) {
                 leftLive(turn, run.vm());

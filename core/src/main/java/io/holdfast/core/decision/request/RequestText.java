@@ -109,6 +109,12 @@ record RequestText(Phrase what, String subject, About about) {
             case Request.UnplugNic unplug -> device(turn, unplug.vm(), " − ", unplug.mac());
             case Request.RemoveVm remove -> of(turn, Phrase.DID_REMOVE_VM, remove.vm());
             case Request.StartVm start -> of(turn, Phrase.DID_START_VM, start.vm());
+            case Request.StartVmOn start ->
+                new RequestText(
+                        Phrase.DID_START_VM,
+                        turn.name(start.vm()) + " → " + turn.name(start.host()),
+                        About.of(start.vm()));
+            case Request.RestartVm restart -> of(turn, Phrase.DID_RESTART_VM, restart.vm());
             case Request.FollowSchedule follow -> of(turn, Phrase.DID_FOLLOW_SCHEDULE, follow.vm());
             case Request.StopVm stop -> of(turn, Phrase.DID_STOP_VM, stop.vm());
             case Request.SetRequestedState set -> of(turn, requested(set), set.vm());

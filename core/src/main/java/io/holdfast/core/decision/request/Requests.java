@@ -122,6 +122,8 @@ public final class Requests {
             case Request.UnplugNic unplug -> DeviceRequests.unplug(turn, unplug);
             case Request.RemoveVm remove -> VmRequests.remove(turn, remove.vm(), remove.keepsFirmware());
             case Request.StartVm start -> VmRequests.start(turn, start.vm());
+            case Request.StartVmOn start -> StartRequests.startOn(turn, start);
+            case Request.RestartVm restart -> StartRequests.restart(turn, restart);
             case Request.FollowSchedule follow -> PowerSchedules.follow(turn, follow.vm(), follow.admitted());
             case Request.StopVm stop -> VmRequests.stop(turn, stop);
             case Request.SetRequestedState set -> VmRequests.setRequested(turn, set);
