@@ -78,7 +78,7 @@ for jar in "$tree"/lib/cli/picocli-*.jar "$tree"/lib/manager/unboundid-ldapsdk-*
   [ "$kept_jar" -nt "$home/packaging/StackMaps.java" ] || { "$JAVA_HOME/bin/java" "$home/packaging/StackMaps.java" "$jar" "$kept_jar.new" && mv "$kept_jar.new" "$kept_jar"; }
   cp -p "$kept_jar" "$jar"
 done
-cp -r "$home/README.md" "$home/CHANGELOG.md" "$home/CONTRIBUTING.md" "$home/docs" "$tree/doc/"
+cp -r "$home"/README*.md "$home/CHANGELOG.md" "$home/CONTRIBUTING.md" "$home/docs" "$tree/doc/"
 cache manager holdfast-manager &
 cache cli holdfast
 "$tree/bin/holdfast" --manual "$tree"

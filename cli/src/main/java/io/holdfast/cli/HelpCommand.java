@@ -2,14 +2,14 @@ package io.holdfast.cli;
 
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.command.Holdfast;
-import io.holdfast.cli.manual.Manual;
-import io.holdfast.cli.output.Table;
+import io.holdfast.cli.manual.ManualText;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.cli.output.Words;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "help",
         description = "Pages of the manual; what an alarm, a setting or a word means",
-        footer = {"", "Examples: help installing, help vm create, help alarm-vm-down, help lease"})
+        footer = {"", "Examples: help installing, help vm create, help alarm-vm-down, help affinity, help nfs#limits"})
 final class HelpCommand implements Callable<Integer> {
 
     private final Holdfast root;
@@ -28,7 +28,7 @@ final class HelpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "TOPIC",
-            description = "A page, a command, an alarm, a setting or a word. Without one: the list of pages")
+            description = "A page, a command, an alarm, a setting, or words to search for. Without one: the list of pages")
     private List<String> topic = List.of();
 
     HelpCommand(Holdfast root) {
@@ -37,28 +37,29 @@ final class HelpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!topic.isEmpty() && Main.commands(root).containsKey(topic.getFirst())) {
+        String asked = String.join(" ", topic);
+        String folder = root.environment("HOLDFAST_CLI_DOC");
+        Words words = new Words(root.language());
+        ManualText manual = new ManualText(folder, words, root.terminal());
+        boolean isCommand = !topic.isEmpty() && Main.commands(root).containsKey(topic.getFirst());
+        // A term such as "network adapter" may begin with the name of a command.
+        if (isCommand && (topic.size() == 1 || !manual.isTerm(asked))) {
             String[] line = Stream.concat(topic.stream(), Stream.of("--help")).toArray(String[]::new);
-            return Main.run(root.terminal(), System.err, root::environment, line);
+            int code = Main.run(root.terminal(), System.err, root::environment, line);
+            if (topic.size() == 1) {
+                manual.places(asked).forEach(root.terminal()::line);
+            }
+            return code;
         }
-        Terminal terminal = root.terminal();
-        Manual manual = new Manual(root.environment("HOLDFAST_CLI_DOC"));
-        List<String> lines = topic.isEmpty() ? list(manual) : manual.about(String.join(" ", topic), terminal);
+        if (manual.isMissing()) {
+            throw root.wrong(words.of("help.missing", Path.of(folder, "docs")));
+        }
+        List<String> lines = topic.isEmpty() ? manual.list() : manual.about(asked);
         if (lines.isEmpty()) {
-            throw root.wrong("the manual says nothing about '" + String.join(" ", topic)
-                    + "'; holdfast help lists its pages, holdfast --help the commands");
+            throw root.wrong(words.of("help.nothing", asked));
         }
         show(lines);
         return ExitCode.OK;
-    }
-
-    private List<String> list(Manual manual) {
-        Table table = Table.of("PAGE", "FOR");
-        manual.pages().forEach((name, purpose) -> table.row(name, purpose));
-        List<String> lines = new ArrayList<>(table.lines(root.terminal().colour()));
-        lines.add("");
-        lines.add("holdfast help PAGE shows one. Commands: holdfast --help");
-        return lines;
     }
 
     /** In the reader's pager, where a person reads; without one the whole text runs through. */

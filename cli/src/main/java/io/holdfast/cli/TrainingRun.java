@@ -36,7 +36,8 @@ final class TrainingRun {
             "host --help",
             "--help",
             "help",
-            "help alarms");
+            "help alarms",
+            "help affinity");
 
     private TrainingRun() {}
 

@@ -2,14 +2,20 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.api.manual.Manual;
+import io.holdfast.api.manual.Page;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.output.DisplayWidth;
 import io.holdfast.cli.output.Terminal;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code holdfast help}, with the documents of this repository. */
@@ -35,6 +41,44 @@ class HelpTest {
     })
     void termOfTheTradeFindsItsSection(String term, String said) {
         assertThat(help("help", term).out().replaceAll("\\s+", " ")).contains(said);
+    }
+
+    /** The manager's HelpSiteTest asks the console's search for the same words. */
+    @ParameterizedTest
+    @CsvFileSource(resources = "terms.csv")
+    void wordOfAnAdministratorFindsItsSection(String word, String term) {
+        Manual manual = new Manual(Path.of(".."));
+        Page terms = manual.page("guides/terms", "en").orElseThrow();
+        Matcher row = Pattern.compile("\\*\\*" + term + "\\*\\*.*]\\((.+?)\\)").matcher(terms.text());
+        assertThat(row.find()).as("terms.md has a row for it").isTrue();
+        String target = terms.target(row.group(1)).orElseThrow();
+        String heading = manual.page(target.replaceFirst("#.*", ""), "en").orElseThrow().sections().stream()
+                .filter(section -> !target.contains("#") || target.endsWith("#" + section.anchor()))
+                .findFirst()
+                .orElseThrow()
+                .title();
+
+        Run run = help(("help " + word).split(" ", -1));
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out().lines())
+                .anyMatch(line -> line.equals(heading) || line.endsWith(target.substring(target.indexOf('/') + 1)));
+    }
+
+    @Test
+    void aSectionIsShownByItself() {
+        assertThat(help("help", "nfs#limits").out()).startsWith("Limits\n").doesNotContain("Add an export");
+        assertThat(help("help", "nfs#teapots").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void chineseIsPrintedWhereItExistsAndFitsTheTerminal() {
+        String page = help("--language", "zh", "help", "nfs").out();
+
+        assertThat(page).contains("数据存储").doesNotContain("English", "暂无中文版");
+        assertThat(page.lines()).allMatch(line -> line.startsWith("    ") || DisplayWidth.of(line) <= 100);
+        assertThat(help("--language", "zh", "help", "nfs#limits").out()).startsWith("限制\n");
+        assertThat(help("--language", "zh", "help", "simulator").out()).startsWith("本页暂无中文版");
     }
 
     @Test
@@ -71,7 +115,7 @@ class HelpTest {
         Run list = help("help");
 
         List<String> pages = Sources.documents().keySet().stream()
-                .filter(file -> file.matches("docs/(?!decisions/)([a-z]+/)?[a-z-]+\\.md"))
+                .filter(file -> file.matches("docs/(?!decisions/|zh/)([a-z]+/)?[a-z-]+\\.md"))
                 .map(file -> file.substring(file.lastIndexOf('/') + 1, file.length() - ".md".length()))
                 .toList();
         assertThat(pages)
@@ -128,7 +172,7 @@ class HelpTest {
         Run run = help("help", "teapots");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("'teapots'", "holdfast help");
+        assertThat(run.err()).contains("\"teapots\"", "holdfast help");
     }
 
     /** Reads no options of commands, and names every command all the same. */

@@ -42,8 +42,8 @@ final class Sources {
     /** README and pages by their path. */
     static TreeMap<String, String> documents() {
         TreeMap<String, String> result = new TreeMap<>();
-        Stream.concat(Stream.of(ROOT.resolve("README.md")), under(ROOT.resolve("docs")))
-                .filter(file -> file.toString().endsWith(".md"))
+        Stream.concat(Stream.of(ROOT.resolve("README.md"), ROOT.resolve("README.zh.md")), under(ROOT.resolve("docs")))
+                .filter(file -> file.toString().endsWith(".md") && Files.exists(file))
                 .forEach(file -> result.put(ROOT.relativize(file).toString(), text(file)));
         return result;
     }

@@ -5,6 +5,7 @@ import io.holdfast.cli.output.Style;
 import io.holdfast.cli.output.Terminal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.ext.gfm.tables.TableBlock;
@@ -33,6 +34,9 @@ final class PageText {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9]*m");
     private static final Pattern TAG = Pattern.compile("(?s)<!--.*?-->|<[^>]+>");
     private static final Pattern PAGE = Pattern.compile("(?:.*?/)??((?:decisions/)?[a-z-]+)\\.md(?:#.*)?");
+
+    /** A line may end at a blank, or between Chinese characters; punctuation stays with the word before it. */
+    private static final Pattern WORD = Pattern.compile("( *)([^ ]+?)(?= |$|(?<=[\\p{IsHan}。，；：、])\\p{IsHan})");
 
     private final List<String> lines = new ArrayList<>();
     private final boolean colour;
@@ -76,10 +80,6 @@ final class PageText {
             case TableBlock table -> {
                 gap();
                 table(rows(table), indent);
-            }
-            case TableRow row -> {
-                gap();
-                table(List.of(cells((TableRow) row.getParent().getPrevious().getFirstChild()), cells(row)), indent);
             }
             case HtmlBlock html -> {
                 String inside = TAG.matcher(html.getLiteral()).replaceAll("").strip();
@@ -216,16 +216,18 @@ final class PageText {
         StringBuilder line = new StringBuilder(firstIndent);
         int used = firstIndent.length();
         boolean empty = true;
-        for (String word : text.split(" +")) {
+        for (MatchResult found : WORD.matcher(text).results().toList()) {
+            String word = found.group(2);
+            String gap = found.group(1).isEmpty() ? "" : " ";
             int columns = columnsOf(word);
-            if (!empty && used + 1 + columns > width) {
+            if (!empty && used + gap.length() + columns > width) {
                 lines.add(line.toString());
                 line = new StringBuilder(indent);
                 used = indent.length();
                 empty = true;
             }
-            line.append(empty ? "" : " ").append(word);
-            used += columns + (empty ? 0 : 1);
+            line.append(empty ? "" : gap).append(word);
+            used += columns + (empty ? 0 : gap.length());
             empty = false;
         }
         lines.add(line.toString());
