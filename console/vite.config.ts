@@ -14,7 +14,7 @@ export default defineConfig({
     // One file for the first page. As ninety small ones, it cost browser and manager more than its code did.
     rolldownOptions: { output: { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } } },
   },
-  server: { port: 7488, proxy: { "/api": { target: manager, changeOrigin: true, ws: true } } },
+  server: { port: 7488, proxy: { "/api": { target: manager, changeOrigin: true, ws: true }, "/help": manager } },
   test: {
     environment: "happy-dom",
     setupFiles: ["src/testing/setup.ts"],

@@ -193,6 +193,7 @@ const server = createServer((request, response) => {
   if (url.pathname.startsWith("/mock/")) return control(url.pathname, url.searchParams, response);
   if ((Date.now() < silentUntil || management.isSilent()) && url.pathname.startsWith("/api/")) return;
   if (url.pathname.startsWith("/api/v1/")) return api(url.pathname.slice(7), url.searchParams, request, response);
+  if (url.pathname === "/help/search.json") return json(response, { items: [] });
   file(url.pathname, response);
 });
 server.listen(port, "127.0.0.1", () => console.log(`LISTENING http://127.0.0.1:${server.address().port}`));

@@ -20,6 +20,7 @@ export const elsewhere = {
 /** Files that send requests past the typed client, and what they send. */
 const untyped = {
   client: [],
+  manual: [],
   upload: ["upload PUT /volumes/{volume}/content"],
   VsphereRules: ["VsphereRules PATCH /clusters/{cluster}/policy"],
 };

@@ -8,6 +8,7 @@ import { useConnection } from "../api/connection";
 import { useLive } from "../api/store";
 import { Sentence } from "../common/Sentence";
 import { StatusGlyph } from "../common/StatusGlyph";
+import { HelpButton } from "../help/HelpButton";
 import { useFormats } from "../i18n/format";
 import type { Alarm } from "../model/types";
 import { Search } from "../search/Search";
@@ -43,6 +44,7 @@ export function Header() {
         >
           {t("header.languageShort")}
         </Button>
+        <HelpButton />
         <AccountMenu />
       </div>
     </header>

@@ -7,6 +7,7 @@ import {
   FolderOutlined,
   HddOutlined,
   PartitionOutlined,
+  QuestionCircleOutlined,
 } from "@ant-design/icons";
 
 const icons: Record<string, typeof FileOutlined> = {
@@ -17,6 +18,7 @@ const icons: Record<string, typeof FileOutlined> = {
   datastore: DatabaseOutlined,
   network: PartitionOutlined,
   volume: HddOutlined,
+  manual: QuestionCircleOutlined,
 };
 
 export function KindIcon({ kind }: { kind: string }) {

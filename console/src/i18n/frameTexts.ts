@@ -22,6 +22,7 @@ export const frameEn = {
     page: "Page",
   },
   tree: { label: "Inventory" },
+  help: { ofPage: "Help for this page", manual: "Manual" },
   search: {
     label: "Search everything",
     hint: "Search by name, tag, address, MAC or note",
@@ -71,6 +72,7 @@ export const frameZh: typeof frameEn = {
     page: "页面",
   },
   tree: { label: "资源清单" },
+  help: { ofPage: "本页帮助", manual: "手册" },
   search: {
     label: "全局搜索",
     hint: "按名称、标签、地址、MAC 或备注搜索",

@@ -253,7 +253,7 @@ export const zh: Texts = {
     nameServers: "DNS 服务器",
     begin: "系统来源",
     installed: "已安装的系统",
-    install: "用于安装的光盘",
+    install: "用于安装的 ISO",
     emptyDisk: "空磁盘",
     user: "客户机用户",
     userRule: "以小写字母开头，后面可用小写字母、数字和短横线",

@@ -45,7 +45,8 @@ export function Search() {
     if (!result) return;
     setText("");
     document.getElementById("content")?.focus({ preventScroll: true });
-    router.history.push(result.address);
+    if (result.kind === "manual") window.open(result.address, "_blank", "noopener");
+    else router.history.push(result.address);
   }
 
   // Enter may come before the answer. It must not open what an earlier text has found.

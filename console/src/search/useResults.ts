@@ -6,6 +6,8 @@ import { useLive } from "../api/store";
 import { entriesFor } from "../app/entries";
 import { isTwin } from "../common/Twin";
 import { useWords } from "../common/Words";
+import { helpAddress, searchManual } from "../help/manual";
+import { currentLocale } from "../i18n";
 import { addressOfHit, type Hit } from "./hits";
 
 export interface Result {
@@ -20,7 +22,7 @@ export interface Result {
 
 const mostHits = 20;
 
-/** What the manager finds for a text, and then the pages of the console with that title. */
+/** What the manager finds for a text, then the pages of the console with that title, then sections of the manual. */
 export function useResults(typed: string) {
   const { t } = useWords();
   const who = useIdentity();
@@ -34,6 +36,14 @@ export function useResults(typed: string) {
     placeholderData: keepPreviousData,
     queryFn: async ({ signal }) =>
       unwrap("search", await client.GET("/search", { params: { query: { q, limit: mostHits } }, signal })),
+  });
+  const locale = currentLocale();
+  const manual = useQuery({
+    queryKey: ["manual", q, locale],
+    enabled: q !== "",
+    retry: false,
+    staleTime: 60_000,
+    queryFn: ({ signal }) => searchManual(q, locale, signal),
   });
   // One question at a time: of what is typed meanwhile, only the end is asked for.
   if (q !== typed && !isFetching) setQ(typed);
@@ -55,11 +65,22 @@ export function useResults(typed: string) {
     .flatMap((entry) => entry.pages)
     .map(({ to, key }): Result => ({ key, kind: "page", title: t(`page.${key}`), note: t("kind.page"), address: to }))
     .filter(({ title }) => typed.length > 1 && title.toLowerCase().includes(typed.toLowerCase()));
+  const sections = (q === typed ? (manual.data ?? []) : []).map(
+    ({ path, title, page }): Result => ({
+      key: path,
+      kind: "manual",
+      title,
+      note: title === page ? t("help.manual") : `${page} · ${t("help.manual")}`,
+      address: helpAddress(path),
+    }),
+  );
+  // The manual comes last, so only a list that is empty without it waits for it.
+  const awaitsManual = things.length + pages.length === 0 && manual.isPending;
   return {
-    results: [...things, ...pages],
+    results: [...things, ...pages, ...sections],
     more: data ? data.total - data.items.length : 0,
     error,
     /** The results are those of `typed`, and not of an earlier text. */
-    isFresh: q === typed && !isPlaceholderData && !isPending,
+    isFresh: q === typed && !isPlaceholderData && !isPending && !awaitsManual,
   };
 }
