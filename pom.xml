@@ -39,6 +39,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
     <picocli.version>4.7.7</picocli.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <jmh.version>1.37</jmh.version>
     <ortools.version>9.15.6755</ortools.version>
     <errorprone.version>2.52.0</errorprone.version>

@@ -6,7 +6,6 @@
   <artifactId>holdfast-cli</artifactId>
   <properties>
     <gson.version>2.14.0</gson.version>
-    <commonmark.version>0.29.0</commonmark.version>
   </properties>
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId></dependency>

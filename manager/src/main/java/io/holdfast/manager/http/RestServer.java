@@ -1,5 +1,6 @@
 package io.holdfast.manager.http;
 
+import io.holdfast.manager.help.HelpSite;
 import io.holdfast.manager.problem.ProblemErrors;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** HTTP: the routes below {@code /api/v1}, problem documents, and the console's files. */
+/** HTTP: the routes below {@code /api/v1}, problem documents, the console's files, and the manual. */
 public final class RestServer implements AutoCloseable {
     /** Where viewers of screens connect, below the interface's prefix. */
     public static final String VIEWERS = "/screens/{ticket}";
@@ -114,6 +115,7 @@ public final class RestServer implements AutoCloseable {
             config.routes.exception(ProblemException.class, (problem, context) -> answer(context, problem));
             config.routes.exception(HttpResponseException.class, RestServer::refused);
             config.routes.exception(Exception.class, RestServer::unexpected);
+            new HelpSite(HelpSite.installed()).serve(config);
             serveConsole(config, console);
             config.routes.error(404, RestServer::nothingThere);
         });
@@ -205,7 +207,7 @@ public final class RestServer implements AutoCloseable {
     }
 
     private static void nothingThere(Context context) {
-        if (!ProblemException.CONTENT_TYPE.equals(context.res().getContentType())) {
+        if (!HelpSite.hasAnswered(context) && !ProblemException.CONTENT_TYPE.equals(context.res().getContentType())) {
             answer(
                     context,
                     ProblemException.of(ProblemText.NO_PATH, context.method().toString(), context.path()));

@@ -181,6 +181,10 @@ final class ConsoleFilesTest {
     }
 
     private Gate gate() throws IOException {
+        return gate(folder);
+    }
+
+    static Gate gate(Path folder) throws IOException {
         Path key = folder.resolve("secrets.key");
         SqlLedger ledger = new SqlLedger(
                 Database.sqlite(folder.resolve("holdfast.db")), new RecordJson(), SecretBox.openOrCreate(key), () -> 1);
