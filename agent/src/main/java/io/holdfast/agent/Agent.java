@@ -18,6 +18,7 @@ import io.holdfast.agent.libvirt.LibVirtConnection;
 import io.holdfast.agent.libvirt.LibVirtMirrors;
 import io.holdfast.agent.libvirt.LibVirtTuning;
 import io.holdfast.agent.link.CommandDesk;
+import io.holdfast.agent.link.CommandDesk.Work;
 import io.holdfast.agent.link.HardwareLook;
 import io.holdfast.agent.link.ManagerChannels;
 import io.holdfast.agent.link.ManagerLink;
@@ -323,7 +324,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 LibC::bootNanos,
                 this::changed);
         leaderWord = new LeaderWord(welcomes, arbiter, leases, this::tellKeeper);
-        desk = new CommandDesk(epochs, command -> switches.behindFilters(work(command)).after(tuning.weights()::take));
+        desk = new CommandDesk(
+                epochs, command -> switches.behindFilters(work(command)).after(tuning.weights()::take));
     }
 
     private LeaseMemory memory(String datastoreId) {
@@ -464,50 +466,48 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         reporter.now();
     }
 
-    private CommandDesk.Work work(Command command) {
+    private Work work(Command command) {
         return switch (GuestMemory.concerns(command) ? Command.KindCase.SAVE_MEMORY : command.getKindCase()) {
-            case SAVE_MEMORY -> new CommandDesk.Work(memoryWorkers, saved::carryOut);
+            case SAVE_MEMORY -> new Work(memoryWorkers, saved::carryOut);
             // A slow repository must not hold up the starts of other VMs.
             case START_VM ->
                 command.getStartVm().getServedCount() == 0
-                        ? new CommandDesk.Work(vmWorkers, vms::start)
-                        : new CommandDesk.Work(
-                                diskWorkers, start -> vms.start(start, backups.serve(start.getStartVm())));
+                        ? new Work(vmWorkers, vms::start)
+                        : new Work(diskWorkers, start -> vms.start(start, backups.serve(start.getStartVm())));
             case STOP_VM, SHUT_DOWN_VM ->
-                new CommandDesk.Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
-            case WAKE_VM -> new CommandDesk.Work(graceWorkers, waking::wake);
-            case FENCE_SELF -> new CommandDesk.Work(endWorkers, vms::fenceSelf);
-            case ACKNOWLEDGE_ENDED -> new CommandDesk.Work(endWorkers, vms::acknowledge);
-            case READ_VM_COPY -> new CommandDesk.Work(probeWorkers, copies::read);
-            case SUPPORT_REPORT -> new CommandDesk.Work(diskWorkers, SupportReport::collect);
-            case MEASURE_USAGE -> new CommandDesk.Work(diskWorkers, liveUsage::live);
-            case MEASURE -> new CommandDesk.Work(probeWorkers, measurements::carryOut);
-            case PROBE_PEER -> new CommandDesk.Work(probeWorkers, PeerProbe::ask);
-            case WRITE_MAILBOX, WRITE_WAKE_LETTER -> new CommandDesk.Work(mailWorkers, datastores::writeMailbox);
-            case PROBE_DATASTORE -> new CommandDesk.Work(storageWorkers, datastores::probe);
-            case STORAGE -> new CommandDesk.Work(diskWorkers, datastores::storage);
-            case INSPECT_LUN -> new CommandDesk.Work(storageWorkers, DatastoreCommands::inspectLun);
-            case CEPH -> new CommandDesk.Work(cephWorkers, ceph::carryOut);
-            case RESERVATION -> new CommandDesk.Work(cephWorkers, datastores::reservation);
+                new Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
+            case WAKE_VM -> new Work(graceWorkers, waking::wake);
+            case FENCE_SELF -> new Work(endWorkers, vms::fenceSelf);
+            case ACKNOWLEDGE_ENDED -> new Work(endWorkers, vms::acknowledge);
+            case READ_VM_COPY -> new Work(probeWorkers, copies::read);
+            case SUPPORT_REPORT -> new Work(diskWorkers, SupportReport::collect);
+            case MEASURE_USAGE -> new Work(diskWorkers, liveUsage::live);
+            case MEASURE -> new Work(probeWorkers, measurements::carryOut);
+            case PROBE_PEER -> new Work(probeWorkers, PeerProbe::ask);
+            case WRITE_MAILBOX, WRITE_WAKE_LETTER -> new Work(mailWorkers, datastores::writeMailbox);
+            case PROBE_DATASTORE -> new Work(storageWorkers, datastores::probe);
+            case STORAGE -> new Work(diskWorkers, datastores::storage);
+            case INSPECT_LUN -> new Work(storageWorkers, DatastoreCommands::inspectLun);
+            case CEPH -> new Work(cephWorkers, ceph::carryOut);
+            case RESERVATION -> new Work(cephWorkers, datastores::reservation);
             case INSPECT_DISK ->
-                new CommandDesk.Work(
-                        command.getInspectDisk().getMeasure() ? diskWorkers : storageWorkers, disks::inspect);
-            case EXAMINE_DISK, MARK_REPLACED -> new CommandDesk.Work(storageWorkers, examiner::carryOut);
+                new Work(command.getInspectDisk().getMeasure() ? diskWorkers : storageWorkers, disks::inspect);
+            case EXAMINE_DISK, MARK_REPLACED -> new Work(storageWorkers, examiner::carryOut);
             case PREPARE_INCOMING -> migrations.work(vmWorkers, target::prepare);
             case MIGRATE_VM -> migrations.work(migrationWorkers, source::migrate);
             case RESUME_VM -> migrations.work(vmWorkers, target::resume);
             case CANCEL_MIGRATION -> migrations.work(endWorkers, source::cancel);
-            case CREATE_VOLUME, MAKE_SEED -> new CommandDesk.Work(storageWorkers, volumes::create);
-            case DELETE_VOLUME -> new CommandDesk.Work(storageWorkers, volumes::delete);
-            case CHANGE_SWITCH -> new CommandDesk.Work(diskWorkers, switches::carryOut);
-            case CHANGE_DISC -> new CommandDesk.Work(vmWorkers, vms::changeDisc);
-            case WORK_ON_DISKS -> new CommandDesk.Work(diskWorkers, vms::workOnDisks);
-            case SNAPSHOT_RUN, GROW_DISK -> new CommandDesk.Work(diskWorkers, snapshots::carryOut);
-            case TUNE_VM -> new CommandDesk.Work(diskWorkers, tuning::carryOut);
-            case PROBE_GUEST -> new CommandDesk.Work(guestWorkers, probes::carryOut);
-            case MIRROR_DISK -> new CommandDesk.Work(mirrorWorkers, mirrors::carryOut);
+            case CREATE_VOLUME, MAKE_SEED -> new Work(storageWorkers, volumes::create);
+            case DELETE_VOLUME -> new Work(storageWorkers, volumes::delete);
+            case CHANGE_SWITCH -> new Work(diskWorkers, switches::carryOut);
+            case CHANGE_DISC -> new Work(vmWorkers, vms::changeDisc);
+            case WORK_ON_DISKS -> new Work(diskWorkers, vms::workOnDisks);
+            case SNAPSHOT_RUN, GROW_DISK -> new Work(diskWorkers, snapshots::carryOut);
+            case TUNE_VM -> new Work(diskWorkers, tuning::carryOut);
+            case PROBE_GUEST -> new Work(guestWorkers, probes::carryOut);
+            case MIRROR_DISK -> new Work(mirrorWorkers, mirrors::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, CHANGE_NIC, GUARD_RUN, RELEASE_LEASES, RESET_VM, ASK_GUEST ->
-                new CommandDesk.Work(diskWorkers, devices::carryOut);
+                new Work(diskWorkers, devices::carryOut);
             case OPEN_SCREEN,
                     RECEIVE_VOLUME,
                     RECEIVE_PACKED_VOLUME,
@@ -517,7 +517,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                     COPY_VOLUME,
                     CONVERT_GUEST,
                     BACKUP_WORK,
-                    KIND_NOT_SET -> new CommandDesk.Work(Runnable::run, Results::unknownCommand);
+                    KIND_NOT_SET -> new Work(Runnable::run, Results::unknownCommand);
         };
     }
 

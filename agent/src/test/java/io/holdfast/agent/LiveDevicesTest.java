@@ -259,7 +259,8 @@ class LiveDevicesTest {
     private boolean guestSeesLink() throws Exception {
         Matcher ports = ADAPTER_PORTS.matcher(monitor("info pci"));
         assertThat(ports.find()).isTrue();
-        String status = monitor("i /h " + (Integer.parseInt(ports.group(1), 16) + 26)).strip();
+        String status =
+                monitor("i /h " + (Integer.parseInt(ports.group(1), 16) + 26)).strip();
         assertThat(status).matches(".*= 0x000[01]");
         return status.endsWith("1");
     }

@@ -90,7 +90,9 @@ class MemoryTest {
             return manager.awaitReport(
                             "ready",
                             SOON,
-                            r -> r.getInventoryComplete() && r.getLeasesCount() == 1 && r.getLeases(0).getHeld())
+                            r -> r.getInventoryComplete()
+                                    && r.getLeasesCount() == 1
+                                    && r.getLeases(0).getHeld())
                     .getLeases(0)
                     .getGeneration();
         }
@@ -217,7 +219,11 @@ class MemoryTest {
         countsBeyond(count());
 
         one.done(Command.newBuilder()
-                .setTuneVm(TuneVm.newBuilder().setVmId(VM).setRun(run).setCpuCores(2).setMemoryBytes(32L << 20)));
+                .setTuneVm(TuneVm.newBuilder()
+                        .setVmId(VM)
+                        .setRun(run)
+                        .setCpuCores(2)
+                        .setMemoryBytes(32L << 20)));
         assertThat(one.ask(save("grown", true)).getMessage()).contains("hot-added");
         assertThat(snapshots("first")).isEmpty();
     }
@@ -240,7 +246,11 @@ class MemoryTest {
     }
 
     private static Disk.Builder disk(String name) {
-        return Disk.newBuilder().setDiskId(name).setDatastoreId("store").setVolume(name).setFormat(DiskFormat.DISK_QCOW2);
+        return Disk.newBuilder()
+                .setDiskId(name)
+                .setDatastoreId("store")
+                .setVolume(name)
+                .setFormat(DiskFormat.DISK_QCOW2);
     }
 
     private StartVm.Builder definition() {
@@ -257,7 +267,8 @@ class MemoryTest {
         runsOn = side;
         return definition()
                 .setRun(++run)
-                .addGenerations(LeaseGeneration.newBuilder().setDatastoreId("store").setGeneration(side.generation()));
+                .addGenerations(
+                        LeaseGeneration.newBuilder().setDatastoreId("store").setGeneration(side.generation()));
     }
 
     private Command.Builder boot(Side side) {
@@ -266,7 +277,9 @@ class MemoryTest {
 
     private Command.Builder load(Side side, String tag, String cpu, boolean once) {
         return Command.newBuilder()
-                .setStartVm(next(side).setMemory(SavedMemory.newBuilder().setTag(tag).setCpu(cpu).setOnce(once)));
+                .setStartVm(next(side)
+                        .setMemory(
+                                SavedMemory.newBuilder().setTag(tag).setCpu(cpu).setOnce(once)));
     }
 
     private SnapshotWork.Builder work(String tag) {
@@ -293,7 +306,10 @@ class MemoryTest {
                         SOON,
                         r -> r.getVmsList().stream()
                                 .anyMatch(vm -> vm.getRun() == run && vm.getState() == VmState.VM_ENDED));
-        return report.getVmsList().stream().filter(vm -> vm.getRun() == run).findFirst().orElseThrow();
+        return report.getVmsList().stream()
+                .filter(vm -> vm.getRun() == run)
+                .findFirst()
+                .orElseThrow();
     }
 
     private String monitor(String command) throws Exception {
@@ -314,7 +330,10 @@ class MemoryTest {
     }
 
     private long countsBeyond(long number) throws Exception {
-        await("the guest counts").atMost(SOON).pollInterval(Duration.ofMillis(500)).until(() -> count() > number);
+        await("the guest counts")
+                .atMost(SOON)
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> count() > number);
         return count();
     }
 
@@ -330,7 +349,8 @@ class MemoryTest {
     private static Datastore store() {
         return Datastore.newBuilder()
                 .setDatastoreId("store")
-                .setSharedPath(SharedPath.newBuilder().setPath(directory.resolve("net").toString()))
+                .setSharedPath(
+                        SharedPath.newBuilder().setPath(directory.resolve("net").toString()))
                 .build();
     }
 
@@ -353,8 +373,8 @@ class MemoryTest {
                 .build();
         FakeManager manager = open(new FakeManager(authority, "127.0.0.1", welcome));
         TestHost host = open(new TestHost(directory.resolve("h" + number), manager.port(), network, number));
-        AgentProcess agent = new AgentProcess(
-directory.resolve("a" + number), authority, "host-" + number, 7443, host.enter());
+        AgentProcess agent =
+                new AgentProcess(directory.resolve("a" + number), authority, "host-" + number, 7443, host.enter());
         if (number == 2) {
             agent.with("tls.certificate", authority.file("host-2.pem").toString())
                     .with("tls.key", authority.file("host-2.key").toString());
@@ -362,7 +382,8 @@ directory.resolve("a" + number), authority, "host-" + number, 7443, host.enter()
         Side side = new Side(manager, host, open(agent.start()));
         manager.awaitReport("linked", SOON, r -> r.getLeasesCount() == 1);
         side.done(Command.newBuilder()
-                .setProbeDatastore(ProbeDatastore.newBuilder().setDatastore(store()).setInitialise(true)));
+                .setProbeDatastore(
+                        ProbeDatastore.newBuilder().setDatastore(store()).setInitialise(true)));
         return side;
     }
 }

@@ -28,7 +28,8 @@ final class HelpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "TOPIC",
-            description = "A page, a command, an alarm, a setting, or words to search for. Without one: the list of pages")
+            description =
+                    "A page, a command, an alarm, a setting, or words to search for. Without one: the list of pages")
     private List<String> topic = List.of();
 
     HelpCommand(Holdfast root) {

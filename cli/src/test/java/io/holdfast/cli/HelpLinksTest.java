@@ -28,7 +28,8 @@ class HelpLinksTest {
         assertThat(found(SECTIONS, "\":\\s+\"([^\"]+)\"")).allSatisfy(place -> {
             String[] parts = place.split("#", 2);
             assertThat(manual.page(parts[0], "en")
-                            .filter(page -> parts.length == 1 || page.part(parts[1]).isPresent()))
+                            .filter(page ->
+                                    parts.length == 1 || page.part(parts[1]).isPresent()))
                     .as(place)
                     .isPresent();
         });

@@ -62,10 +62,11 @@ class TranslationsTest {
     @MethodSource("translations")
     void itsBoldLettersAreClosed(String file) {
         var tables = List.of(TablesExtension.create());
-        Parser parser =
-                Parser.builder().extensions(tables).build();
-        String html =
-                HtmlRenderer.builder().extensions(tables).build().render(parser.parse(page(file, "zh").text()));
+        Parser parser = Parser.builder().extensions(tables).build();
+        String html = HtmlRenderer.builder()
+                .extensions(tables)
+                .build()
+                .render(parser.parse(page(file, "zh").text()));
 
         assertThat(found(html.replaceAll("(?s)<code.*?</code>", ""), "(.{0,20}\\*\\*.{0,20})"))
                 .as("put the punctuation behind the closing **")

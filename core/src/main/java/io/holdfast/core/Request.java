@@ -262,7 +262,8 @@ public sealed interface Request {
      * @param replaces it gets the slot and the position of the disk that had its id
      * @param guard needed where the live run has no lease on the disk's datastore
      */
-    record PlugDisk(VmId vm, Disk disk, boolean replaces, @Nullable Guard guard) implements Request {
+    record PlugDisk(
+            VmId vm, Disk disk, boolean replaces, @Nullable Guard guard) implements Request {
         /**
          * A host's word that it guards a run by one more lease.
          *

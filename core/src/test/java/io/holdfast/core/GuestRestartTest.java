@@ -35,10 +35,8 @@ class GuestRestartTest {
     @Test
     void guestComesBackOnItsHostWithItsSavedChangesUnderANewLeader() {
         long memory = 2 * vm().memoryBytes();
-        ask(new Request.ChangeVm(vm().but()
-                .memoryBytes(memory)
-                .priority(RestartPriority.NEVER)
-                .build()));
+        ask(new Request.ChangeVm(
+                vm().but().memoryBytes(memory).priority(RestartPriority.NEVER).build()));
         world.lost = Command.StopVm.class::isInstance;
         ask(RESTART);
         world.lost = _ -> false;

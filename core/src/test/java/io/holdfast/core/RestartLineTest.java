@@ -25,7 +25,9 @@ class RestartLineTest {
     @Test
     void aFailedHostLeavesOneWarningThatLeadsToTheFailover() {
         world.withVms(1);
-        assertThat(lines(Message.VM_RESTARTED_BY_HA)).as("a start is no restart").isEmpty();
+        assertThat(lines(Message.VM_RESTARTED_BY_HA))
+                .as("a start is no restart")
+                .isEmpty();
         HostId host = world.placement(1).host();
         Objects.requireNonNull(world.hosts.get(host)).powerOff();
         world.until(30_000, () -> !lines(Message.VM_RESTARTED_BY_HA).isEmpty());

@@ -38,7 +38,8 @@ class SuspendTest {
         world.hosts.values().forEach(host -> host.usesSecond = true);
         world.run(2000);
         Disk disk = new Disk("d0", FakeHost.SECOND, "web.qcow2", 1 << 20, false, DiskFormat.QCOW2);
-        assertThat(ask(new Request.AddVm(World.machine(1).withDisks(List.of(disk))))).isNull();
+        assertThat(ask(new Request.AddVm(World.machine(1).withDisks(List.of(disk)))))
+                .isNull();
         untilItRuns();
     }
 
@@ -63,11 +64,15 @@ class SuspendTest {
     }
 
     private void untilItRuns() {
-        world.until(120_000, () -> world.runningOn(VM) != null && !world.state.recoveries().containsKey(VM));
+        world.until(
+                120_000,
+                () -> world.runningOn(VM) != null && !world.state.recoveries().containsKey(VM));
     }
 
     private void untilOff() {
-        world.until(60_000, () -> !world.placement(1).live() && !world.state.recoveries().containsKey(VM));
+        world.until(
+                60_000,
+                () -> !world.placement(1).live() && !world.state.recoveries().containsKey(VM));
     }
 
     private void hostSuspends() {
@@ -179,10 +184,12 @@ class SuspendTest {
                 new Request.RevertToSnapshot(SAVED),
                 new Request.DeleteSnapshot(SAVED),
                 new Request.ChangeVm(later.but().cpuCores(3).build()),
-                new Request.ChangeVm(later.withDisks(List.of(later.disks().getFirst().resized(2 << 20)))))) {
+                new Request.ChangeVm(
+                        later.withDisks(List.of(later.disks().getFirst().resized(2 << 20)))))) {
             assertThat(ask(harms)).as("%s", harms).isEqualTo(Refusal.REJECT_VM_SUSPENDED);
         }
-        assertThat(ask(new Request.ChangeVm(later.but().notes("asleep").build()))).isNull();
+        assertThat(ask(new Request.ChangeVm(later.but().notes("asleep").build())))
+                .isNull();
         assertThat(ask(new Request.DeleteSnapshot(OTHER))).isNull();
         untilOff();
         assertThat(ask(new Request.StartVm(VM))).isNull();

@@ -147,8 +147,9 @@ final class InstallVmTest {
     }
 
     private static void templateBringsAllDisksAndWindowsItsAnswerFile(Path store) {
-        done("vm create model --os win11 --cpu 1 --memory 64MiB --firmware bios --image tiny --disk store:16MiB --disk store:8MiB"
-                .split(" "));
+        done(
+                "vm create model --os win11 --cpu 1 --memory 64MiB --firmware bios --image tiny --disk store:16MiB --disk store:8MiB"
+                        .split(" "));
         Waiting.until(
                 () -> holdfast("template", "create", "model", "golden").code() == 0,
                 1000,

@@ -117,8 +117,8 @@ class AdapterAndLeaseRoutesTest {
     void theLeaseOfANewDatastoreIsTakenAndStoredBeforeQemuGetsTheDisk() {
         running("db");
         String id = vm("db").path("id").asText();
-        DatastoreId second =
-                new DatastoreId(manager.get("/datastores/second").body().path("id").asText());
+        DatastoreId second = new DatastoreId(
+                manager.get("/datastores/second").body().path("id").asText());
         String disk = "{'datastore': 'second', 'sizeBytes': 1048576}";
 
         refuse(Command::hasGuardRun);

@@ -76,7 +76,9 @@ class AlarmRoutesTest {
     }
 
     private void ended(String code) {
-        await("the end of " + code).atMost(PATIENCE).until(() -> root.get("/alarms/" + code).status() == 404);
+        await("the end of " + code)
+                .atMost(PATIENCE)
+                .until(() -> root.get("/alarms/" + code).status() == 404);
     }
 
     /** The host and both VMs use all that they have. */
@@ -104,11 +106,12 @@ class AlarmRoutesTest {
         done("PUT", "/alarms/" + alarm.path("key").asText() + "/acknowledgement", "{'comment': 'Until noon'}");
 
         newLeader();
-        await().during(Duration.ofSeconds(3)).until(() -> root.get(FREEZE)
-                .body()
-                .at("/acknowledgement/comment")
-                .asText()
-                .equals("Until noon"));
+        await().during(Duration.ofSeconds(3))
+                .until(() -> root.get(FREEZE)
+                        .body()
+                        .at("/acknowledgement/comment")
+                        .asText()
+                        .equals("Until noon"));
         List<String> wrong = new ArrayList<>();
         new ApiDocument().check("AlarmOverview", root.get("/alarm-overview").body(), wrong);
         assertThat(wrong).isEmpty();
@@ -135,9 +138,11 @@ class AlarmRoutesTest {
             done("PATCH", "/clusters/default", "{'haMode': 'freeze'}");
             String url = "http://127.0.0.1:" + hook.getAddress().getPort();
             done("PUT", "/receivers/chat", "{'webhook': {'url': '" + url + "'}}");
-            Instant until = Instant.parse(standing("alarm-ha-freeze").path("silencedUntil").asText());
+            Instant until = Instant.parse(
+                    standing("alarm-ha-freeze").path("silencedUntil").asText());
 
-            await().atMost(PATIENCE.multipliedBy(2)).until(() -> received.toString().contains("alarm-ha-freeze"));
+            await().atMost(PATIENCE.multipliedBy(2))
+                    .until(() -> received.toString().contains("alarm-ha-freeze"));
             assertThat(TestClock.ofThisTest().wallMillis()).isGreaterThan(until.toEpochMilli());
             assertThat(root.get("/silences").items()).isEmpty();
         } finally {
@@ -157,10 +162,12 @@ class AlarmRoutesTest {
         for (String each : List.of("host-cpu host1", "host-memory host1", "vm-memory vm1", "vm-file-system vm1")) {
             String[] words = each.split(" ", 2);
             done("PATCH", "/thresholds/" + words[0], "{'object': '" + words[1] + "', 'lastingMinutes': 0}");
-            assertThat(standing("alarm-" + words[0]).at("/object/name").asText()).isEqualTo(words[1]);
+            assertThat(standing("alarm-" + words[0]).at("/object/name").asText())
+                    .isEqualTo(words[1]);
         }
         done("PATCH", "/thresholds/datastore-space", "{'lastingMinutes': 0}");
-        assertThat(standing("alarm-datastore-space").at("/object/kind").asText()).isEqualTo("datastore");
+        assertThat(standing("alarm-datastore-space").at("/object/kind").asText())
+                .isEqualTo("datastore");
         assertThat(standing("alarm-vm-file-system").at("/text/en").asText()).startsWith("File system /var? of vm1");
         assertThat(root.get("/readiness").body().toString()).doesNotContain("threshold");
         JsonNode cpu = done("PUT", "/alarms/alarm-vm-cpu/acknowledgement", "{}");
@@ -176,11 +183,16 @@ class AlarmRoutesTest {
 
     @Test
     void anOldSnapshotIsAnAlarm() {
-        done("POST", "/vms", "{'name': 'db', 'cpuCores': 1, 'memoryBytes': 67108864,"
-                + " 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}");
-        await().until(() -> ask(root, "POST", "/vms/db/snapshots", "{'name': 'before'}").status() < 300);
+        done(
+                "POST",
+                "/vms",
+                "{'name': 'db', 'cpuCores': 1, 'memoryBytes': 67108864,"
+                        + " 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}");
+        await().until(() ->
+                ask(root, "POST", "/vms/db/snapshots", "{'name': 'before'}").status() < 300);
         done("PATCH", "/thresholds/snapshot-age", "{'object': 'db', 'lastingMinutes': 0}");
-        await().during(Duration.ofSeconds(3)).until(() -> root.get("/alarms/alarm-snapshot-age").status() == 404);
+        await().during(Duration.ofSeconds(3))
+                .until(() -> root.get("/alarms/alarm-snapshot-age").status() == 404);
 
         root.close();
         TestClock.ofThisTest().setWrongBy(Duration.ofDays(8));
@@ -199,15 +211,25 @@ class AlarmRoutesTest {
         done("PATCH", "/thresholds/vm-cpu", "{'object': 'vm1', 'lastingMinutes': 0}");
         done("PATCH", "/thresholds/vm-memory", "{'object': 'vm2', 'lastingMinutes': 0}");
         standing("alarm-vm-memory");
-        String foreign = done("POST", "/silences", "{'vm': 'vm2', 'minutes': 5}").path("id").asText();
+        String foreign = done("POST", "/silences", "{'vm': 'vm2', 'minutes': 5}")
+                .path("id")
+                .asText();
         try (RestClient own = as("own", "'operator@default:/mine'");
                 RestClient viewer = as("also-viewer", "'operator@default:/mine', 'viewer'")) {
             for (String list : List.of("/alarm-overview", "/silences", "/thresholds")) {
                 assertThat(own.get(list).body().toString()).doesNotContain("vm2");
                 assertThat(viewer.get(list).body().toString()).contains("vm2");
             }
-            assertThat(viewer.get("/alarms/alarm-vm-memory").body().path("mayChange").asBoolean()).isFalse();
-            assertThat(viewer.get("/alarms/alarm-vm-cpu").body().path("mayChange").asBoolean()).isTrue();
+            assertThat(viewer.get("/alarms/alarm-vm-memory")
+                            .body()
+                            .path("mayChange")
+                            .asBoolean())
+                    .isFalse();
+            assertThat(viewer.get("/alarms/alarm-vm-cpu")
+                            .body()
+                            .path("mayChange")
+                            .asBoolean())
+                    .isTrue();
             for (RestClient client : List.of(own, viewer)) {
                 assertThat(List.of(
                                 ask(client, "PUT", "/alarms/alarm-vm-cpu/acknowledgement", "{}"),

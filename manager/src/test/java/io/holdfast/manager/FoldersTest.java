@@ -150,7 +150,12 @@ class FoldersTest extends InventoryRig {
         refused("folder-network", root, "PATCH", other, "{'parent': 'shop'}");
 
         done(root, "PATCH", shop, "{'allowed': {'datastores': []}}");
-        refused("folder-datastore", operator, "POST", "/vms/web/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
+        refused(
+                "folder-datastore",
+                operator,
+                "POST",
+                "/vms/web/disks",
+                "{'datastore': 'shared', 'sizeBytes': 1048576}");
         assertThat(each(operator, "/volumes", "name")).containsExactlyInAnyOrder("old-disk0", "web-disk0");
         done(operator, "PATCH", "/vms/old", "{'cpuCores': 2, 'folder': 'shop/test'}");
         done(operator, "POST", "/vms/old/actions/start", "");

@@ -45,7 +45,9 @@ class IdleSessionsTest extends InventoryRig {
         pass(20);
 
         assertThat(ask(left, "/session", CONSOLE, "used").code()).isEqualTo("session-ended");
-        assertThat(ask(used, "/vms").status()).as("an open stream has the first key").isEqualTo(200);
+        assertThat(ask(used, "/vms").status())
+                .as("an open stream has the first key")
+                .isEqualTo(200);
         restart();
         assertThat(ask(left, "/vms", CONSOLE, "used").code()).isEqualTo("session-ended");
         assertThat(ask(renewed, "/vms").status()).isEqualTo(200);

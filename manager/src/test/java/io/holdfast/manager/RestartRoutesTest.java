@@ -99,7 +99,8 @@ class RestartRoutesTest {
 
         assertThat(targets.findValuesAsText("fits")).containsExactly("true", "false");
         assertThat(targets.at("/1/reason/code").asText()).isEqualTo("target-against-rule");
-        assertThat(world.send("POST", vm + "/actions/start", "{'host': 'host1'}").code())
+        assertThat(world.send("POST", vm + "/actions/start", "{'host': 'host1'}")
+                        .code())
                 .isEqualTo("reject-start-on");
         assertThat(world.state(name)).isEqualTo("stopped");
     }

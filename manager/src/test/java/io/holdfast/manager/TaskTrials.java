@@ -194,7 +194,8 @@ final class TaskTrials {
             JsonNode vm = world.get("/vms/" + name);
             assertThat(vm.path("disks")).hasSize(2);
             world.until(
-                    "its disks", () -> world.agents.files.containsAll(vm.path("disks").findValuesAsText("volume")));
+                    "its disks",
+                    () -> world.agents.files.containsAll(vm.path("disks").findValuesAsText("volume")));
             RestClient.Answer again = send.get();
             assertThat(again.status()).isEqualTo(201);
             assertThat(again.body().path("id")).isEqualTo(vm.path("id"));
@@ -250,13 +251,12 @@ final class TaskTrials {
     private Trial revertWithRestart() {
         String vm = "/vms/" + world.runningVm();
         world.finish("POST", vm + "/snapshots", "{'name': 'before'}");
-        return post(vm + "/snapshots/before/actions/revert?restart=true", "")
-                .then(() -> {
-                    assertThat(world.get(vm).path("desired").asText()).isEqualTo("started");
-                    assertThat(world.get(vm).path("run").asInt())
-                            .as("one run for the revert, and one for the guest")
-                            .isEqualTo(3);
-                });
+        return post(vm + "/snapshots/before/actions/revert?restart=true", "").then(() -> {
+            assertThat(world.get(vm).path("desired").asText()).isEqualTo("started");
+            assertThat(world.get(vm).path("run").asInt())
+                    .as("one run for the revert, and one for the guest")
+                    .isEqualTo(3);
+        });
     }
 
     private Trial copy(String original) {

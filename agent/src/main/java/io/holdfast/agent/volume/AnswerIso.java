@@ -22,7 +22,8 @@ final class AnswerIso {
         try {
             Files.writeString(file, answers);
             // Joliet carries the name, which is too long for plain ISO 9660.
-            DiskTools.run(List.of("xorrisofs", "-quiet", "-J", "-V", "ANSWERS", "-o", made.toString(), file.toString()));
+            DiskTools.run(
+                    List.of("xorrisofs", "-quiet", "-J", "-V", "ANSWERS", "-o", made.toString(), file.toString()));
             byte[] iso = Files.readAllBytes(made);
             // As closed to others as a disk is. Any other ISO stays readable for all.
             Files.deleteIfExists(image);

@@ -81,20 +81,20 @@ class ManagerLinkTest {
     @Test
     @Timeout(120)
     void whatIsUnchangedIsToldOnceOnEachStream() throws InterruptedException {
-            StreamObserver<ManagerMessage> first = welcome(link, true);
-            assertThat(carriesCpu(link, "Haswell")).isTrue();
-            assertThat(carriesCpu(link, "Haswell")).isFalse();
-            assertThat(carriesCpu(link, "Skylake")).isTrue();
-            assertThat(carriesVms(link)).isTrue();
-            assertThat(carriesVms(link)).isFalse();
-            first.onCompleted();
-            StreamObserver<ManagerMessage> second = welcome(link, true);
-            assertThat(carriesVms(link)).isTrue();
-            assertThat(carriesCpu(link, "Skylake")).isTrue();
-            second.onCompleted();
-            welcome(link, false);
-            assertThat(carriesVms(link)).isTrue();
-            assertThat(carriesVms(link)).as("to an older manager").isTrue();
+        StreamObserver<ManagerMessage> first = welcome(link, true);
+        assertThat(carriesCpu(link, "Haswell")).isTrue();
+        assertThat(carriesCpu(link, "Haswell")).isFalse();
+        assertThat(carriesCpu(link, "Skylake")).isTrue();
+        assertThat(carriesVms(link)).isTrue();
+        assertThat(carriesVms(link)).isFalse();
+        first.onCompleted();
+        StreamObserver<ManagerMessage> second = welcome(link, true);
+        assertThat(carriesVms(link)).isTrue();
+        assertThat(carriesCpu(link, "Skylake")).isTrue();
+        second.onCompleted();
+        welcome(link, false);
+        assertThat(carriesVms(link)).isTrue();
+        assertThat(carriesVms(link)).as("to an older manager").isTrue();
     }
 
     private StreamObserver<ManagerMessage> welcome(ManagerLink link, boolean remembersVms) throws InterruptedException {

@@ -120,7 +120,9 @@ class TuningTest {
         LiveLayout full = new LiveLayout(Dom.parse(domain.formatted(adapter)));
 
         assertThatThrownBy(() -> full.freeAddress(2)).hasMessageContaining("no free slot; stop it");
-        assertThat(new LiveLayout(Dom.parse(domain.formatted(""))).freeAddress(2).toString())
+        assertThat(new LiveLayout(Dom.parse(domain.formatted("")))
+                        .freeAddress(2)
+                        .toString())
                 .isEmpty();
     }
 

@@ -52,10 +52,14 @@ public final class Manual {
         List<Listed> listed = new ArrayList<>();
         page(INDEX, language).ifPresent(index -> {
             for (Page.Section section : index.sections()) {
-                section.text().lines().map(ROW::matcher).filter(Matcher::matches).forEach(row -> index.target(
-                                row.group(1))
-                        .filter(path -> !path.contains("#"))
-                        .ifPresent(path -> listed.add(new Listed(path, Page.plain(row.group(2)), section.title()))));
+                section.text()
+                        .lines()
+                        .map(ROW::matcher)
+                        .filter(Matcher::matches)
+                        .forEach(row -> index.target(row.group(1))
+                                .filter(path -> !path.contains("#"))
+                                .ifPresent(path ->
+                                        listed.add(new Listed(path, Page.plain(row.group(2)), section.title()))));
             }
         });
         return listed;

@@ -128,10 +128,11 @@ public final class ManualSearch {
 
     private Optional<Hit> at(String target, String entry, int score) {
         String[] parts = target.split("#", 2);
-        return manual.page(parts[0], language).flatMap(page -> page.sections().stream()
-                .filter(section -> parts.length == 1 || section.anchor().equals(parts[1]))
-                .findFirst()
-                .map(section -> hit(page, section, entry, score)));
+        return manual.page(parts[0], language)
+                .flatMap(page -> page.sections().stream()
+                        .filter(section -> parts.length == 1 || section.anchor().equals(parts[1]))
+                        .findFirst()
+                        .map(section -> hit(page, section, entry, score)));
     }
 
     private static Hit hit(Page page, Page.Section section, String entry, int score) {
@@ -142,7 +143,8 @@ public final class ManualSearch {
         Page shown = manual.page(listed.path(), language).orElse(english);
         int aside = listed.path().startsWith("development/") ? ASIDE : 0;
         // Chinese words are found whatever the reader's language is.
-        Page chinese = CHINESE.matcher(asked).find() ? manual.page(listed.path(), "zh").orElse(english) : shown;
+        Page chinese =
+                CHINESE.matcher(asked).find() ? manual.page(listed.path(), "zh").orElse(english) : shown;
         for (Page page : chinese.isTranslation() ? List.of(chinese, english) : List.of(english)) {
             for (int index = 0; index < page.sections().size(); index++) {
                 int score = score(page.sections().get(index), listed.name());

@@ -87,13 +87,19 @@ public record Page(
         int hash = link.contains("#") ? link.indexOf('#') : link.length();
         String other = hash == 0
                 ? file
-                : Path.of(file).resolveSibling(link.substring(0, hash)).normalize().toString();
+                : Path.of(file)
+                        .resolveSibling(link.substring(0, hash))
+                        .normalize()
+                        .toString();
         return Manual.pathOf(other).map(found -> found + link.substring(hash));
     }
 
     /** As GitHub makes it, so that the links in the pages work there too. */
     public static String anchor(String words) {
-        return NOT_IN_ANCHOR.matcher(words.toLowerCase(Locale.ROOT)).replaceAll("").replace(' ', '-');
+        return NOT_IN_ANCHOR
+                .matcher(words.toLowerCase(Locale.ROOT))
+                .replaceAll("")
+                .replace(' ', '-');
     }
 
     /** The words of some Markdown, in one line. */
@@ -187,8 +193,9 @@ public record Page(
                     && !lines.isEmpty()
                     && ENDS_IN_CHINESE.matcher(lines.getLast()).matches()
                     && !BEGINS_A_BLOCK.matcher(next).lookingAt()) {
-                boolean latin = next.charAt(0) < 128 && Character.isLetter(lines.getLast().codePointBefore(
-                        lines.getLast().length()));
+                boolean latin = next.charAt(0) < 128
+                        && Character.isLetter(
+                                lines.getLast().codePointBefore(lines.getLast().length()));
                 lines.add(lines.removeLast() + (latin ? " " : "") + next);
             } else {
                 lines.add(line);

@@ -29,7 +29,8 @@ public final class AccountCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with accounts: list, add, link, set, unlock, reset-second-factor, remove or idle-limit");
+        throw root.wrong(
+                "say what to do with accounts: list, add, link, set, unlock, reset-second-factor, remove or idle-limit");
     }
 
     @Command(name = "list", description = "All accounts")

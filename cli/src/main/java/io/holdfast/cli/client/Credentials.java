@@ -5,14 +5,12 @@ import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.io.Writer;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Properties;
@@ -162,8 +160,8 @@ public final class Credentials {
         Files.createDirectories(
                 folder.normalize(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         StringWriter text = new StringWriter();
- all.store(text, "Written by holdfast login; holdfast logout takes a line out");
- DurableFile.replacePrivate(file, text.toString());
+        all.store(text, "Written by holdfast login; holdfast logout takes a line out");
+        DurableFile.replacePrivate(file, text.toString());
     }
 
     private Path file() {

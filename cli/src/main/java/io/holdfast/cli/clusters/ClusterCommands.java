@@ -249,7 +249,10 @@ public final class ClusterCommands implements Runnable {
         @Nullable
         String moveNetwork;
 
-        @Option(names = "--move-streams", paramLabel = "N", description = "Connections of one live migration (default 4)")
+        @Option(
+                names = "--move-streams",
+                paramLabel = "N",
+                description = "Connections of one live migration (default 4)")
         @Nullable
         Integer moveStreams;
 

@@ -99,7 +99,8 @@ public final class FolderCommands implements Runnable {
 
     @Command(
             name = "set",
-            description = "Renames or moves a folder, or changes its quota, networks or datastores; what is not given stays",
+            description =
+                    "Renames or moves a folder, or changes its quota, networks or datastores; what is not given stays",
             footer = {"", "Example: folder set '/Web shop' --max-cpu 64 --max-vms none"})
     int set(
             @Parameters(paramLabel = "FOLDER", description = "Path or id") String folder,

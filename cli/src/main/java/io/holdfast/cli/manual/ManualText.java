@@ -69,7 +69,9 @@ public final class ManualText {
             if (parts.length == 1) {
                 // "console" is a page, and a term for something else.
                 List<Hit> terms = hits(topic).stream().filter(Hit::isTerm).toList();
-                lines.addAll(places(terms.stream().filter(hit -> !hit.page().path().equals(path)).toList()));
+                lines.addAll(places(terms.stream()
+                        .filter(hit -> !hit.page().path().equals(path))
+                        .toList()));
             }
             return lines;
         }
@@ -99,7 +101,9 @@ public final class ManualText {
         }
         Table table = Table.of(words.of("help.section"), words.of("help.command"));
         for (Hit hit : hits) {
-            table.row(hit.title(), "holdfast help " + name(hit.page()) + (hit.anchor().isEmpty() ? "" : "#" + hit.anchor()));
+            table.row(
+                    hit.title(),
+                    "holdfast help " + name(hit.page()) + (hit.anchor().isEmpty() ? "" : "#" + hit.anchor()));
         }
         List<String> lines = new ArrayList<>(List.of(""));
         lines.addAll(table.lines(terminal.colour()));

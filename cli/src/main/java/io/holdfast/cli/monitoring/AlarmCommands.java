@@ -121,11 +121,9 @@ public final class AlarmCommands implements Runnable {
     int silence(
             @Parameters(paramLabel = "ALARM", arity = "0..1", description = ALARM) @Nullable String alarm,
             @Option(names = "--vm", paramLabel = "NAME", description = "All alarms of this VM") @Nullable String vm,
-            @Option(names = "--host", paramLabel = "NAME", description = "Of this host, but not of its VMs")
-                    @Nullable
+            @Option(names = "--host", paramLabel = "NAME", description = "Of this host, but not of its VMs") @Nullable
                     String host,
-            @Option(names = "--datastore", paramLabel = "NAME", description = "Of this datastore")
-                    @Nullable
+            @Option(names = "--datastore", paramLabel = "NAME", description = "Of this datastore") @Nullable
                     String datastore,
             @Option(names = "--cluster", paramLabel = "NAME", description = "Of this cluster, and all that is in it")
                     @Nullable

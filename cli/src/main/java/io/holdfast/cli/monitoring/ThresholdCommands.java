@@ -44,7 +44,10 @@ public final class ThresholdCommands implements Runnable {
         for (Api.Threshold each : thresholds) {
             table.row(
                     View.value(each.name()),
-                    Cell.of(each.hasObject() ? each.object().name() : session.words().of("alarm.all")),
+                    Cell.of(
+                            each.hasObject()
+                                    ? each.object().name()
+                                    : session.words().of("alarm.all")),
                     View.yesNo(session, each.enabled()),
                     Cell.of(
                             each.unit().equals(Api.Threshold.UNIT_DAYS)
@@ -65,8 +68,7 @@ public final class ThresholdCommands implements Runnable {
             })
     int set(
             @Parameters(index = "0", paramLabel = "THRESHOLD", description = NAMES) String name,
-            @Parameters(index = "1", arity = "0..1", paramLabel = "OBJECT", description = OBJECT)
-                    @Nullable
+            @Parameters(index = "1", arity = "0..1", paramLabel = "OBJECT", description = OBJECT) @Nullable
                     String object,
             @Option(names = "--limit", paramLabel = "N", description = "Percent in use; days for snapshot-age")
                     @Nullable
@@ -93,8 +95,7 @@ public final class ThresholdCommands implements Runnable {
     @Command(name = "reset", description = "Removes an object's own threshold, or puts the one for all to its default")
     int reset(
             @Parameters(index = "0", paramLabel = "THRESHOLD", description = NAMES) String name,
-            @Parameters(index = "1", arity = "0..1", paramLabel = "OBJECT", description = OBJECT)
-                    @Nullable
+            @Parameters(index = "1", arity = "0..1", paramLabel = "OBJECT", description = OBJECT) @Nullable
                     String object) {
         Session session = root.session();
         String path = ApiClient.path("thresholds", name);

@@ -28,7 +28,11 @@ public final class SwitchCommands implements Runnable {
 
     /** What {@code create} and {@code set} share. */
     static final class BondOptions {
-        @Option(names = "--uplinks", split = ",", paramLabel = "CARD", description = "Free network adapters of each host")
+        @Option(
+                names = "--uplinks",
+                split = ",",
+                paramLabel = "CARD",
+                description = "Free network adapters of each host")
         List<String> uplinks = new ArrayList<>();
 
         @Option(

@@ -53,7 +53,8 @@ public final class TemplateCommands implements Runnable {
                         View.value(image.datastore().name()),
                         View.code(
                                 session,
-                                image.stage().equals("ready") && !others.stream().allMatch(Api.TemplateDisk::ready)
+                                image.stage().equals("ready")
+                                                && !others.stream().allMatch(Api.TemplateDisk::ready)
                                         ? "creating"
                                         : image.stage()));
             }

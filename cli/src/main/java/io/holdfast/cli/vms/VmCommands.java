@@ -25,7 +25,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "vm",
         description = "Virtual machines: where they run, and their recovery",
-        subcommands = {VmAdapter.class, VmSuspension.Suspend.class, VmSuspension.Resume.class, VmSuspension.Discard.class})
+        subcommands = {
+            VmAdapter.class,
+            VmSuspension.Suspend.class,
+            VmSuspension.Resume.class,
+            VmSuspension.Discard.class
+        })
 public final class VmCommands implements Runnable {
     private static final String ALLOW_REPLACED = "A volume may be the old copy that a migration has left";
 
@@ -243,7 +248,9 @@ public final class VmCommands implements Runnable {
         return schedule.write(root, name);
     }
 
-    @Command(name = "delete", description = "Removes stopped VMs from the inventory; without --disks their volumes stay")
+    @Command(
+            name = "delete",
+            description = "Removes stopped VMs from the inventory; without --disks their volumes stay")
     int delete(
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
             @Mixin VmDeletion deletion) {

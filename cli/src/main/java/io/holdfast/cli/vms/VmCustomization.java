@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 final class VmCustomization {
     @Option(
             names = "--customize",
-            description = "Give the guest its own name and address without cloud-init. Linux needs qemu-guest-agent, Windows sysprep")
+            description =
+                    "Give the guest its own name and address without cloud-init. Linux needs qemu-guest-agent, Windows sysprep")
     boolean asked;
 
     @Option(names = "--domain", paramLabel = "NAME", description = "Linux: its DNS domain. Windows: the domain to join")

@@ -127,7 +127,9 @@ final class VmDetails {
                 .add("guestDevices", devices(vm.hardware()))
                 .add("tuning", VmTuning.shown(session, vm.hardware().tuning()))
                 .add("limits", VmLimits.shown(session, vm.limits()))
-                .add("cpuShares", vm.hasCpuShares() ? String.valueOf(vm.cpuShares().orElse(0)) : "")
+                .add(
+                        "cpuShares",
+                        vm.hasCpuShares() ? String.valueOf(vm.cpuShares().orElse(0)) : "")
                 .add("cpuReservation", cores(vm.cpuReservationMillicores().orElse(0)))
                 .add("nextStart", nextStart(session, vm.next()))
                 .add(

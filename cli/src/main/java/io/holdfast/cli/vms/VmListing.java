@@ -124,6 +124,8 @@ final class VmListing {
     }
 
     private static Cell stateOf(Session session, Api.Vm vm) {
-        return vm.hasUnverified() ? Cell.of(session.words().of("vm.unverified")) : View.code(session, VmSuspension.state(vm));
+        return vm.hasUnverified()
+                ? Cell.of(session.words().of("vm.unverified"))
+                : View.code(session, VmSuspension.state(vm));
     }
 }

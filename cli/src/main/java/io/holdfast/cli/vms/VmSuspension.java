@@ -42,7 +42,8 @@ abstract class VmSuspension implements Callable<Integer> {
         public Integer call() {
             Session session = root().session();
             String begun = session.api().post(path() + "/actions/suspend", null);
-            return TaskCommands.follow(session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
+            return TaskCommands.follow(
+                    session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
         }
     }
 
@@ -59,7 +60,9 @@ abstract class VmSuspension implements Callable<Integer> {
             Waiting.endless()
                     .until(
                             () -> session.api().read(path(), Api.Vm::new),
-                            vm -> !vm.suspended() || !vm.desired().equals("started") || vm.recovery().hasWaiting());
+                            vm -> !vm.suspended()
+                                    || !vm.desired().equals("started")
+                                    || vm.recovery().hasWaiting());
             return VmStart.untilItRuns(session, Json.parse(begun, Api.Vm::new).name(), path());
         }
     }

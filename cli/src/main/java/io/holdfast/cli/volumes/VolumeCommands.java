@@ -92,7 +92,8 @@ public final class VolumeCommands implements Runnable {
     @Command(
             name = "move",
             aliases = "migrate",
-            description = "Migrates a disk to another datastore, also while its VM runs; the old copy stays as NAME-old",
+            description =
+                    "Migrates a disk to another datastore, also while its VM runs; the old copy stays as NAME-old",
             footer = {
                 "",
                 "Example: volume move web1 disk0 --datastore fast",

@@ -118,6 +118,7 @@ class JoinDeskTest {
 
     @Test
     void whatIsNoCodeIsRefusedWithoutAsking() {
-        assertThatThrownBy(() -> JoinCode.parse("CODE", "holdfast setup")).hasMessageContaining("must be the code that holdfast setup");
+        assertThatThrownBy(() -> JoinCode.parse("CODE", "holdfast setup"))
+                .hasMessageContaining("must be the code that holdfast setup");
     }
 }

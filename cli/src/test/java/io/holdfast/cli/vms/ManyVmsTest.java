@@ -61,7 +61,10 @@ class ManyVmsTest {
 
     @Test
     void disksThatHaveGoneWithTheirVmAreNotDeletedAgain() {
-        server.first("GET /volumes", 200, "{\"items\": [{\"id\": \"1\", \"name\": \"own\", \"vms\": [{\"id\": \"v\"}]}]}")
+        server.first(
+                        "GET /volumes",
+                        200,
+                        "{\"items\": [{\"id\": \"1\", \"name\": \"own\", \"vms\": [{\"id\": \"v\"}]}]}")
                 .text("GET /volumes", 200, "{\"items\": []}")
                 .text("GET /vms/a", 200, "{\"id\": \"v\"}")
                 .text("DELETE /vms/v", 204, "");
@@ -94,7 +97,10 @@ class ManyVmsTest {
                 .contains(
                         "object=db",
                         "since=" + day.atStartOfDay(ZoneId.systemDefault()).toInstant(),
-                        "until=" + day.plusDays(1).atStartOfDay(ZoneId.systemDefault()).toInstant());
+                        "until="
+                                + day.plusDays(1)
+                                        .atStartOfDay(ZoneId.systemDefault())
+                                        .toInstant());
         assertThat(run.err()).contains("newer manager");
     }
 }

@@ -23,8 +23,8 @@ public final class AddedLease {
 
     /**
      * Until the disk is stored, the lease looks spare, and this leader may have asked for it back. Each such command
-     * answers a report that is no later than the present one. The same agent process refuses them all if that report
-     * is older than the end of its hold.
+     * answers a report that is no later than the present one. The same agent process refuses them all if that report is
+     * older than the end of its hold.
      */
     public static boolean holds(Guard guard, Placement run, DatastoreId datastore, HostHealth host) {
         return run.only(guard.run())

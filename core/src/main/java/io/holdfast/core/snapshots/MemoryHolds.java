@@ -37,7 +37,8 @@ public final class MemoryHolds {
                     && before.vms().get(snapshot.vm()) instanceof Vm was
                     && after.vms().get(snapshot.vm()) instanceof Vm is) {
                 boolean same = was.equals(is) || sameComputer(was, is);
-                if (snapshot.due() && (!same || !after.suspended().containsKey(was.id()) || reverts(request, after, was))) {
+                if (snapshot.due()
+                        && (!same || !after.suspended().containsKey(was.id()) || reverts(request, after, was))) {
                     return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_SUSPENDED, was.name());
                 }
                 if (!same) {

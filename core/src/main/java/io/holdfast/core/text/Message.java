@@ -234,7 +234,9 @@ public enum Message implements Wording {
     MOVE_BEGUN("{0} is to be migrated live from host {1} to host {2}.", "准备将 {0} 从主机 {1} 热迁移到主机 {2}。"),
     MOVE_DONE("{0} has migrated to {1}; the last step took {2} ms.", "{0} 现已在主机 {1} 上运行；最后一步用时 {2} 毫秒。"),
     MOVE_FAILED(
-            WARNING, "{0} could not be migrated and runs on where it is, on host {1}: {2}", "{0} 未能迁移，继续在主机 {1} 上运行：{2}"),
+            WARNING,
+            "{0} could not be migrated and runs on where it is, on host {1}: {2}",
+            "{0} 未能迁移，继续在主机 {1} 上运行：{2}"),
     DRILL_KILLS("A drill kills run {1} of {0}.", "故障演练：强制终止 {0} 的第 {1} 次运行。"),
     DRILL_CUTS_POWER("A drill cuts the power of the host of {0} (run {1}).", "故障演练：切断 {0}（第 {1} 次运行）所在主机的电源。"),
     MOVE_COLD("{0} is stopped on host {1} to be started elsewhere.", "正在主机 {1} 上停止 {0}，随后在其他主机上启动。"),
@@ -711,8 +713,7 @@ public enum Message implements Wording {
     ALARM_RECOVERY_TIME(
             WARNING, "A service of cluster {0} would miss its recovery time. {1}", "集群 {0} 中有服务将无法达到恢复时间目标。{1}"),
     ALARM_HOST_CPU(WARNING, "Host {0} has reached its threshold of {1} % CPU usage.", "主机 {0} 的 CPU 使用率已达到阈值 {1}%。"),
-    ALARM_HOST_MEMORY(
-            WARNING, "Host {0} has reached its threshold of {1} % memory usage.", "主机 {0} 的内存使用率已达到阈值 {1}%。"),
+    ALARM_HOST_MEMORY(WARNING, "Host {0} has reached its threshold of {1} % memory usage.", "主机 {0} 的内存使用率已达到阈值 {1}%。"),
     ALARM_VM_CPU(WARNING, "{0} has reached its threshold of {1} % CPU usage.", "{0} 的 CPU 使用率已达到阈值 {1}%。"),
     ALARM_VM_MEMORY(WARNING, "{0} has reached its threshold of {1} % memory usage.", "{0} 的内存使用率已达到阈值 {1}%。"),
     ALARM_VM_FILE_SYSTEM(

@@ -11,7 +11,8 @@ public enum Phrase implements Wording {
     TARGET_LACKS_DATASTORE("it does not reach datastore {0}", "无法访问数据存储 {0}"),
     TARGET_LACKS_NETWORK("it does not carry network {0}", "未接入网络 {0}"),
     TARGET_LACKS_ROOM(
-            "{0} vCPUs and {1} MiB are needed; it has {2} vCPUs and {3} MiB free", "需要 {0} 个 vCPU、{1} MiB；仅剩 {2} 个 vCPU、{3} MiB"),
+            "{0} vCPUs and {1} MiB are needed; it has {2} vCPUs and {3} MiB free",
+            "需要 {0} 个 vCPU、{1} MiB；仅剩 {2} 个 vCPU、{3} MiB"),
     TARGET_SMALLER_MTU(
             "Network {0} has the MTU {1} on host {2}, less than {3}. Larger frames of the guest are lost there.",
             "网络 {0} 在主机 {2} 上的 MTU 为 {1}，小于 {3}。客户机更大的帧在该主机上会丢失。"),
@@ -213,7 +214,8 @@ public enum Phrase implements Wording {
             "让主机 {0} 上的虚拟机都能在其他主机上重启。当前障碍：{1}。"),
     IMPROVE_TWO_HOSTS("Prepare the cluster for two hosts that fail together.", "使集群能够承受两台主机同时故障。"),
     DRILL_PAUSED("HA is paused. Resume HA first.", "高可用已暂停，请先恢复。"),
-    DRILL_BUSY("A drill, a start, a migration or a failover is under way. Try again later.", "有演练、启动、迁移或故障切换正在进行，请稍后重试。"),
+    DRILL_BUSY(
+            "A drill, a start, a migration or a failover is under way. Try again later.", "有演练、启动、迁移或故障切换正在进行，请稍后重试。"),
     DRILL_HOST_UNWELL(
             "Host {0} is silent, in maintenance mode, or lacks a datastore or a network. Mend that first.",
             "主机 {0} 失联、正在维护，或存储、网络不可用，请先处理。"),

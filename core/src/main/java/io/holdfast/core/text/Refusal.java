@@ -24,7 +24,8 @@ public enum Refusal implements Text {
     REJECT_SWITCH_UPLINKS(
             "The uplinks [{0}] will not do. Name 1 to 8 different network adapters, such as eno3. LACP needs two or more.",
             "上行链路 [{0}] 无效。请指定 1 到 8 块不同的网卡（如 eno3）；LACP 至少需要两块。"),
-    REJECT_SWITCH_CARD_TAKEN("Network adapter {0} already carries {1}. Choose another adapter.", "网卡 {0} 已用于 {1}。请选择其他网卡。"),
+    REJECT_SWITCH_CARD_TAKEN(
+            "Network adapter {0} already carries {1}. Choose another adapter.", "网卡 {0} 已用于 {1}。请选择其他网卡。"),
     REJECT_SWITCH_HOST("Host {0} cannot carry switch {1}: {2}. Nothing was changed.", "主机 {0} 无法承载交换机 {1}：{2}。未作任何更改。"),
     REJECT_SWITCH_TRUNK(
             "Port group {0} is a trunk, so it can have neither a VLAN of its own nor anti-spoofing. Leave these out.",
@@ -416,7 +417,8 @@ public enum Refusal implements Text {
     REJECT_BALANCE_FAILOVER(
             "Load balancing rests while a host with virtual machines is silent or a failover is open.",
             "有运行虚拟机的主机失联，或故障切换尚未结束，动态资源调度暂停。"),
-    REJECT_BALANCE_BUSY("Load balancing waits until the migrations and starts under way have ended.", "有虚拟机正在迁移或启动，完成后继续动态资源调度。"),
+    REJECT_BALANCE_BUSY(
+            "Load balancing waits until the migrations and starts under way have ended.", "有虚拟机正在迁移或启动，完成后继续动态资源调度。"),
     REJECT_BALANCE_RESERVE(
             "A migration would even out the load, but might weaken the reserve. Make room, or choose a smaller reserve.",
             "迁移虽能均衡负载，但可能削弱故障切换预留。请腾出资源或降低预留。"),

@@ -65,7 +65,21 @@ public record Snapshot(
             String problem,
             String displayName,
             String description) {
-        this(id, vm, name, disks, takenWallMillis, stage, inRun, frozen, problem, displayName, description, 0, null, null);
+        this(
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                displayName,
+                description,
+                0,
+                null,
+                null);
     }
 
     private long rankOrDate() {

@@ -252,7 +252,10 @@ public record Volume(
     public List<Volume> parts(Map<VolumeId, Volume> all) {
         return template == null
                 ? List.of()
-                : template.parts().stream().map(all::get).filter(Objects::nonNull).toList();
+                : template.parts().stream()
+                        .map(all::get)
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     /** This image as a template. */

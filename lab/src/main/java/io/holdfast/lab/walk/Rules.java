@@ -52,7 +52,8 @@ final class Rules {
             case Step.Rename rename -> model.isFree(rename.name());
             case Step.ReuseName reuse ->
                 reuse.former() != vm.key() && model.vms().containsKey(reuse.former()) && model.isFree(reuse.spare());
-            case Step.PlugDisk plug -> !vm.hasSize(plug.mebibytes()) && (vm.hardware().scsi() || hasFreeSlot(vm));
+            case Step.PlugDisk plug ->
+                !vm.hasSize(plug.mebibytes()) && (vm.hardware().scsi() || hasFreeSlot(vm));
             case Step.UnplugDisk unplug ->
                 vm.hasDisk(unplug.disk())
                         && vm.disks().getFirst().key() != unplug.disk()

@@ -49,10 +49,10 @@ record AuditSearch(AuditTrail audit, AuditNames names) {
             }
         }
         // Another object may have had the name before. Only an entry without the id goes by the name.
-        Predicate<Api.AuditObject> fits =
-                each -> isCalled(each, typed) || (each.hasId() ? ids.contains(each.id()) : aliases.contains(each.name()));
-        return named(scan(query, period, "", aliases, entry -> entry.objects().stream()
-                .anyMatch(fits)));
+        Predicate<Api.AuditObject> fits = each ->
+                isCalled(each, typed) || (each.hasId() ? ids.contains(each.id()) : aliases.contains(each.name()));
+        return named(scan(
+                query, period, "", aliases, entry -> entry.objects().stream().anyMatch(fits)));
     }
 
     private static boolean isCalled(Api.AuditObject object, String typed) {
@@ -72,9 +72,12 @@ record AuditSearch(AuditTrail audit, AuditNames names) {
     private List<Api.AuditObject> removed(List<String> typed, int limit) {
         Predicate<Api.AuditObject> fits = each ->
                 each.role().equals(AuditObjects.REMOVED) && typed.stream().anyMatch(text -> isCalled(each, text));
-        return scan(new AuditQuery(null, null, null, limit), Period.ANY, REMOVAL, typed, entry -> entry.objects()
-                        .stream()
-                        .anyMatch(fits))
+        return scan(
+                        new AuditQuery(null, null, null, limit),
+                        Period.ANY,
+                        REMOVAL,
+                        typed,
+                        entry -> entry.objects().stream().anyMatch(fits))
                 .stream()
                 .flatMap(entry -> entry.objects().stream())
                 .filter(fits)

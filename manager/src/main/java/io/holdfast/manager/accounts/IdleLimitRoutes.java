@@ -4,12 +4,12 @@ import io.holdfast.api.Api;
 import io.holdfast.manager.access.IdleSessions;
 import io.holdfast.manager.access.IdleSessions.IdleLimits;
 import io.holdfast.manager.http.Answers;
-import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.http.RecordWrites;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.store.DeposedException;
+import io.holdfast.manager.view.Fields;
 import io.javalin.http.Context;
 import java.util.List;
 

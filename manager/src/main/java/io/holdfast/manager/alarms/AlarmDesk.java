@@ -79,7 +79,9 @@ public final class AlarmDesk {
     /** False while this process has just begun to lead: what it does not know yet must not count as ended. */
     public boolean complete() {
         List<State> states = frame.clusters().states();
-        return frame.leadership().leads() && !states.isEmpty() && states.stream().allMatch(State::leading);
+        return frame.leadership().leads()
+                && !states.isEmpty()
+                && states.stream().allMatch(State::leading);
     }
 
     /** As far as the caller sees them. */
@@ -170,7 +172,8 @@ public final class AlarmDesk {
         if (found.size() > 1) {
             throw ProblemException.refused(
                     "ambiguous",
-                    found.size() + " alarms have the code " + keyOrCode + ". List the alarms, and use a key from there.",
+                    found.size() + " alarms have the code " + keyOrCode
+                            + ". List the alarms, and use a key from there.",
                     "有 " + found.size() + " 条告警的代码是 " + keyOrCode + "。请先列出告警，再使用其中的编号。");
         }
         return found.getFirst();

@@ -1,9 +1,9 @@
 package io.holdfast.manager.alarms;
 
 import io.holdfast.api.Api;
+import io.holdfast.manager.help.HelpSite;
 import io.holdfast.manager.problem.Texts;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -37,23 +37,13 @@ public final class Remedies {
         chinese = read(docs.resolve("zh").resolve(PAGE));
     }
 
-    /** An installation has the manual in {@code doc/docs} beside {@code lib}, and a checkout in {@code docs}. */
     static Remedies installed() {
-        try {
-            Path program = Path.of(Remedies.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            Path top = program.resolve("../../..").normalize();
-            Remedies found = new Remedies(top.resolve(Files.isDirectory(top.resolve("doc")) ? "doc/docs" : "docs"));
-            if (found.english.isEmpty()) {
-                LOG.warn("Alarms come without their remedies: there is no manual in {}", top);
-            }
-            return found;
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException("the manager does not know its own place", impossible);
+        Path docs = HelpSite.installed().docs();
+        Remedies found = new Remedies(docs);
+        if (found.english.isEmpty()) {
+            LOG.warn("Alarms come without their remedies: there is no manual in {}", docs);
         }
+        return found;
     }
 
     /** English stands in for Chinese that is missing. Null: the manual does not know the code. */
@@ -106,7 +96,8 @@ public final class Remedies {
 
     private static String plain(String markdown) {
         String text = EMPHASIS.matcher(LINK.matcher(markdown).replaceAll("$1")).replaceAll("$1");
-        return Pattern.compile("(?m)^[a-z]").matcher(text).replaceAll(first -> first.group()
-                .toUpperCase(Locale.ROOT));
+        return Pattern.compile("(?m)^[a-z]")
+                .matcher(text)
+                .replaceAll(first -> first.group().toUpperCase(Locale.ROOT));
     }
 }

@@ -106,7 +106,8 @@ final class SilenceRoutes {
     }
 
     private Target target(Fields fields) {
-        List<String> given = TARGETS.stream().filter(name -> !fields.isNull(name)).toList();
+        List<String> given =
+                TARGETS.stream().filter(name -> !fields.isNull(name)).toList();
         if (given.size() != 1) {
             throw ProblemException.said(
                     400,
@@ -121,7 +122,8 @@ final class SilenceRoutes {
             case "alarm" -> ofAlarm(desk.find(name));
             case "vm" -> ofObject(directory.vm(name), vm -> vm.id().value());
             case "host" -> ofObject(directory.host(name), host -> host.id().value());
-            case "datastore" -> ofObject(directory.datastore(name), each -> each.id().value());
+            case "datastore" ->
+                ofObject(directory.datastore(name), each -> each.id().value());
             default -> ofCluster(directory.cluster("cluster", name).state());
         };
     }

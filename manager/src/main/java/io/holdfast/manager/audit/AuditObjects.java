@@ -91,7 +91,9 @@ public final class AuditObjects {
                 !before.isObject() ? CREATED : after.isObject() ? CHANGED : REMOVED,
                 kind,
                 record.path("id").asText(),
-                kind.equals("folder") ? object.substring(kind.length()).strip() : record.path("name").asText(),
+                kind.equals("folder")
+                        ? object.substring(kind.length()).strip()
+                        : record.path("name").asText(),
                 record.path("displayName").asText(""));
     }
 
@@ -112,11 +114,11 @@ public final class AuditObjects {
                 }
             }
         }
-        Stream<Api.AuditObject> others = typed(
-                        details.operation(), details.path(), details.json().path("request"))
-                .stream()
-                .filter(each -> stored.stream().noneMatch(other -> other.role().equals(each.role())))
-                .map(each -> among(stored, each));
+        Stream<Api.AuditObject> others =
+                typed(details.operation(), details.path(), details.json().path("request")).stream()
+                        .filter(each ->
+                                stored.stream().noneMatch(other -> other.role().equals(each.role())))
+                        .map(each -> among(stored, each));
         return Stream.concat(others, stored.stream()).toList();
     }
 

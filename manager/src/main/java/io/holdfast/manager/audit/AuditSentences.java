@@ -66,9 +66,8 @@ public final class AuditSentences {
 
     /** Whether every request of this operation has words of its own, whatever its body. */
     public static boolean knows(String operation) {
-        Api.AuditEntry.Details bare = new Api.AuditEntry.Details()
-                .operation(operation)
-                .path(operation.split(" ", 2)[1]);
+        Api.AuditEntry.Details bare =
+                new Api.AuditEntry.Details().operation(operation).path(operation.split(" ", 2)[1]);
         return phrase(operation, new Facts(bare, AuditObjects.of(bare))) != null;
     }
 

@@ -37,7 +37,9 @@ record Facts(Api.AuditEntry.Details details, List<Api.AuditObject> objects) {
             return request().size() == 1;
         }
         String[] sides = condition.split("=", 2);
-        return sides.length == 2 ? field(sides[0]).asText().equals(sides[1]) : !field(condition).isMissingNode();
+        return sides.length == 2
+                ? field(sides[0]).asText().equals(sides[1])
+                : !field(condition).isMissingNode();
     }
 
     /** Empty: the entry does not say. */
@@ -49,8 +51,8 @@ record Facts(Api.AuditEntry.Details details, List<Api.AuditObject> objects) {
             return title(each -> each.role().equals(placeholder));
         }
         String kind = placeholder.substring("new ".length());
-        String made =
-                title(each -> each.role().equals(AuditObjects.CREATED) && each.kind().equals(kind));
+        String made = title(
+                each -> each.role().equals(AuditObjects.CREATED) && each.kind().equals(kind));
         String asked = value(".displayName").isEmpty() ? value(".name") : value(".displayName");
         return made.isEmpty() ? asked : made;
     }

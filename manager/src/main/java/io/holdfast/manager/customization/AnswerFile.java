@@ -26,8 +26,10 @@ final class AnswerFile {
     private AnswerFile() {}
 
     static String of(Customization wanted, Vm vm, Fields fields) {
-        String key = optional(fields, "productKey", "[A-Za-z0-9]{5}(-[A-Za-z0-9]{5}){4}", "XXXXX-XXXXX-XXXXX-XXXXX-XXXXX");
-        String specialize = component("Shell-Setup", value("ComputerName", wanted.hostName()) + value("ProductKey", key))
+        String key =
+                optional(fields, "productKey", "[A-Za-z0-9]{5}(-[A-Za-z0-9]{5}){4}", "XXXXX-XXXXX-XXXXX-XXXXX-XXXXX");
+        String specialize = component(
+                        "Shell-Setup", value("ComputerName", wanted.hostName()) + value("ProductKey", key))
                 + (wanted.address() instanceof GuestAddress address ? network(address, vm) : "")
                 + component("UnattendedJoin", element("Identification", "", membership(wanted.domain(), fields)));
         return "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
@@ -41,8 +43,8 @@ final class AnswerFile {
 
     /** Setup demands this order of the elements of an interface. */
     private static String network(GuestAddress address, Vm vm) {
-        String adapter = value(
-                "Identifier", vm.nics().getFirst().mac().replace(':', '-').toUpperCase(Locale.ROOT));
+        String adapter =
+                value("Identifier", vm.nics().getFirst().mac().replace(':', '-').toUpperCase(Locale.ROOT));
         String route = address.gateway().isEmpty()
                 ? ""
                 : value("Identifier", "1")
@@ -112,7 +114,8 @@ final class AnswerFile {
     private static String password(Fields fields, String field) {
         String text = fields.text(field);
         if (!text.matches(TEXT)) {
-            throw ProblemException.about(fields.path(field), TemplateProblem.CUSTOMIZATION_PASSWORD, fields.path(field));
+            throw ProblemException.about(
+                    fields.path(field), TemplateProblem.CUSTOMIZATION_PASSWORD, fields.path(field));
         }
         return text;
     }

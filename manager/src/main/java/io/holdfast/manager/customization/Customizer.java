@@ -173,7 +173,8 @@ public final class Customizer {
             advance(loop.state(), vm, wanted, watch);
         } else if (wanted.iso() != null) {
             removeIso(loop, vm.id(), wanted);
-        } else if (wanted.stage() == Stage.DISMISSED || (wanted.stage() == Stage.DONE && older(wanted, SUCCESS_SHOWN))) {
+        } else if (wanted.stage() == Stage.DISMISSED
+                || (wanted.stage() == Stage.DONE && older(wanted, SUCCESS_SHOWN))) {
             forget(vm.id());
         }
         return trouble(wanted, watch);
@@ -281,7 +282,9 @@ public final class Customizer {
         Words trouble = trouble(wanted, watch(vm));
         CustomizationText usual = wanted.stage() == Stage.DONE
                 ? CustomizationText.DONE
-                : GuestRun.of(found.loop().state(), vm) == null ? CustomizationText.AT_START : CustomizationText.UNDER_WAY;
+                : GuestRun.of(found.loop().state(), vm) == null
+                        ? CustomizationText.AT_START
+                        : CustomizationText.UNDER_WAY;
         Answers.json(
                 context,
                 new Api.CustomizationState()

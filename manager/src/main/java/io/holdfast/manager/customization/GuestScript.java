@@ -30,8 +30,8 @@ final class GuestScript {
     static List<String> command(Vm vm, Customization wanted) {
         GuestAddress address = wanted.address();
         if (wanted.windows()) {
-            String check =
-                    WINDOWS.formatted(wanted.hostName(), wanted.domain(), address == null ? "" : address.withoutPrefix());
+            String check = WINDOWS.formatted(
+                    wanted.hostName(), wanted.domain(), address == null ? "" : address.withoutPrefix());
             return List.of("powershell.exe", "-NoProfile", "-NonInteractive", "-Command", check);
         }
         return List.of(

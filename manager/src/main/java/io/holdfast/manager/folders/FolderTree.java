@@ -24,7 +24,8 @@ public final class FolderTree {
 
     FolderTree(Map<String, Folder> byId) {
         folders = Map.copyOf(byId);
-        restricts = folders.values().stream().anyMatch(folder -> !folder.allowed().equals(Allowed.ALL));
+        restricts =
+                folders.values().stream().anyMatch(folder -> !folder.allowed().equals(Allowed.ALL));
         for (Folder folder : folders.values()) {
             List<String> line = new ArrayList<>();
             StringBuilder path = new StringBuilder();

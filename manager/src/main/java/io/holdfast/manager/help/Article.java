@@ -66,7 +66,8 @@ final class Article {
             case TableRow _ -> mark(node, node.getFirstChild());
             case Image image ->
                 page.target(image.getDestination()).ifPresent(path -> image.setDestination(HelpSite.ROOT + "/" + path));
-            case Link link when !link.getDestination().contains("://") ->
+            case Link link
+            when !link.getDestination().contains("://") ->
                 page.target(link.getDestination())
                         .ifPresentOrElse(
                                 path -> link.setDestination(Layout.address(path, language)), () -> unlink(link));

@@ -26,7 +26,8 @@ import java.util.regex.Pattern;
 public final class HelpSite {
     static final String ROOT = "/help";
 
-    private static final Pattern PICTURE = Pattern.compile("images/(?:[a-z0-9-]{1,80}/)?[a-z0-9-]{1,80}\\.(webp|png|svg)");
+    private static final Pattern PICTURE =
+            Pattern.compile("images/(?:[a-z0-9-]{1,80}/)?[a-z0-9-]{1,80}\\.(webp|png|svg)");
     private static final String HTML = "text/html; charset=utf-8";
     private static final int MOST_HITS = 30;
     private static final int MOST_HITS_IN_CONSOLE = 5;
@@ -81,11 +82,13 @@ public final class HelpSite {
         }
         switch (path) {
             case "help.css" -> context.contentType("text/css; charset=utf-8").result(resource(path));
-            case "help.js" -> context.contentType("text/javascript; charset=utf-8").result(resource(path));
+            case "help.js" ->
+                context.contentType("text/javascript; charset=utf-8").result(resource(path));
             case "search.json" -> {
                 List<Found> found = new ManualSearch(manual, question, language)
                         .hits(MOST_HITS_IN_CONSOLE).stream()
-                                .map(hit -> new Found(hit.path(), hit.title(), hit.page().title()))
+                                .map(hit -> new Found(
+                                        hit.path(), hit.title(), hit.page().title()))
                                 .toList();
                 context.contentType("application/json").result(Json.MAPPER.writeValueAsBytes(Map.of("items", found)));
             }

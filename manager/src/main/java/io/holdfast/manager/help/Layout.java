@@ -75,7 +75,10 @@ final class Layout {
         for (ManualSearch.Hit hit : hits) {
             main.append("<section class=\"hit\">")
                     .append(link(address(hit.path(), language), hit.title(), ""))
-                    .append(hit.anchor().isEmpty() ? "" : " <small>" + escaped(hit.page().title()) + "</small>")
+                    .append(
+                            hit.anchor().isEmpty()
+                                    ? ""
+                                    : " <small>" + escaped(hit.page().title()) + "</small>")
                     .append("<p>")
                     .append(escaped(search.excerpt(hit)))
                     .append("</p></section>");

@@ -141,7 +141,10 @@ public final class StoryRoutes {
         database.alarms(state).forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
         List<State> states = clusters.states();
         for (Alarm alarm : ofManager.get()) {
-            if (AlarmObjects.home(states, alarm).cluster().id().equals(state.cluster().id())) {
+            if (AlarmObjects.home(states, alarm)
+                    .cluster()
+                    .id()
+                    .equals(state.cluster().id())) {
                 result.add(StoryView.alarm(state, alarm, true));
             }
         }

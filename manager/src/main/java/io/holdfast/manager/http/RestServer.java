@@ -207,7 +207,8 @@ public final class RestServer implements AutoCloseable {
     }
 
     private static void nothingThere(Context context) {
-        if (!HelpSite.hasAnswered(context) && !ProblemException.CONTENT_TYPE.equals(context.res().getContentType())) {
+        if (!HelpSite.hasAnswered(context)
+                && !ProblemException.CONTENT_TYPE.equals(context.res().getContentType())) {
             answer(
                     context,
                     ProblemException.of(ProblemText.NO_PATH, context.method().toString(), context.path()));

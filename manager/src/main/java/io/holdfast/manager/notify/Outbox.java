@@ -87,7 +87,9 @@ public record Outbox(
     /** Without the news of these alarms. They are news again if they stand when their silence is over. */
     Outbox withoutUntold(Predicate<String> silenced) {
         Map<String, Entry> next = new LinkedHashMap<>(entries);
-        return next.values().removeIf(entry -> !entry.told() && silenced.test(entry.notice().id()))
+        return next.values()
+                        .removeIf(entry ->
+                                !entry.told() && silenced.test(entry.notice().id()))
                 ? new Outbox(next, failures, problem, problemSinceMillis, nextMillis, deliveredMillis)
                 : this;
     }

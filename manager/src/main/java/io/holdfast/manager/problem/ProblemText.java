@@ -353,7 +353,9 @@ public enum ProblemText implements ProblemKind {
     SCREEN_DOWN(
             409, "Virtual machine {0} does not run, so it has no console. Start it first.", "虚拟机 {0} 未运行，没有控制台。请先启动。"),
     SCREEN_REFUSED(
-            502, "The console of virtual machine {0} can't be had from host {1}: {2}.", "无法从主机 {1} 取得虚拟机 {0} 的控制台：{2}。"),
+            502,
+            "The console of virtual machine {0} can't be had from host {1}: {2}.",
+            "无法从主机 {1} 取得虚拟机 {0} 的控制台：{2}。"),
     NO_FAILOVER(
             409,
             "Host {0} has no failover that waits for a proof. Confirm only while one does.",

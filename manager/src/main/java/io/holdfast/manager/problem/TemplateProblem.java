@@ -5,38 +5,22 @@ import java.util.Locale;
 
 /** Refusals about templates and guest customization, in both languages. */
 public enum TemplateProblem implements ProblemKind {
-    TEMPLATE_NO_DISK(
-            422,
-            "{0} has no disk. Add one before you make a template of it.",
-            "{0} 没有磁盘。请先添加磁盘，再创建模板。"),
-    NOT_A_TEMPLATE(
-            422,
-            "{0} is not a template. Choose one from the list of templates.",
-            "{0} 不是模板。请从模板列表中选择。"),
+    TEMPLATE_NO_DISK(422, "{0} has no disk. Add one before you make a template of it.", "{0} 没有磁盘。请先添加磁盘，再创建模板。"),
+    NOT_A_TEMPLATE(422, "{0} is not a template. Choose one from the list of templates.", "{0} 不是模板。请从模板列表中选择。"),
     TEMPLATE_INCOMPLETE(
-            409,
-            "Template {0} has lost its disk {1}. Make the template again.",
-            "模板 {0} 的磁盘 {1} 已丢失。请重新创建模板。"),
-    FIELDS_EXCLUDE(
-            422,
-            "The fields {0} and {1} exclude each other. Leave one out.",
-            "字段 {0} 与 {1} 不能同时使用。请去掉其中一个。"),
+            409, "Template {0} has lost its disk {1}. Make the template again.", "模板 {0} 的磁盘 {1} 已丢失。请重新创建模板。"),
+    FIELDS_EXCLUDE(422, "The fields {0} and {1} exclude each other. Leave one out.", "字段 {0} 与 {1} 不能同时使用。请去掉其中一个。"),
     CUSTOMIZATION_NAME(
             422,
             "{0} can't be the name of this guest. Give a host name of at most {1} letters, digits and dashes, and not only digits.",
             "{0} 不能用作该客户机的名称。主机名最多 {1} 个字符，只能包含字母、数字和连字符，且不能全是数字。"),
-    CUSTOMIZATION_VALUE(
-            422,
-            "The field {0} is not valid. Write it like this: {1}",
-            "字段 {0} 无效。请参照此格式填写：{1}"),
+    CUSTOMIZATION_VALUE(422, "The field {0} is not valid. Write it like this: {1}", "字段 {0} 无效。请参照此格式填写：{1}"),
     CUSTOMIZATION_PASSWORD(
             422,
             "The field {0} is empty, too long or has a control character. Type the password again.",
             "字段 {0} 为空、过长或含有控制字符。请重新输入密码。"),
     CUSTOMIZATION_GATEWAY(
-            422,
-            "The gateway {0} is not in the subnet of {1}. Check both.",
-            "网关 {0} 不在 {1} 所在的子网内。请检查这两项。"),
+            422, "The gateway {0} is not in the subnet of {1}. Check both.", "网关 {0} 不在 {1} 所在的子网内。请检查这两项。"),
     CUSTOMIZATION_WINDOWS_ONLY(
             422,
             "The field {0} is only for Windows, and this VM is not marked as Windows. Leave it out, or mark the original.",

@@ -60,8 +60,10 @@ record RevertWithRestart(
 
     /** @param state after the first step */
     NewTask task(String id, State state) {
-        List<String> references = RevertRun.Order.begun(revert, state, snapshot.vm()).references();
-        return NewTask.of(TaskKind.REVERT, Task.Subject.of(state, snapshot.vm()), snapshot.title(), references.toArray())
+        List<String> references =
+                RevertRun.Order.begun(revert, state, snapshot.vm()).references();
+        return NewTask.of(
+                        TaskKind.REVERT, Task.Subject.of(state, snapshot.vm()), snapshot.title(), references.toArray())
                 .withId(id);
     }
 

@@ -150,8 +150,9 @@ public final class SnapshotRoutes {
                                 "DiscardMemory",
                                 _ -> List.of(new Request.DiscardMemory(vm)),
                                 state -> due != null && deletes ? rendered(state, due.id(), 202) : new Answer(204, ""))
-                        .begins(state ->
-                                due != null && deletes ? SnapshotTask.of(TaskKind.SNAPSHOT_DELETION, state, due) : null));
+                        .begins(state -> due != null && deletes
+                                ? SnapshotTask.of(TaskKind.SNAPSHOT_DELETION, state, due)
+                                : null));
     }
 
     private void take(Context context, ClusterLoop loop, Vm vm, Request.AddSnapshot add, TaskKind kind) {

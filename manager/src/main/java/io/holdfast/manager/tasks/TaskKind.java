@@ -21,7 +21,10 @@ public enum TaskKind {
     UPLOAD(Scope.CLUSTER, null, "Upload {0}", "上传 {0}"),
     DISK_MOVE(Scope.CLUSTER, "POST /volumes", "Migrate a disk of {0} to datastore {1}", "将 {0} 的磁盘迁移到数据存储 {1}"),
     MAINTENANCE(
-            Scope.CLUSTER, "POST /hosts/{host}/actions/maintenance", "Put host {0} into maintenance mode", "主机 {0} 进入维护模式"),
+            Scope.CLUSTER,
+            "POST /hosts/{host}/actions/maintenance",
+            "Put host {0} into maintenance mode",
+            "主机 {0} 进入维护模式"),
     HOST_SHUTDOWN(Scope.CLUSTER, null, "Prepare host {0} to go down", "为主机 {0} 关机做准备"),
     CLUSTER_SHUTDOWN(Scope.CLUSTER, null, "Shut cluster {0} down", "关闭集群 {0}"),
     CLUSTER_START(Scope.CLUSTER, null, "Start cluster {0}", "启动集群 {0}"),

@@ -97,14 +97,18 @@ public final class Tasks {
      * @throws ProblemException they are refused, or can't be stored
      */
     public void advance(Task task, List<String> references, String cause, Function<State, List<Request>> requests) {
-        Answer stage = new Answer(204, "").with(records.row(task.referring(references)), () -> refer(task.id(), references));
+        Answer stage =
+                new Answer(204, "").with(records.row(task.referring(references)), () -> refer(task.id(), references));
         Commits.store(loop(task), new Submission(task.actor(), cause, requests, Map.of(), _ -> stage, null, "", null));
     }
 
     /** Ends such work. An ended task is kept for long, so its references go. */
     public void finish(String id, Progress how) {
         records.change(
-                id, known -> known == null ? null : new TaskStatus(known.task().referring(List.of()).ended(how, wallMillis()), how));
+                id,
+                known -> known == null
+                        ? null
+                        : new TaskStatus(known.task().referring(List.of()).ended(how, wallMillis()), how));
         boolean _ = end(id, how);
     }
 

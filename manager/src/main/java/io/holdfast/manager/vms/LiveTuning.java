@@ -27,9 +27,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of a running VM's size, limits or CPU shares. Everything is stored before the host is told: so the room of a growth is
- * kept, and a run that begins meanwhile has the change from its start. A size that the run can't take waits for the
- * next start.
+ * One change of a running VM's size, limits or CPU shares. Everything is stored before the host is told: so the room of
+ * a growth is kept, and a run that begins meanwhile has the change from its start. A size that the run can't take waits
+ * for the next start.
  */
 final class LiveTuning {
     private final Context context;

@@ -249,7 +249,11 @@ public final class NewVm {
             return plain;
         }
         Volume iso = volume(
-                NewCustomization.isoDatastore(state, plain), "answers.iso", false, DiskFormat.RAW, CloudInit.SEED_BYTES);
+                NewCustomization.isoDatastore(state, plain),
+                "answers.iso",
+                false,
+                DiskFormat.RAW,
+                CloudInit.SEED_BYTES);
         made.put(iso, asked.files());
         customization = asked.customization().withIso(iso.id());
         return plain.withHardware(plain.hardware().with(new Hardware.Disc(iso.datastore(), iso.file())));

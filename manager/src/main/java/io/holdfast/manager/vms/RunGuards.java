@@ -44,10 +44,8 @@ record RunGuards(HostCalls hosts) {
         }
         Placement run = Objects.requireNonNull(state.placements().get(vm.id()));
         Host host = Objects.requireNonNull(state.hosts().get(run.host()));
-        GuardRun.Builder guard = GuardRun.newBuilder()
-                .setVmId(vm.id().value())
-                .setRun(run.run())
-                .setDisk(AgentCommands.disk(disk));
+        GuardRun.Builder guard =
+                GuardRun.newBuilder().setVmId(vm.id().value()).setRun(run.run()).setDisk(AgentCommands.disk(disk));
         CommandResult result = hosts.answer(state, host, Command.newBuilder().setGuardRun(guard));
         String failure = hosts.failure(result);
         if (failure != null || result == null) {

@@ -50,7 +50,8 @@ record TemplateVm(Template template, Vm vm) {
                     String.valueOf(size));
         }
         Vm original = template.whole() instanceof Template.Whole whole ? whole.vm() : ofOneDisk(image, template);
-        List<Disk> disks = new ArrayList<>(List.of(disk(original.disks().getFirst().id(), image, size)));
+        List<Disk> disks =
+                new ArrayList<>(List.of(disk(original.disks().getFirst().id(), image, size)));
         for (int index = 0; index < template.otherDisks().size(); index++) {
             String id = original.disks().get(index + 1).id();
             Volume part = state.volumes().get(template.otherDisks().get(index));

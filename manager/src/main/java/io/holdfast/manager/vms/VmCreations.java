@@ -134,7 +134,8 @@ final class VmCreations {
             frame.writes().submit(context, loop, last(order));
             return;
         }
-        NewTask task = NewTask.of(TaskKind.CREATE, Task.Subject.of(vm), "", frame.box().seal(JSON.write(order)))
+        NewTask task = NewTask.of(
+                        TaskKind.CREATE, Task.Subject.of(vm), "", frame.box().seal(JSON.write(order)))
                 .withId(vm.id().value());
         Function<State, List<Request>> volumes = state -> volumes(order)
                 .filter(volume -> !state.volumes().containsKey(volume.id()))

@@ -47,7 +47,14 @@ public final class VmsFeature {
         frame.serve(new RestartRoutes(frame.directory(), frame.writes(), view, admission).routes());
         frame.serve(new MoveTargetRoutes(frame.directory()).routes());
         frame.serve(new DeviceRoutes(
-                        frame.directory(), frame.writes(), view, look, volumes.works(), frame.calls(), volumes.runs(), filters)
+                        frame.directory(),
+                        frame.writes(),
+                        view,
+                        look,
+                        volumes.works(),
+                        frame.calls(),
+                        volumes.runs(),
+                        filters)
                 .routes());
         frame.serve(new OperatingSystemRoutes().routes());
         ScreenRoutes screens =

@@ -152,7 +152,8 @@ public final class SnapshotWorks {
             throw failed;
         }
         if (!snapshot.suspends()) {
-            String cpu = work instanceof HostCalls.Work.Done done ? done.result().getSavedCpu() : "";
+            String cpu =
+                    work instanceof HostCalls.Work.Done done ? done.result().getSavedCpu() : "";
             store.carryOut("FinishSnapshot", new Request.FinishSnapshot(snapshot.id(), frozen, cpu));
         }
     }

@@ -20,9 +20,11 @@ class RemediesTest {
                 .filter(message -> message.name().startsWith("ALARM_"))
                 .map(Texts::code);
 
-        assertThat(ofClusters).allSatisfy(code -> assertThat(requireNonNull(remedies.of(code), code).en())
-                .hasSizeBetween(30, 900)
-                .doesNotContain("**", "](", "| "));
+        assertThat(ofClusters)
+                .allSatisfy(code -> assertThat(
+                                requireNonNull(remedies.of(code), code).en())
+                        .hasSizeBetween(30, 900)
+                        .doesNotContain("**", "](", "| "));
         assertThat(requireNonNull(remedies.of("vip-twice")).en())
                 .startsWith("Both nodes hold")
                 .contains("\nCheck the link");
@@ -45,7 +47,8 @@ class RemediesTest {
                 """);
         Remedies remedies = new Remedies(docs);
 
-        assertThat(requireNonNull(remedies.of("alarm-b")).en()).isEqualTo("It is down. See the guide:\n1. Type `ls *`.");
+        assertThat(requireNonNull(remedies.of("alarm-b")).en())
+                .isEqualTo("It is down. See the guide:\n1. Type `ls *`.");
         assertThat(requireNonNull(remedies.of("alarm-a")).zh()).isEqualTo("已停止。请查看指南。");
         assertThat(requireNonNull(remedies.of("alarm-c")).zh()).isEqualTo("Only here.");
         assertThat(new Remedies(docs.resolve("missing")).of("alarm-a")).isNull();

@@ -58,7 +58,15 @@ class LinuxScriptTest {
     private String run(String commands) throws IOException, InterruptedException {
         String then = "; hostname; ip -o link show dev eth0; ip -o -4 address; ip route";
         Process guest = new ProcessBuilder(
-                        "unshare", "--mount", "--net", "--uts", "sh", "-c", MACHINE, root.toString(), BOOT + commands + then)
+                        "unshare",
+                        "--mount",
+                        "--net",
+                        "--uts",
+                        "sh",
+                        "-c",
+                        MACHINE,
+                        root.toString(),
+                        BOOT + commands + then)
                 .redirectErrorStream(true)
                 .start();
         String said = new String(guest.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -92,6 +100,9 @@ class LinuxScriptTest {
 
     @Test
     void aGuestWhoseNetworkCannotBeSetLeavesTheNetwork() throws IOException, InterruptedException {
-        assertThat(run("customize web7")).startsWith("exit 12\n").contains("eth0").doesNotContain(",UP");
+        assertThat(run("customize web7"))
+                .startsWith("exit 12\n")
+                .contains("eth0")
+                .doesNotContain(",UP");
     }
 }

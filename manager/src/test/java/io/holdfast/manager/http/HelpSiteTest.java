@@ -65,7 +65,8 @@ class HelpSiteTest {
     @CsvFileSource(files = "../cli/src/test/resources/io/holdfast/cli/terms.csv")
     void theConsolesSearchFindsTheSectionOfAWord(String word, String term) throws Exception {
         Page terms = MANUAL.page("guides/terms", "en").orElseThrow();
-        String link = found(terms.text(), "\\*\\*" + term + "\\*\\*.*]\\((.+?)\\)").getFirst();
+        String link =
+                found(terms.text(), "\\*\\*" + term + "\\*\\*.*]\\((.+?)\\)").getFirst();
 
         for (String language : List.of("en", "zh")) {
             String answer = get("/help/search.json?locale=" + language + "&q=" + encoded(word))
@@ -142,7 +143,14 @@ class HelpSiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"guides/teapots", "images/teapot.webp", "zh/guides/nfs", "..%2Fpom.xml", "guides/..%2F..%2FNOTICE"})
+    @ValueSource(
+            strings = {
+                "guides/teapots",
+                "images/teapot.webp",
+                "zh/guides/nfs",
+                "..%2Fpom.xml",
+                "guides/..%2F..%2FNOTICE"
+            })
     void onlyPagesAndPicturesAreServed(String path) throws Exception {
         HttpResponse<String> answer = get("/help/" + path);
 

@@ -49,7 +49,9 @@ class JudgeTest {
     @Test
     void aGapInTheFiguresChangesNothingUnlessItLasts() {
         assertThat(minutes(Measure.VM_CPU, 99, UNKNOWN, 99, UNKNOWN)).isEqualTo("..AA");
-        assertThat(minutes(Measure.VM_CPU, DoubleStream.generate(() -> UNKNOWN).limit(11).toArray()))
+        assertThat(minutes(
+                        Measure.VM_CPU,
+                        DoubleStream.generate(() -> UNKNOWN).limit(11).toArray()))
                 .isEqualTo("AAAAAAAAAA.");
     }
 

@@ -35,8 +35,8 @@ public record JoinCode(String token, String fingerprint) {
     public static JoinCode parse(String text, String printer) {
         String code = text.strip().toLowerCase(Locale.ROOT);
         if (!FORM.matcher(code).matches()) {
-            throw new IllegalArgumentException("the code is '" + text
-                    + "', but must be the code that " + printer + " prints: 16 digits, -, 32 digits");
+            throw new IllegalArgumentException("the code is '" + text + "', but must be the code that " + printer
+                    + " prints: 16 digits, -, 32 digits");
         }
         int dash = code.indexOf('-');
         return new JoinCode(code.substring(0, dash), code.substring(dash + 1));

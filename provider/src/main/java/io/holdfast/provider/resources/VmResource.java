@@ -71,9 +71,7 @@ record VmResource(Connection manager) implements Resource {
                 .disks(disks.stream()
                         .map(disk -> VmDisks.request(manager, disk))
                         .toList())
-                .nics(nics.stream()
-                        .map(nic -> new Api.Nic(VmNics.request(nic)))
-                        .toList());
+                .nics(nics.stream().map(nic -> new Api.Nic(VmNics.request(nic))).toList());
         if (Values.given(planned.path("cloud_init"))) {
             fields.set("cloudInit", VmSchema.CLOUD_INIT.request(planned.path("cloud_init")));
         }
@@ -133,8 +131,7 @@ record VmResource(Connection manager) implements Resource {
             }
             change.warn(
                     "The change waits for the next start",
-                    change.name()
-                            + " runs on as it was. Restart it. With allow_restart = true the provider does so.");
+                    change.name() + " runs on as it was. Restart it. With allow_restart = true the provider does so.");
         }
         if (change.differs("power")) {
             start(change);

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** JSON as plain values: objects are maps in their order, and numbers are doubles. */
 public final class Json {
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper()
+    private static final ObjectMapper MAPPER = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
 

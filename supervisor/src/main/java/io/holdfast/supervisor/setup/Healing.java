@@ -73,8 +73,9 @@ final class Healing {
     static Healing of(NodeSettings node, Map<String, String> request) throws IOException {
         String address = Addresses.checked("the address", request.getOrDefault("address", ""));
         String code = request.getOrDefault("code", "");
-        NodeOperations other =
-                code.isEmpty() ? formerNode(node, address) : RemoteNode.joining(address, JoinCode.parse(code, JoinServer.COMMAND));
+        NodeOperations other = code.isEmpty()
+                ? formerNode(node, address)
+                : RemoteNode.joining(address, JoinCode.parse(code, JoinServer.COMMAND));
         List<String> nodes = Stream.of(request.getOrDefault("nodes", "").split(",", -1))
                 .filter(each -> !each.isEmpty())
                 .map(each -> Addresses.checked("a node's address", each))

@@ -134,7 +134,8 @@ class SetupCheckTest {
         assertThat(JoinCode.parse(" " + code.toString().toUpperCase(Locale.ROOT) + "\n", "holdfast-supervisor join"))
                 .isEqualTo(code);
         for (String wrong : List.of("", "0123", code + "0", code.toString().replace('-', '_'))) {
-            assertThatThrownBy(() -> JoinCode.parse(wrong, "holdfast-supervisor join")).hasMessageContaining("holdfast-supervisor join");
+            assertThatThrownBy(() -> JoinCode.parse(wrong, "holdfast-supervisor join"))
+                    .hasMessageContaining("holdfast-supervisor join");
         }
     }
 }

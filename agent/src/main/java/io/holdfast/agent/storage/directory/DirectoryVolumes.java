@@ -165,8 +165,8 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
     @Override
     public Map<String, VolumeUse> measure(Map<String, Boolean> withSnapshots) throws IOException {
         // In a new order each time, so that a slow volume does not always take the time of the same others.
-        List<String> names =
-                new ArrayList<>(withSnapshots.keySet().stream().filter(this::has).toList());
+        List<String> names = new ArrayList<>(
+                withSnapshots.keySet().stream().filter(this::has).toList());
         Collections.shuffle(names);
         List<Long> used = allocated(names);
         long end = System.nanoTime() + MEASURE_NANOS;

@@ -125,8 +125,8 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
     public Map<String, VolumeUse> measure(Map<String, Boolean> withSnapshots) throws IOException {
         Map<String, VolumeUse> uses = new HashMap<>();
         group.sizes(withSnapshots.keySet())
-                .forEach((name, bytes) ->
-                        uses.put(name, VolumeUse.newBuilder().setUsedBytes(bytes).build()));
+                .forEach((name, bytes) -> uses.put(
+                        name, VolumeUse.newBuilder().setUsedBytes(bytes).build()));
         return uses;
     }
 

@@ -59,8 +59,8 @@ final class Adapters {
         String network = asked.getNic().getNetwork();
         String bridge = parts.environment().get().bridges().getOrDefault(network, "");
         try {
-            Element adapter = Devices.adapter(devices.live(run), asked.getNic().getMac())
-                    .orElse(null);
+            Element adapter =
+                    Devices.adapter(devices.live(run), asked.getNic().getMac()).orElse(null);
             if (adapter == null) {
                 waiting.remove(key(run.vmId(), asked.getNic().getMac()));
                 return devices.plug(id, asked);
@@ -112,10 +112,8 @@ final class Adapters {
             throws Hypervisor.Failure, TransformerException {
         PlugDevice asked = command.getChangeNic();
         String id = command.getOperationId();
-        UnplugDevice.Builder unplug = UnplugDevice.newBuilder()
-                .setVmId(run.vmId())
-                .setRun(run.run())
-                .setNic(asked.getNic());
+        UnplugDevice.Builder unplug =
+                UnplugDevice.newBuilder().setVmId(run.vmId()).setRun(run.run()).setNic(asked.getNic());
         if (devices.unplug(command.toBuilder().setUnplugDevice(unplug).build()).getOutcome() != Outcome.DONE) {
             awaitLateRemoval(run, former);
             update(run, linked(former, connected(former)));
@@ -156,7 +154,8 @@ final class Adapters {
     /** Gives the adapter as it was last seen: its link may change while the guest holds on to it. */
     private Element look(LocalRun run, String key, Element last) {
         synchronized (parts.localRuns().plugging(run.vmId())) {
-            if (!waiting.containsKey(key) || devices.steady(run.vmId(), run.run()).isEmpty()) {
+            if (!waiting.containsKey(key)
+                    || devices.steady(run.vmId(), run.run()).isEmpty()) {
                 return last;
             }
             try {

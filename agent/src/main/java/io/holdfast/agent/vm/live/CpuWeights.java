@@ -60,15 +60,15 @@ public final class CpuWeights implements Runnable {
     private int failedLooks;
     private volatile Set<String> unserved = Set.of();
 
-    CpuWeights(LocalRuns runs, Predicate<LocalRun> parked, Scale scale, int hostCores, Path folder)
-            throws IOException {
+    CpuWeights(LocalRuns runs, Predicate<LocalRun> parked, Scale scale, int hostCores, Path folder) throws IOException {
         this.runs = runs;
         this.parked = parked;
         this.scale = scale;
         this.hostCores = hostCores;
         this.folder = Files.createDirectories(folder);
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".wish")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".wish")).toList()) {
                 TuneVm wish = TuneVm.parseFrom(Files.readAllBytes(file));
                 wishes.put(wish.getVmId(), wish);
             }

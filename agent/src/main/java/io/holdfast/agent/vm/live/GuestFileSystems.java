@@ -24,7 +24,8 @@ final class GuestFileSystems {
     /** Windows also names partitions that are not mounted, such as its nearly full one for recovery. */
     private static final Pattern MOUNTED = Pattern.compile("/|[A-Za-z]:");
 
-    private record Answer(@SerializedName("return") @Nullable List<@Nullable Told> all) {}
+    private record Answer(
+            @SerializedName("return") @Nullable List<@Nullable Told> all) {}
 
     private record Told(
             @Nullable String mountpoint,

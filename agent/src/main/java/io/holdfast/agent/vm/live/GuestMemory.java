@@ -174,8 +174,8 @@ public final class GuestMemory {
     static boolean mayHaveRun(VmCommands.Parts parts, String vmId, long run) {
         return parts.journal()
                 .find(vmId, run)
-                .map(entry -> entry.phase() != RunJournal.Phase.STARTING
-                        && entry.cause() != EndCause.END_CAUSE_START_FAILED)
+                .map(entry ->
+                        entry.phase() != RunJournal.Phase.STARTING && entry.cause() != EndCause.END_CAUSE_START_FAILED)
                 .orElseGet(() -> parts.journal().highestEnded(vmId) >= run);
     }
 
@@ -242,8 +242,9 @@ public final class GuestMemory {
     private void load(String id, LocalRun run, StartVm start)
             throws IOException, Hypervisor.Failure, InterruptedException {
         String tag = start.getMemory().getTag();
-        List<Disk> written =
-                start.getDisksList().stream().filter(disk -> !disk.getReadOnly()).toList();
+        List<Disk> written = start.getDisksList().stream()
+                .filter(disk -> !disk.getReadOnly())
+                .toList();
         List<Node> nodes = snapshots.nodes(run.uuid(), FirmwareVolume.guestDisks(written));
         Node memory = nodes.stream()
                 .filter(node -> node.snapshots().get(tag) instanceof Inside inside && inside.memoryBytes() > 0)
@@ -257,7 +258,14 @@ public final class GuestMemory {
         }
         try {
             if (start.getMemory().getOnce()) {
-                forget(id, run, SnapshotWork.newBuilder().setTag(tag).addAllDisks(written).build(), nodes);
+                forget(
+                        id,
+                        run,
+                        SnapshotWork.newBuilder()
+                                .setTag(tag)
+                                .addAllDisks(written)
+                                .build(),
+                        nodes);
             }
         } catch (IOException | Hypervisor.Failure e) {
             LOG.error("VM {} resumes, but its snapshot {} stays in its disks: {}", run.vmId(), tag, e.getMessage());

@@ -164,7 +164,8 @@ public final class LiveSnapshots {
         }
     }
 
-    @Nullable LocalRun running(String vmId, long run) {
+    @Nullable
+    LocalRun running(String vmId, long run) {
         return parts.localRuns()
                 .find(vmId)
                 .filter(r -> r.run() == run && r.lasting() && r.pid() != 0)
@@ -208,7 +209,8 @@ public final class LiveSnapshots {
     }
 
     /** QEMU does not have the firmware volume. Null: the work does not concern one. */
-    @Nullable RunFirmware firmware(LocalRun run, SnapshotWork work) throws IOException {
+    @Nullable
+    RunFirmware firmware(LocalRun run, SnapshotWork work) throws IOException {
         return FirmwareVolume.among(work.getDisksList()).isEmpty()
                 ? null
                 : parts.firmware()

@@ -45,7 +45,10 @@ record MemoryJobs(VmCommands.Parts parts, LiveSnapshots snapshots) {
     }
 
     private String await(LocalRun run, String id) throws InterruptedException {
-        while (parts.localRuns().find(run.vmId()).filter(r -> r.run() == run.run()).isPresent()) {
+        while (parts.localRuns()
+                .find(run.vmId())
+                .filter(r -> r.run() == run.run())
+                .isPresent()) {
             try {
                 JsonObject job = find(run, id);
                 if (job.isEmpty()) {

@@ -33,8 +33,8 @@ final class SavedComputer {
     static void requireRepeatable(Document live, SaveMemory asked) {
         Element domain = live.getDocumentElement();
         // With several nodes, a start under KVM adds vCPUs just as a hot-add does.
-        boolean inTurns =
-                Dom.elements(domain, "cell").size() > 1 && domain.getAttribute("type").equals("kvm");
+        boolean inTurns = Dom.elements(domain, "cell").size() > 1
+                && domain.getAttribute("type").equals("kvm");
         boolean vcpus = Dom.elements(domain, "vcpu").stream()
                 .anyMatch(vcpu -> vcpu.getAttribute("enabled").equals("yes")
                         && vcpu.getAttribute("hotpluggable").equals("yes"));
@@ -65,7 +65,8 @@ final class SavedComputer {
         if (model.isEmpty() || model.getFirst().getTextContent().isBlank()) {
             throw new IllegalArgumentException("libvirt doesn't name the guest's CPU, so no host could resume it");
         }
-        List<String> words = new ArrayList<>(List.of(host(domain), model.getFirst().getTextContent()));
+        List<String> words =
+                new ArrayList<>(List.of(host(domain), model.getFirst().getTextContent()));
         Dom.elements(cpu, "vendor").forEach(vendor -> words.add(VENDOR + vendor.getTextContent()));
         for (Element feature : Dom.elements(cpu, "feature")) {
             boolean off = Set.of("disable", "forbid").contains(feature.getAttribute("policy"));

@@ -26,7 +26,9 @@ class SnapshotSizesTest {
     }
 
     private VolumeUse measured(String name) throws Exception {
-        return new DirectoryVolumes(folder).measure(Map.of(name, true)).getOrDefault(name, VolumeUse.getDefaultInstance());
+        return new DirectoryVolumes(folder)
+                .measure(Map.of(name, true))
+                .getOrDefault(name, VolumeUse.getDefaultInstance());
     }
 
     /** Besides its data, a snapshot has the table that leads to them. */

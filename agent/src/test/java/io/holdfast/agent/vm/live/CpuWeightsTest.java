@@ -55,7 +55,8 @@ class CpuWeightsTest {
                 guests.put("vm" + vm, allocation(random.nextBoolean() ? 10 : 10 + random.nextInt(9991), reserved));
             }
             Weights weights = Weights.of(guests, cores);
-            double total = weights.byVm().values().stream().mapToInt(Integer::intValue).sum();
+            double total =
+                    weights.byVm().values().stream().mapToInt(Integer::intValue).sum();
             assertThat(weights.overbooked()).isFalse();
             guests.forEach((vm, guest) -> assertThat(weights.byVm().getOrDefault(vm, 0) / total * cores * 910)
                     .as("when the host itself takes 9 %")

@@ -177,7 +177,12 @@ final class HostVerdicts {
         for (VmId id : turn.liveOn(host)) {
             if (turn.vms().get(id) instanceof Vm vm
                     && turn.placement(id).servingHost().equals(host)
-                    && turn.policy(vm).action(true, false, fault && !vm.connectedNetworks().isEmpty()) != Action.KEEP) {
+                    && turn.policy(vm)
+                                    .action(
+                                            true,
+                                            false,
+                                            fault && !vm.connectedNetworks().isEmpty())
+                            != Action.KEEP) {
                 toLeave.add(vm);
             }
         }

@@ -116,7 +116,8 @@ public final class DiskWork {
             return back;
         }
         long last = turn.placement(vm.id()).highestRun();
-        turn.change(new Change.PutSnapshot(snapshot.ready(false).with(memory.shelved().dueAfter(last))));
+        turn.change(new Change.PutSnapshot(
+                snapshot.ready(false).with(memory.shelved().dueAfter(last))));
         return new Revert(back, snapshot).fitting(memory);
     }
 

@@ -138,8 +138,8 @@ public final class GuestRestarts {
                 .map(vm -> RestartPlanning.startDemand(turn, vm, turn.recoveries.get(vm.id())))
                 .toList();
         List<PlanVm> atHome = free.stream()
-                .map(vm -> RestartPlanning.onlyOn(
-                        turn, vm, turn.placement(vm.id()).host()))
+                .map(vm ->
+                        RestartPlanning.onlyOn(turn, vm, turn.placement(vm.id()).host()))
                 .toList();
         Plan first = Planner.plan(RestartPlanning.problem(turn, atHome));
         first = first.refused().isEmpty() ? first : RestartPlanning.planOnSoundHosts(turn, free);

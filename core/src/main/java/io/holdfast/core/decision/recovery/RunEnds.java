@@ -54,7 +54,8 @@ public final class RunEnds {
         Placement present = turn.placements().get(vm);
         boolean moving = present != null && present.migrating();
         Suspensions.ended(turn, placement, cause);
-        GuestFences.ended(turn, placement, proofs, !moving && !turn.stored().suspended().containsKey(vm));
+        GuestFences.ended(
+                turn, placement, proofs, !moving && !turn.stored().suspended().containsKey(vm));
         if (moving) {
             LiveMigrations.settled(turn, placement, proofs, cause);
             return;

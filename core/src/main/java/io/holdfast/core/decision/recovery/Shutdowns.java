@@ -113,7 +113,11 @@ public final class Shutdowns {
         }
         Shutdown order = of(turn, run);
         boolean restarts = order != null && order.restarts();
-        if (vm != null && order != null && !restarts && order.overdue(turn.wall()) && (stop == null || neverKills(stop))) {
+        if (vm != null
+                && order != null
+                && !restarts
+                && order.overdue(turn.wall())
+                && (stop == null || neverKills(stop))) {
             if (!stillWanted(turn, vm, run, order)) {
                 withdraw(turn, run);
                 return;
@@ -138,7 +142,10 @@ public final class Shutdowns {
     /** An order that never kills waits for the end of this VM's live move. */
     static boolean awaitsMove(StepDraft turn, VmId id) {
         Vm vm = turn.vms().get(id);
-        if (vm == null || vm.shutdown() == null || vm.shutdown().kills() || vm.shutdown().restarts()) {
+        if (vm == null
+                || vm.shutdown() == null
+                || vm.shutdown().kills()
+                || vm.shutdown().restarts()) {
             return false;
         }
         Move move = turn.moves().get(id);

@@ -46,7 +46,9 @@ public final class Suspensions {
         Vm vm = turn.vm(run.vm());
         for (Snapshot snapshot : turn.snapshots().values()) {
             String start = SUSPENDED + snapshot.tag() + " ";
-            if (snapshot.vm().equals(vm.id()) && snapshot.memory() instanceof Memory memory && detail.startsWith(start)) {
+            if (snapshot.vm().equals(vm.id())
+                    && snapshot.memory() instanceof Memory memory
+                    && detail.startsWith(start)) {
                 Memory saved = memory.saved(detail.substring(start.length()));
                 // A program that has asked for the guest's end gets it.
                 boolean doomed = GuestFences.of(turn, vm.id()).order() != null;

@@ -94,7 +94,8 @@ final class DeviceRequests {
                 || !HostCapacity.examined(turn, live.host(), store)
                 || HostCapacity.copies(turn).astray(live.host(), store)) {
             String where = turn.name(live.host());
-            return reject(Rejected.Code.NOT_NOW, "datastore", Refusal.REJECT_DISK_MOVE_NO_LEASE, where, name, vm.name());
+            return reject(
+                    Rejected.Code.NOT_NOW, "datastore", Refusal.REJECT_DISK_MOVE_NO_LEASE, where, name, vm.name());
         }
         return !needed || (plug.guard() instanceof Guard guard && AddedLease.holds(guard, live, store, host))
                 ? null

@@ -24,7 +24,8 @@ final class FenceRequests {
         if (vm == null) {
             return Rejected.unknown(asked.vm());
         }
-        boolean present = asked.run() == 0 || asked.run() > GuestFences.of(turn, vm.id()).lastRun();
+        boolean present =
+                asked.run() == 0 || asked.run() > GuestFences.of(turn, vm.id()).lastRun();
         if (present && (turn.live(vm.id()) == null || DiskWork.underWay(turn, vm.id()))) {
             Suspensions.shelve(turn, vm.id());
         }

@@ -23,8 +23,7 @@ final class LeftoverSnapshots {
     static void leave(StepDraft turn, VmId vm) {
         for (Snapshot snapshot : turn.snapshots().values()) {
             if (snapshot.vm().equals(vm)) {
-                turn.change(new Change.PutSnapshot(
-                        snapshot.shelved()
+                turn.change(new Change.PutSnapshot(snapshot.shelved()
                         .to(Snapshot.Stage.DELETING, false)
                         .brokenOff(Message.WHY_REMOVED.asArgument())));
             }

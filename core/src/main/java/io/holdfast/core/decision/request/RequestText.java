@@ -77,8 +77,8 @@ record RequestText(Phrase what, String subject, About about) {
                 new RequestText(Phrase.DID_DELETE_VOLUME, VolumeRequests.name(turn, delete.volume()));
             case Request.ForgetVolume forget ->
                 new RequestText(Phrase.DID_FORGET_VOLUME, VolumeRequests.name(turn, forget.volume()));
-            case Request.AddSnapshot add when add.memory() == Memory.Wish.SUSPEND ->
-                of(turn, Phrase.DID_SUSPEND, add.vm());
+            case Request.AddSnapshot add
+            when add.memory() == Memory.Wish.SUSPEND -> of(turn, Phrase.DID_SUSPEND, add.vm());
             case Request.AddSnapshot add -> of(turn, Phrase.DID_ADD_SNAPSHOT, add.id());
             case Request.DescribeSnapshot words -> of(turn, Phrase.DID_DESCRIBE_SNAPSHOT, words.snapshot());
             case Request.FinishSnapshot finish -> of(turn, Phrase.DID_FINISH_SNAPSHOT, finish.snapshot());
@@ -101,7 +101,7 @@ record RequestText(Phrase what, String subject, About about) {
             case Request.UnplugDisk unplug -> device(turn, unplug.vm(), " − ", unplug.disk());
             case Request.PlugNic plug ->
                 device(turn, plug.vm(), " + ", plug.nic().mac());
-            case Request.ChangeNic(VmId vm, Nic nic, _) ->
+            case Request.ChangeNic(VmId vm, Nic nic, boolean _) ->
                 new RequestText(
                         nic.connected() ? Phrase.DID_CONNECT_NIC : Phrase.DID_DISCONNECT_NIC,
                         turn.name(vm) + " " + nic.mac() + " (" + nic.network() + ")",

@@ -31,7 +31,8 @@ final class TuningRequests {
         IoLimits limits = vm.limits();
         Rejected ranges = Rejected.first(
                 Validation.range("cpuShares", vm.cpu().shares(), CpuAllocation.LEAST_SHARES, CpuAllocation.MOST_SHARES),
-                Validation.range(CpuAllocation.FIELD, vm.cpu().reservationMillicores(), 0, 1000 * Tuning.MOST_CPU_CORES),
+                Validation.range(
+                        CpuAllocation.FIELD, vm.cpu().reservationMillicores(), 0, 1000 * Tuning.MOST_CPU_CORES),
                 Validation.range("tuning.numaNodes", tuning.numaNodes(), 1, Tuning.MOST_NUMA_NODES),
                 Validation.range("tuning.maxCpuCores", tuning.maxCpuCores(), 0, Tuning.MOST_CPU_CORES),
                 Validation.range("tuning.maxMemoryBytes", tuning.maxMemoryBytes(), 0, Tuning.MOST_MEMORY_BYTES),

@@ -365,7 +365,8 @@ public final class Validation {
         }
         if (vm.cpuCores() <= cores && HostCapacity.cpuDemand(turn, vm) > cores) {
             String most = CpuAllocation.reservable(cores, turn.settings().cpuOvercommit());
-            return Rejected.reject(Rejected.Code.INVALID, CpuAllocation.FIELD, Refusal.REJECT_CPU_NO_HOST, vm.name(), most);
+            return Rejected.reject(
+                    Rejected.Code.INVALID, CpuAllocation.FIELD, Refusal.REJECT_CPU_NO_HOST, vm.name(), most);
         }
         return !reachable
                 ? Rejected.reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_HOST)

@@ -139,7 +139,7 @@ public final class FolderRoutes {
                     parent == null ? present.parent() : parent,
                     name == null ? present.name() : name,
                     quota.apply(present.quota()),
- allowed.apply(present.allowed()));
+                    allowed.apply(present.allowed()));
         });
     }
 
