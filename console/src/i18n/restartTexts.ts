@@ -27,7 +27,7 @@ export const restartZh: typeof restartEn = {
   vmStartOn: {
     label: "在指定主机上启动…",
     on: "在 {{host}} 上启动",
-    means: "所选主机仅用于本次启动。之后高可用和负载均衡可能选择其他主机。",
+    means: "所选主机仅用于本次启动。之后高可用和动态资源调度可能选择其他主机。",
     verdict: "是否可启动",
     fits: "可以启动",
     cannot: "无法在该主机上启动",
