@@ -67,7 +67,7 @@ public enum Message implements Wording {
     SEEN_STORAGE_SILENT(
             "it has long been silent on datastore {0}, which serves other hosts", "主机长时间未能写入数据存储 {0}，而其他主机可以"),
     DEAD_POWER_OFF("its power is off", "电源已确认关闭"),
-    DEAD_NO_SIGN("no sign of life on any plane", "各通道均无存活迹象"),
+    DEAD_NO_SIGN("no sign of life on any plane", "各通道均无存活信号"),
 
     // Why work broke off
     WHY_LEADER_CHANGED("another manager leads since", "管理节点已切换"),
@@ -81,9 +81,9 @@ public enum Message implements Wording {
             "the BMC refuses the user or password; correct them in the host's settings", "BMC 拒绝用户名或密码；请在主机设置中更正"),
     RUNG_POWER_ERROR("the BMC answered with an error: {0}", "BMC 返回错误：{0}"),
     RUNG_POWER_CONTRADICTED(
-            "the BMC said off, but a sign of life came after it; asking again", "BMC 报告电源已关闭，但随后又出现存活迹象；正在重新查询"),
+            "the BMC said off, but a sign of life came after it; asking again", "BMC 报告电源已关闭，但随后又出现存活信号；正在重新查询"),
     RUNG_POWER_NO_BMC("the host has no BMC", "主机没有 BMC"),
-    RUNG_POWER_OFF_READ("the BMC said off twice, no sign of life since", "BMC 两次报告电源已关闭，此后无存活迹象"),
+    RUNG_POWER_OFF_READ("the BMC said off twice, no sign of life since", "BMC 两次报告电源已关闭，此后无存活信号"),
     RUNG_POWER_OFF_COMMANDED("power-off commanded", "已下达强制关机命令"),
     RUNG_POWER_OFF_CONFIRMED("power-off commanded and read back as off", "已下达强制关机命令，并确认电源已关闭"),
     RUNG_POWER_OFF_FAILED("the power-off command failed: {0}", "强制关机命令失败：{0}"),

@@ -8,7 +8,7 @@ import io.holdfast.manager.problem.Words;
 enum QualifyText {
     LEASE_WRITES("Lease writes on {0}", "{0} 上的租约写入"),
     BMC("Answer of the BMC", "BMC 应答"),
-    SIGN_OF_LIFE("Sign of life in the BMC", "BMC 中的存活迹象"),
+    SIGN_OF_LIFE("Sign of life in the BMC", "BMC 中的存活信号"),
     MOVE("Migration speed", "迁移速度"),
     PREEMPTION("Preemption on {0}", "{0} 上的预留抢占"),
     WATCHDOG("Reset by the watchdog", "看门狗重置"),
@@ -25,14 +25,14 @@ enum QualifyText {
     BMC_PARTLY("A part does not answer: {0}. Check its address and login.", "有部分设备未应答：{0}。请检查其地址和登录信息。"),
     NO_BMC("The host has no BMC.", "该主机没有 BMC。"),
     SIGN_MOVES(
-            "It moves: the lease keeper changes it in the BMC's watchdog timer.", "存活迹象在变化：租约守护进程在 BMC 的看门狗计时器中持续更新它。"),
-    SIGN_FED("It moves: the BMC's timer is the host's watchdog, and it is fed.", "存活迹象在变化：BMC 的计时器就是主机的看门狗，且正在被喂狗。"),
+            "It moves: the lease keeper changes it in the BMC's watchdog timer.", "存活信号在变化：租约守护进程在 BMC 的看门狗计时器中持续更新它。"),
+    SIGN_FED("It moves: the BMC's timer is the host's watchdog, and it is fed.", "存活信号在变化：BMC 的计时器就是主机的看门狗，且正在被喂狗。"),
     SIGN_STANDS(
             "It stands still while the host works, so failovers wait for the patience. See on the host: journalctl -u holdfast-keeper",
-            "主机正常工作时存活迹象却停止不变，因此故障切换要等满容忍时间。请在该主机上查看：journalctl -u holdfast-keeper"),
+            "主机正常工作时存活信号却停止不变，因此故障切换要等满容忍时间。请在该主机上查看：journalctl -u holdfast-keeper"),
     SIGN_NEEDS_IPMI(
             "Only IPMI carries one, so failovers wait for the patience. Set the BMC with --bmc-kind ipmi to get it.",
-            "只有 IPMI 能传递存活迹象，因此故障切换要等满容忍时间。如需使用，请用 --bmc-kind ipmi 设置 BMC。"),
+            "只有 IPMI 能传递存活信号，因此故障切换要等满容忍时间。如需使用，请用 --bmc-kind ipmi 设置 BMC。"),
     SIGN_UNTOLD(
             "The BMC does not tell its watchdog timer, so failovers wait for the patience.",
             "BMC 未报告其看门狗计时器，因此故障切换要等满容忍时间。"),
@@ -41,7 +41,7 @@ enum QualifyText {
             "BMC 的看门狗计时器已被占用，且看不到租约守护进程的喂狗。因此故障切换要等满容忍时间。"),
     SIGN_NOT_LEFT(
             "The lease keeper leaves none, so failovers wait for the patience. The host needs /dev/ipmi0. See on it: journalctl -u holdfast-keeper",
-            "租约守护进程没有留下存活迹象，因此故障切换要等满容忍时间。主机需要 /dev/ipmi0。请在该主机上查看：journalctl -u holdfast-keeper"),
+            "租约守护进程没有留下存活信号，因此故障切换要等满容忍时间。主机需要 /dev/ipmi0。请在该主机上查看：journalctl -u holdfast-keeper"),
     SPEED("{0} MiB/s to {1} at {2}; streams: {3}.", "到 {1}（{2}）为 {0} MiB/s，共 {3} 条连接。"),
     NO_PEER("No other host with a present agent reports.", "没有其他运行当前版本代理的主机在线。"),
     PREEMPTED("The array refused the host after {0} ms. The host has registered again.", "阵列在 {0} 毫秒后拒绝该主机。主机已重新注册。"),
