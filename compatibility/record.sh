@@ -11,7 +11,7 @@ work=$(mktemp -d)
 kept=$work/kept
 mkdir "$kept"
 failed=0
-export HOLDFAST_REPOSITORY_PASSWORD='a made-up password' HOLDFAST_BMC_PASSWORD=made-up LC_ALL=C.UTF-8
+export HOLDFAST_REPOSITORY_PASSWORD='a made-up password' HOLDFAST_BMC_PASSWORD=made-up HOLDFAST_SNMP_PASSWORD=made-up-too LC_ALL=C.UTF-8
 
 holdfast() { "$release/holdfast" "$@" </dev/null; }
 pack() { tar -C "$2" --owner=0 --group=0 --sort=name --sparse -c "${@:3}" | gzip -9n >"$kept/$1.tar.gz"; }
