@@ -109,6 +109,7 @@ class MemoryTest {
 
     @BeforeEach
     void newDisks() throws Exception {
+        runsOn = one;
         computer = vm -> vm;
         one.host().run("qemu-img", "convert", "-f", "raw", "-O", "qcow2", file("disk.img"), file("first"));
         one.host().run("qemu-img", "create", "-q", "-f", "qcow2", file("second"), "8M");
