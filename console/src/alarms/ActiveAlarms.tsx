@@ -38,9 +38,25 @@ export function ActiveAlarms() {
   const isOpen = (alarm: Alarm) => alarm.mayChange && !alarm.acknowledgement;
   const chosen = items.filter((alarm) => isOpen(alarm) && selected.some(({ id }) => id === alarm.id));
   const columns: TableColumnsType<Alarm> = [
-    { title: words.t("alarms.alarm"), key: "what", className: "wrap", render: (_, alarm) => <What alarm={alarm} /> },
-    { title: words.t("alarms.object"), key: "object", render: (_, alarm) => <ObjectLink object={alarm.object} /> },
-    { title: words.t("alarms.since"), key: "since", render: (_, alarm) => formats.dateTime(Date.parse(alarm.since)) },
+    {
+      title: words.t("alarms.alarm"),
+      key: "what",
+      className: "wrap",
+      width: "46%",
+      render: (_, alarm) => <What alarm={alarm} />,
+    },
+    {
+      title: words.t("alarms.object"),
+      key: "object",
+      className: "wrap",
+      render: (_, alarm) => <ObjectLink object={alarm.object} />,
+    },
+    {
+      title: words.t("alarms.since"),
+      key: "since",
+      className: "wrap",
+      render: (_, alarm) => formats.dateTime(Date.parse(alarm.since)),
+    },
     { title: words.t("alarms.state"), key: "state", className: "wrap", render: (_, alarm) => <State alarm={alarm} /> },
     {
       title: words.t("alarms.actions"),
@@ -84,6 +100,7 @@ export function ActiveAlarms() {
       {overview.error ? <LoadFailure error={overview.error} onRetry={() => overview.refetch()} /> : null}
       {overview.error && !overview.data ? null : (
         <Table
+          className="alarm-table"
           rowKey="id"
           size="middle"
           columns={columns}

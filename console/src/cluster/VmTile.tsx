@@ -24,7 +24,7 @@ const VmTile = memo(function VmTile({ vm, place }: VmTileProps) {
   const words = useWords();
   const formats = useFormats();
   const menu = useContextMenu(vmActions);
-  const state = words.vm(vm.state);
+  const state = words.stateOf(vm);
   const reason = formats.text(vm.reason);
   const { owner, tip } = useTip(<VmTip vm={vm} />);
   return (
@@ -89,7 +89,7 @@ function VmTip({ vm }: { vm: Vm }) {
   const memory = formats.bytes(vm.memoryBytes);
   return (
     <div className="tip">
-      <strong>{words.t("vm.tile", { name: vm.displayName, state: words.vm(vm.state) })}</strong>
+      <strong>{words.t("vm.tile", { name: vm.displayName, state: words.stateOf(vm) })}</strong>
       {reason ? <div>{reason}</div> : null}
       <div>{words.t("vm.size", { cores: vm.cpuCores, memory })}</div>
       {vm.since === null ? null : <div>{words.t("header.alarmSince", { time: formats.dateTime(vm.since) })}</div>}

@@ -12,6 +12,8 @@ export function useWords() {
     plane: word("plane"),
     hostState: word("hostState"),
     vm: word("vm"),
+    stateOf: (vm: { state: string; isSuspended?: boolean }) =>
+      vm.isSuspended ? t("suspend.suspended") : word("vm")(vm.state),
     fact: word("fact"),
     proof: word("proof"),
     source: word("source"),

@@ -60,7 +60,7 @@ export function ScreenPicture({ vm }: { vm: Vm }) {
   const { error, isFetching } = picture;
   const data = hasScreen && !error ? picture.data : undefined;
   const failure = error instanceof ApiError ? error.message : words.t("vmScreen.noPicture");
-  const instead = hasScreen ? (error ? failure : words.t("screen.connecting")) : words.vm(vm.state);
+  const instead = hasScreen ? (error ? failure : words.t("screen.connecting")) : words.stateOf(vm);
   return (
     <figure className="screen-picture" data-testid="screen-picture">
       <Link

@@ -28,7 +28,7 @@ export function titleOf(row: Row, words: Words): string {
 
 /** Its state in a word, and a light where something is wrong. */
 function stateOf(row: Row, words: Words): { word?: string; light?: Light } {
-  if (row.kind === "vm") return { word: words.vm(row.thing.state) };
+  if (row.kind === "vm") return { word: words.stateOf(row.thing) };
   if (row.kind === "host") {
     const host = row.thing;
     if (host.light !== "ok") return { word: words.hostState(hostWord(host)), light: host.light };

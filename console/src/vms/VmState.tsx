@@ -5,7 +5,7 @@ import type { Vm } from "../model/types";
 
 export function VmState({ vm }: { vm: Vm }) {
   const words = useWords();
-  const word = vm.isSuspended ? words.t("suspend.suspended") : words.vm(vm.state);
+  const word = words.stateOf(vm);
   return (
     <span className={`with-glyph text-${vmTone[vm.state]}`} data-vm-state={vm.state}>
       <VmGlyph state={vm.state} />

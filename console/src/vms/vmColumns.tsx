@@ -58,9 +58,7 @@ export function useVmColumns(filter: VmFilter, isPaged: boolean): Column<Row>[] 
     },
     optional("identifier", "list.identifier", ({ vm }) => vm.name),
     {
-      ...plain("state", "table.state", ({ vm }) =>
-        vm.isSuspended ? words.t("suspend.suspended") : words.vm(vm.state),
-      ),
+      ...plain("state", "table.state", ({ vm }) => words.stateOf(vm)),
       className: undefined,
       render: (_, { vm }) => <State vm={vm} />,
     },
