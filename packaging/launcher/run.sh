@@ -206,9 +206,10 @@ Holdfast: virtual machines that survive any single failure and never have two wr
 
   ./holdfast status            the cluster in a few lines          (over REST: --server URL, or HOLDFAST_SERVER)
   ./holdfast COMMAND …         each with --help; --json for programs:
-      health       check, alarm, task, event, failover, performance, availability, forecast, what-if, drill, balance
+      health       check, alarm, threshold, task, event, failover, performance, availability, forecast, what-if,
+                   drill, balance
       services     service, verify
-      machines     vm, folder, snapshot, volume, image, import, wave, rule, policy, search
+      machines     vm, template, folder, snapshot, volume, image, import, wave, rule, policy, search
       cluster      cluster, host, qualify, datastore, switch, port-group
       backups      repository, vm-backup, vm-backup-policy, site-backup, recovery-plan
       management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, notify, support

@@ -107,7 +107,6 @@ export function ActiveAlarms() {
           dataSource={items}
           loading={overview.isLoading}
           pagination={false}
-          scroll={{ x: true }}
           rowSelection={
             items.some((alarm) => alarm.mayChange)
               ? {

@@ -61,7 +61,9 @@ class CpuReservationTest {
         add(2, 1000);
         Vm third = World.machine(3);
         ask(new Request.AddVm(third.withNics(List.of(third.nics().getFirst().withConnected(false)))));
-        assertThat(world.sent(Command.StartVm.class)).hasSize(1);
+        assertThat(world.sent(Command.StartVm.class))
+                .extracting(start -> start.vm().id())
+                .containsOnly(World.vm(1));
     }
 
     @Test
