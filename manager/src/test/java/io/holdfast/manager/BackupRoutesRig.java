@@ -58,7 +58,7 @@ abstract class BackupRoutesRig {
         agents = new TwinAgents();
         agents.repository.backups.putAll(copy);
         manager = TestManager.start(secondSite, agents, panel);
-        SmallCluster.build(manager, agents, panel, 2, 0);
+        cluster = SmallCluster.build(manager, agents, panel, 2, 0);
         send(200, "PUT", NAS, ACCESS + "}");
         assertThat(manager.get(NAS + "/site-backups").items()).isEmpty();
         send(422, "PUT", NAS, ACCESS + ", 'signingSecret': '" + "0".repeat(32) + "'}");
