@@ -1845,7 +1845,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/InCluster'}
         - {name: host, in: query, required: false, schema: {type: string}, description: Only VMs placed on this host}
-        - {name: state, in: query, required: false, schema: {type: string}, description: Only VMs in this state; `away` is any state but `running` and `stopped`}
+        - {name: state, in: query, required: false, schema: {type: string}, description: Only VMs in this state; `away` is any state but `running` and `stopped`; `suspended` is `stopped` with saved memory}
         - {name: tag, in: query, required: false, schema: {type: string}, description: Only VMs with this tag}
         - {name: folder, in: query, required: false, schema: {type: string}, description: 'Only VMs directly in this folder (id or path); `/`: those in no folder that the caller sees'}
         - {name: subfolders, in: query, required: false, schema: {type: boolean}, description: 'With `folder`: also those in its subfolders'}

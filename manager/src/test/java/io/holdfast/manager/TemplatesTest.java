@@ -137,6 +137,19 @@ class TemplatesTest {
     }
 
     @Test
+    void aSuspendedOriginalIsListedApartFromItsStoppedCopy() {
+        template("");
+        send(201, "POST", "/vms", "{'name': 'b', 'template': 'golden'}");
+        start("a");
+        until(() -> manager.post("/vms/a/actions/suspend", "").status() < 300);
+        until(() -> get("/vms/a").path("state").asText().equals("stopped"));
+
+        assertThat(manager.get("/vms?state=suspended").items())
+                .extracting(vm -> vm.path("name").asText())
+                .containsExactly("a");
+    }
+
+    @Test
     void linuxIsCustomizedOnceAlsoByTheNextLeaderAndTroubleIsAnAlarm() {
         template("");
         for (String wrong : List.of(
@@ -146,6 +159,8 @@ class TemplatesTest {
                 "'network': {'address': '192.0.2.7/25', 'gateway': '192.0.2.129'}")) {
             assertThat(deploy(422, "b", wrong).path("code").asText()).startsWith("customization-");
         }
+        String unplugged = "{'name': 'b', 'template': 'golden', 'nics': [], 'customization': {" + ADDRESS + "}}";
+        assertThat(send(400, "POST", "/vms", unplugged).path("code").asText()).isEqualTo("address-without-adapter");
         start("a");
         until(() -> manager.post("/vms/preview", "{\"name\": \"b\", \"copyOf\": \"a\", \"customization\": {}}")
                 .code()

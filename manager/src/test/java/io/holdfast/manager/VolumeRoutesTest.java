@@ -260,6 +260,8 @@ class VolumeRoutesTest {
             String body = FROM_IMAGE.formatted("web1", 2 << 20, KEY).replace("192.0.2.10/24", address);
             assertThat(manager.post("/vms", body).code()).as(address).isEqualTo("guest-address");
         }
+        String unplugged = FROM_IMAGE.formatted("web1", 2 << 20, KEY).replaceFirst("\\[\\{\"network.*]", "[]");
+        assertThat(manager.post("/vms", unplugged).code()).isEqualTo("address-without-adapter");
         assertThat(manager.get("/volumes").items()).hasSize(1);
         Answer made = manager.post("/vms", FROM_IMAGE.formatted("web1", 2 << 20, KEY));
         assertThat(made.status()).as("%s", made.body()).isEqualTo(201);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code holdfast vm list}. */
 final class VmListing {
     private static final String STATES =
-            "running, stopped, starting, stopping, paused, io-error, parked, down, unknown, away";
+            "running, stopped, suspended, starting, stopping, paused, io-error, parked, down, unknown, away";
 
     @Option(names = "--cluster", paramLabel = "NAME")
     String cluster = "";

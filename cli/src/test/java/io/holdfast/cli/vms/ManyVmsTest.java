@@ -47,6 +47,7 @@ class ManyVmsTest {
         "vm set a b --name c, for one VM",
         "vm move a, HOST",
         "vm list --state on, running",
+        "vm list --state asleep, suspended",
         "vm list --csv --json, two formats",
         "audit list --since tuesday, 2026-03-17",
         "event list --since 1h --until 2d, before"

@@ -97,7 +97,7 @@ public record NewCustomization(Customization customization, Map<String, String> 
             return null;
         }
         if (vm.nics().isEmpty()) {
-            throw ProblemException.about("nics", ProblemText.FIELD_REQUIRED, "nics");
+            throw ProblemException.about("nics", ProblemText.ADDRESS_WITHOUT_ADAPTER);
         }
         GuestAddress address = GuestAddress.of(network);
         if (!address.reachesGateway()) {

@@ -49,6 +49,10 @@ public enum ProblemText implements ProblemKind {
             "The body must be a JSON object, but is {0}. Send one object, as openapi.yaml describes.",
             "请求体必须是 JSON 对象，但收到的是{0}。请按 openapi.yaml 的说明发送一个对象。"),
     FIELD_REQUIRED(400, "The field {0} is missing. Add it.", "缺少字段 {0}。请补上。"),
+    ADDRESS_WITHOUT_ADAPTER(
+            400,
+            "The guest can't get an address, because the VM has no network adapter. Add one, or leave the address out.",
+            "虚拟机没有网卡，无法为客户机设置地址。请添加网卡，或不要填写地址。"),
     FIELD_TYPE(400, "The field {0} must be {1}, but is {2}.", "字段 {0} 必须是{1}，但收到的是{2}。"),
     FIELD_UNKNOWN(
             400,

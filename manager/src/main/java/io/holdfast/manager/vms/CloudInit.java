@@ -86,7 +86,7 @@ final class CloudInit {
     /** Of the first network card; cloud-init asks by DHCP where nothing is said. */
     private static String network(Fields fields, List<Nic> nics) {
         if (nics.isEmpty()) {
-            throw ProblemException.about("nics", ProblemText.FIELD_REQUIRED, "nics");
+            throw ProblemException.about("nics", ProblemText.ADDRESS_WITHOUT_ADAPTER);
         }
         ObjectNode config = object().put("version", 2);
         ObjectNode card = config.putObject("ethernets").putObject("nic0");

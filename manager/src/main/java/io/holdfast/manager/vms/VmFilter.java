@@ -61,6 +61,9 @@ final class VmFilter {
     private static boolean isIn(String asked, State state, Vm vm) {
         String word = VmView.word(
                 state, vm, state.placements().get(vm.id()), state.recoveries().get(vm.id()));
+        if (asked.equals("suspended")) {
+            return word.equals("stopped") && state.stored().suspended().containsKey(vm.id());
+        }
         return asked.equals("away") ? !word.equals("running") && !word.equals("stopped") : asked.equals(word);
     }
 
