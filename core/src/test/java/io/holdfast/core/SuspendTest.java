@@ -111,6 +111,20 @@ class SuspendTest {
     }
 
     @Test
+    void aGuestThatRestartsIsNotSuspended() {
+        assertThat(ask(new Request.RestartVm(VM, 60_000, false))).isNull();
+
+        assertThat(save(SAVED, Memory.Wish.SUSPEND)).isEqualTo(Refusal.REJECT_MEMORY_RESTART);
+    }
+
+    @Test
+    void whoTakesADiskFromASuspendedVmHearsOfTheSuspendAndNotOfItsSnapshot() {
+        suspend();
+
+        assertThat(ask(new Request.UnplugDisk(VM, 0, "d0"))).isEqualTo(Refusal.REJECT_VM_SUSPENDED);
+    }
+
+    @Test
     void startResumesOnceAndARestartByHaBoots() {
         suspend();
         assertThat(vm().requested()).isEqualTo(RequestedState.STOPPED);

@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Refusal;
@@ -77,6 +78,9 @@ public final class MemoryHolds {
     public static @Nullable Rejected unfit(StepView turn, Vm vm) {
         if (turn.live(vm.id()) == null || vm.requested() != RequestedState.STARTED) {
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_OFF, vm.name());
+        }
+        if (vm.shutdown() instanceof Shutdown order && order.restart() == Shutdown.Restart.ASKED) {
+            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_RESTART, vm.name());
         }
         if (saving(turn.stored(), vm.id())) {
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_SAVING, vm.name());

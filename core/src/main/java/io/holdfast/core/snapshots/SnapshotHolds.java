@@ -23,6 +23,9 @@ public final class SnapshotHolds {
         for (Snapshot snapshot : turn.snapshots().values()) {
             for (Disk disk : snapshot.vm().equals(changed.id()) ? snapshot.disks() : List.<Disk>of()) {
                 if (writesTo(present, disk) && !writesTo(changed, disk)) {
+                    if (snapshot.due()) {
+                        return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_SUSPENDED, present.name());
+                    }
                     return reject(
                             Rejected.Code.CONFLICT,
                             "disks",

@@ -253,6 +253,7 @@ public enum Refusal implements Text {
             "{0} is being resumed, or its disks are worked on. Wait for that, or power it off first.",
             "{0} 正在继续运行，或其磁盘正在处理中。请等待完成，或先关闭其电源。"),
     REJECT_MEMORY_SAVING("The memory of {0} is being saved. Try again afterwards.", "正在保存 {0} 的内存，请稍后重试。"),
+    REJECT_MEMORY_RESTART("{0} is being restarted. Save its memory afterwards.", "{0} 正在重启，请在重启完成后再保存其内存。"),
     REJECT_MEMORY_OFF("{0} does not run, so it has no memory to save.", "{0} 未在运行，没有可保存的内存。"),
     REJECT_MEMORY_DATASTORE(
             "The memory of {0} can't be saved: it has a disk on {1}, and only directories and NFS keep memory. Move the disk, or take a snapshot without memory.",
