@@ -6,6 +6,7 @@ import type { Task } from "../model/tasks";
 import { show } from "../testing/render";
 import { apiSnapshot, at } from "../testing/samples";
 import { TaskDock } from "./TaskDock";
+import { TasksOf } from "./TasksOf";
 
 const words = (en: string, zh: string) => ({ code: "x", text: { en, zh } });
 const backup: Task = {
@@ -78,5 +79,20 @@ describe("the panel of tasks", () => {
     fireEvent.click(screen.getAllByText("Cancel task").at(-1) as HTMLElement);
     await waitFor(() => expect(fetch.mock.calls[0]?.[0].url).toMatch(/\/tasks\/t1\/actions\/cancel$/));
     expect(await screen.findByText("It has ended.")).toBeTruthy();
+  });
+});
+
+describe("the tasks of one thing", () => {
+  it("leave room for its events, until the older ones are asked for", async () => {
+    begin("viewer");
+    const tasks = Array.from(
+      { length: 8 },
+      (_, number): Task => ({ ...backup, id: `t${number}`, state: "done", cancellable: false, endedAt: at(number) }),
+    );
+    store.apply({ id: "2", kind: "snapshot", data: apiSnapshot({ tasks }) });
+    await show(<TasksOf subjectId="web" />, "en");
+    expect(await screen.findAllByRole("listitem")).toHaveLength(5);
+    fireEvent.click(screen.getByRole("button", { name: "Load older" }));
+    expect(screen.getAllByRole("listitem")).toHaveLength(8);
   });
 });

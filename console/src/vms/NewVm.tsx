@@ -292,7 +292,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             </Form.Item>
           </div>
           {chosen && otherDisks(chosen).length > 0 ? (
-            <p className="muted">
+            <p className="muted" style={{ marginBottom: 16 }}>
               {words.t("templates.otherDisks", {
                 sizes: otherDisks(chosen)
                   .map(({ sizeBytes }) => formats.bytes(sizeBytes))
