@@ -1,65 +1,13 @@
 // The daily tasks with hosts, and with the whole cluster.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { mailServer } from "./mail.mjs";
+import { billing } from "./guest.mjs";
 import { hostIsWell } from "./scene.mjs";
 
 const cluster = "/clusters/default";
-
-/** The alarm about the BMC that the lab has cut off. */
-async function bmcAlarm(manager) {
-  const { id } = await manager.get("/hosts/host1");
-  const isIt = ({ host, code }) => host === id && code.includes("bmc");
-  return (await manager.until("/alarms", ({ items }) => items.some(isIt))).items.find(isIt);
-}
+const path = `/vms/${billing.name}`;
 
 export const clusterTasks = {
-  async "alarms by mail"({ part, enter, send, person, manager, scene, lab }) {
-    await part("mail", async () => {
-      const { address, mails } = await mailServer(scene.address);
-      await enter("administration", "/notifications");
-      await person.button("notifications.add").click();
-      await person.fill({ "table.name": "on-call", "notifications.from": "holdfast@example.com" });
-      await person.fill({ "notifications.server": address });
-      await person.enter(person.field("notifications.to"), "on-call@example.com");
-      await person.choose(person.field("notifications.security"), person.text("notifications.none"));
-      await send();
-      await lab("bmc-dead host1");
-      await bmcAlarm(manager);
-      await manager.until("/receivers", ({ items }) => items.length === 1 && mails.length > 0);
-      assert.match(mails[0], /^To: on-call@example.com$/m);
-    });
-  },
-
-  async "charts, events, alarms"({ part, enter, openVm, person, page, manager, scene, lab }) {
-    await part("alarms", async () => {
-      await page.getByTestId("alarms").click();
-      await person.sees((await bmcAlarm(manager)).text[scene.locale], page.locator(".alarm-list"));
-    });
-    await lab("bmc-back host1");
-    await part("events", async () => {
-      await enter("administration");
-      const { text } = (await manager.get("/events")).items.find((event) => event.text.en.includes("nas-02"));
-      await person.sees(text[scene.locale], page.locator("main"));
-    });
-    await part("events of a VM", async () => {
-      await openVm("web-01", "events");
-      const { items } = await manager.get(`/events?vm=${(await manager.get("/vms/web-01")).id}`);
-      const { text } = items.find(({ code }) => code === "operator-did");
-      await person.sees(text[scene.locale].replaceAll("web-01", "Web shop 01"), page.locator("main .ant-table"));
-    });
-    await part("charts", async () => {
-      await openVm("web-01", "charts");
-      const chart = page.locator(".time-chart canvas").first();
-      const drawn = await chart.evaluate((canvas) => canvas.toDataURL());
-      await page.waitForFunction((old) => document.querySelector(".time-chart canvas")?.toDataURL() !== old, drawn, {
-        polling: 500,
-      });
-      const { memoryBytes } = await manager.get("/vms/web-01/performance?period=live");
-      assert.ok(memoryBytes.some((bytes) => bytes > 0));
-    });
-  },
-
   async "add a host, set its BMC"({ part, enter, card, look, send, person, page, manager, lab }) {
     // The lab numbers its hosts and their BMCs in the last part of their addresses.
     const { address, bmc, networks } = await manager.get("/hosts/host2");
@@ -95,23 +43,35 @@ export const clusterTasks = {
     });
   },
 
-  async "move a VM live"({ part, onVm, send, person, manager }) {
-    await part("move", async () => {
-      await onVm("web-01", "running", "move");
-      await person.row("host3", person.dialog()).click();
-      await send();
-      await manager.until("/vms/web-01", (vm) => vm.host?.name === "host3" && vm.state === "running" && !vm.move);
+  async "find by address"({ part, find, manager }) {
+    await part("by address", async () => {
+      // A host tells its guests' addresses once a minute, and a migration forgets them.
+      await manager.until(path, ({ addresses }) => addresses?.includes(billing.address));
+      await find(billing.address, billing);
     });
   },
 
-  async "host maintenance, reboot"({ part, card, send, person, page, manager, lab }) {
+  async "live move"({ part, onVm, send, guest, person, manager }) {
+    await part("move", async () => {
+      const boot = await guest().boot();
+      await onVm(billing.name, "running", "move");
+      await person.row("host3", person.dialog()).click();
+      await send();
+      await manager.until(path, (vm) => vm.host?.name === "host3" && vm.state === "running" && !vm.move);
+      assert.equal(await guest().boot(), boot);
+      await guest().reaches(true);
+    });
+  },
+
+  async maintenance({ part, card, send, guest, person, page, manager, lab }) {
     const emptied = () => manager.until("/hosts/host3", ({ work, vmCount }) => work?.empty && vmCount === 0);
     await part("maintenance", async () => {
+      const boot = await guest().boot();
       await person.rightClick(card("host3"), "maintenance");
       await person.dialog().locator('[data-fate="migrate"]').waitFor();
       await send();
       assert.ok((await emptied()).maintenance);
-      await manager.vmIs("web-01", "running");
+      assert.equal(await guest().boot(), boot);
     });
     async function reboot() {
       const { agent } = await manager.get("/hosts/host3");
@@ -130,16 +90,32 @@ export const clusterTasks = {
     });
   },
 
-  async "affinity rules, restart priority, pause HA"({ part, openVm, send, person, page, manager }) {
+  async "anti-affinity"({ part, onVm, look, send, person, page, manager }) {
     await part("rule", async () => {
       await person.action("rules");
       await person.button("rules.add").click();
       await person.fill({ "table.name": "shops-apart" });
-      for (const vm of ["Web shop 01", "Web shop 02"]) await person.choose(person.field("thing.vms"), vm);
+      const vms = person.field("thing.vms");
+      for (const vm of ["Web shop 01", "Web shop 02"]) {
+        // The list shows only its first VMs.
+        await vms.fill(vm);
+        await page.locator(".ant-select-item-option:visible", { hasText: vm }).click();
+      }
+      await vms.blur();
       await send();
-      const { vms } = await manager.get(`${cluster}/rules/shops-apart`);
-      assert.deepEqual(vms.map(({ name }) => name).sort(), ["web-01", "web-02"]);
+      const rule = await manager.get(`${cluster}/rules/shops-apart`);
+      assert.deepEqual(rule.vms.map(({ name }) => name).sort(), ["web-01", "web-02"]);
     });
+    await part("the rule holds", async () => {
+      const { host } = await manager.get("/vms/web-02");
+      await onVm("web-01", "running", "move");
+      await person.sees("shops-apart", person.row(host.name, person.dialog()));
+      await look();
+      await page.locator(".ant-modal-close:visible").click();
+    });
+  },
+
+  async "restart priority, pause HA"({ part, openVm, send, person, page, manager }) {
     await part("priority", async () => {
       await openVm("orders", "ha");
       await person.choose(person.field("vmHa.priority", page), person.text("vmHa.priorities.high"));
@@ -169,13 +145,36 @@ export const clusterTasks = {
       await person.button("networks.add").click();
       await person.fill({ "table.name": "vms" });
       await person.enter(person.field("networks.uplinks"), "nic1");
-      await person.button("networks.addPortGroup").click();
-      await person.fill({ "table.name": "office" }, person.dialog().locator(".net-row"));
+      const last = person.dialog().locator(".net-row").last();
+      for (const name of ["office", "quarantine"]) {
+        await person.button("networks.addPortGroup").click();
+        await person.fill({ "table.name": name }, last);
+      }
+      await last.getByLabel("VLAN", { exact: true }).fill("99");
       await send();
       const isApplied = ({ items }) => items[0]?.hosts.every(({ state }) => state === "applied");
       const { items } = await manager.until(`${cluster}/switches`, isApplied);
       assert.equal(items[0].definition.portGroups[0].name, "office");
     });
+  },
+
+  async "change a card's network"({ part, openVm, send, guest, person, manager }) {
+    // It returns by itself after the maintenance.
+    const [{ mac }] = (await manager.until(path, (vm) => vm.host?.name === "host3" && !vm.move)).nics;
+    const boot = await guest().boot();
+    // Only the untagged port group leads to the guest's neighbour.
+    for (const [network, isReached] of Object.entries({ quarantine: false, office: true }))
+      await part(`to ${network}`, async () => {
+        await openVm(billing.name, "hardware");
+        await person.button("devices.edit", person.row(mac)).click();
+        await person.choose(person.field("newVm.network"), network);
+        await send();
+        await manager.until(path, ({ nics }) => nics[0].network === network);
+        // An older libvirt gives the guest the adapter anew.
+        const configure = `ip link set eth0 up; ip address replace ${billing.address}/24 dev eth0`;
+        await guest().says(`${configure}; cd /sys/class/net/eth0; cat address carrier; boot`, `${mac} 1 ${boot}`);
+        await guest().reaches(isReached);
+      });
   },
 
   async "accounts, roles"({ part, enter, person, page, manager }) {
@@ -221,5 +220,29 @@ export const clusterTasks = {
       await page.getByTestId("tasks").click();
     }
     await part("update", watch, { done: false, remark });
+  },
+};
+
+export const failoverTasks = {
+  async "read a failover"({ part, enter, openVm, guest, person, page, manager, scene, lab }) {
+    const { id: vm, host } = await manager.get(path);
+    await part("the story", async () => {
+      const boot = await guest().boot();
+      await guest().write(1, "before-the-cut");
+      await lab(`power-cut ${host.name}`);
+      await enter("protection", "/failovers");
+      await person.row(host.name).first().getByRole("link").click();
+      await page.locator(`main [data-lane-vm="${billing.name}"][data-recovery="running"]`).waitFor();
+      await page.locator('main [data-testid="failover-result"][data-result="complete"]').waitFor();
+      await manager.until(path, (now) => now.state === "running" && now.host.id !== host.id);
+      assert.notEqual(await guest().boot(), boot);
+      assert.equal(await guest().read(1), "before-the-cut");
+    });
+    await part("the VM's history", async () => {
+      await openVm(billing.name, "events");
+      const { text } = (await manager.get(`/events?vm=${vm}`)).items.find(({ code }) => code === "vm-restarted-by-ha");
+      assert.ok(text.en.includes(`${host.name} failed`), text.en);
+      await person.sees(text[scene.locale].replaceAll(billing.name, billing.displayName), page.locator("main"));
+    });
   },
 };

@@ -29,12 +29,16 @@ export async function dayOf(person, { base, shots, locale }) {
     await page.locator("article[data-host]").first().waitFor();
   }
 
-  async function failed(error) {
+  function failure(name, error, shown = []) {
     failures++;
     const place = /daily\/(\S+:\d+):/.exec(error.stack)?.[1] ?? "";
-    const shown = await page.locator('[role="alert"], .ant-form-item-explain-error').allTextContents();
     const message = stripVTControlCharacters(error.message).slice(0, 600);
-    parts.push({ name: current, done: false, clicks, remark: [place, message, ...shown].join(" | ") });
+    return { name, done: false, remark: [place, message, ...shown].join(" | ") };
+  }
+
+  async function failed(error) {
+    const shown = await page.locator('[role="alert"], .ant-form-item-explain-error').allTextContents();
+    parts.push({ ...failure(current, error, shown), clicks });
     await look("-failed");
     // A dialog may be open.
     await page.goto(`${base}/?locale=${locale}`);
@@ -56,16 +60,27 @@ export async function dayOf(person, { base, shots, locale }) {
     }
   }
 
+  /** A last part that only waits for an effect, without the browser. The next tasks go on meanwhile. */
+  function meanwhile(name, check) {
+    const outcome = check().then(
+      () => ({ name, done: true }),
+      (error) => failure(name, error),
+    );
+    parts.push(outcome.then((part) => ({ ...part, clicks: 0 })));
+  }
+
   const tile = (vm) => page.locator(`[data-vm="${vm}"] a`);
   const card = (host) => page.locator(`article[data-host="${host}"] h3 a`);
   return {
     part,
+    meanwhile,
     look,
     shoot,
     firstPage,
     tile,
     card,
     hasFailed: () => failures > 0,
+    /** A part that is still awaited is a promise. */
     async partsOf(name, task) {
       [parts, current] = [[], name];
       await task().catch(failed);
@@ -79,6 +94,16 @@ export async function dayOf(person, { base, shots, locale }) {
     async openVm(vm, tab) {
       await tile(vm).click();
       await person.tab(`vmTab.${tab}`);
+    },
+    /** Types into the search, and opens the VM that it must find. */
+    async find(text, { name, displayName }) {
+      await page.getByTestId("search").click();
+      await page.keyboard.type(text);
+      const found = page.locator(`.found[data-fresh="true"] [data-found="vm ${name}"]`);
+      await found.waitFor();
+      await look();
+      await found.click();
+      await page.locator("h1", { hasText: displayName }).waitFor();
     },
     /** Opens a main entry, and one of its further pages. */
     async enter(entry, path) {

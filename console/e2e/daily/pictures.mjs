@@ -1,16 +1,22 @@
-// The README's pictures: the cluster at the end of the day, and then a real power cut.
+// The README's pictures: the cluster at the end of the day, and the failover that ends it.
 import { named, newVm } from "./vms.mjs";
 
-export async function takePictures({ shoot, person, page, manager, scene, lab }) {
-  async function picture(name, path, look, prepare) {
+const english = "locale=en&theme=light";
+
+function photographer({ shoot, page, scene }) {
+  return async (name, path, look, prepare) => {
     await page.goto(`${scene.base}${path}${path.includes("?") ? "&" : "?"}${look}`);
     await page.locator('[data-tree="folder Shop"]').waitFor();
     await prepare();
     await page.mouse.move(0, 0);
     await page.waitForFunction(() => !document.querySelector(".ant-skeleton, .ant-spin-spinning"));
     await shoot(scene.pictures, name);
-  }
-  const english = "locale=en&theme=light";
+  };
+}
+
+export async function pictureCluster(given) {
+  const { person, page, manager, scene } = given;
+  const picture = photographer(given);
   const { name } = await named(manager, "/vms", newVm);
   await manager.patch(`/vms/${name}`, { tags: ["office"], notes: "Started from the rescue disc.", contact: "IT team" });
   await picture("vm", `/vms/${name}`, english, async () => {
@@ -25,10 +31,13 @@ export async function takePictures({ shoot, person, page, manager, scene, lab })
     await person.rightClick(person.row("Web shop 01"), "move");
     await person.dialog().locator("tr.ant-table-row").first().waitFor();
   });
+  await page.goto(`${scene.base}/?locale=${scene.locale}&theme=light`);
+}
 
-  const { host } = await manager.get("/vms/orders");
-  await lab(`power-cut ${host.name}`);
-  const isIt = (failover) => failover.host?.id === host.id && failover.verdict === "dead" && failover.state === "done";
-  const { id } = (await manager.until("/failovers", ({ items }) => items.some(isIt))).items.find(isIt);
-  await picture("failover", `/failovers/${id}`, english, () => page.locator("[data-lane-vm]").first().waitFor());
+export async function pictureFailover(given) {
+  const { page, manager } = given;
+  const { id } = (await manager.get("/failovers")).items.find(({ verdict }) => verdict === "dead");
+  await photographer(given)("failover", `/failovers/${id}`, english, () =>
+    page.locator("[data-lane-vm]").first().waitFor(),
+  );
 }

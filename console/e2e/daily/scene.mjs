@@ -1,13 +1,14 @@
-// The small company that the day begins with. Only the mail server has an operating system; the others idle in their BIOS.
+// The small company that the day begins with. Only the mail server has a system; the others idle in their BIOS.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { billing } from "./guest.mjs";
 
 export const datastore = "nas-01";
 const diskBytes = 16 << 20;
 
 const vms = [
-  { name: "web-01", displayName: "Web shop 01", folder: "Shop", tags: ["shop"], runs: true },
-  { name: "web-02", displayName: "Web shop 02", folder: "Shop", tags: ["shop"], runs: true },
+  { name: "web-01", displayName: "Web shop 01", folder: "Shop", tags: ["shop"], runs: true, host: "host1" },
+  { name: "web-02", displayName: "Web shop 02", folder: "Shop", tags: ["shop"], runs: true, host: "host2" },
   { name: "orders", displayName: "Orders database", folder: "Shop", tags: ["postgres"], runs: true },
   { name: "files", displayName: "File server", folder: "Office", runs: true },
   { name: "mail", displayName: "Mail server", folder: "Office", isLinux: true },
@@ -37,7 +38,7 @@ export async function prepare(manager, { boot }) {
   await manager.addDatastore(datastore);
   for (const host of ["host1", "host2"]) await hostIsWell(manager, host);
   const folders = {};
-  for (const { name, displayName, folder, tags = [], runs, isLinux } of vms) {
+  for (const { name, displayName, folder, tags = [], runs, host, isLinux } of vms) {
     folders[folder] ??= await manager.post("/folders", { name: folder });
     if (isLinux) writeFileSync(diskOf(manager, name), Buffer.alloc(diskBytes));
     await manager.addVm(name, {
@@ -51,7 +52,13 @@ export async function prepare(manager, { boot }) {
         : { disks: [{ datastore, sizeBytes: diskBytes }] }),
     });
     await manager.patch(`/vms/${name}`, { tags });
-    if (runs) await manager.post(`/vms/${name}/actions/start`, {});
+    if (runs) await manager.post(`/vms/${name}/actions/start`, { host });
   }
   for (const { name, runs } of vms) if (runs) await manager.vmIs(name, "running");
+}
+
+/** Their guests have been asked, and would only slow the work on hosts down. */
+export async function powerOffCopies(manager) {
+  const isCopy = ({ displayName }) => displayName !== billing.displayName && displayName.startsWith("Billing");
+  await Promise.all((await manager.get("/vms")).items.filter(isCopy).map(({ name }) => manager.powerOff(name)));
 }

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { labScene } from "../buttons/desk.mjs";
+import { webServer } from "../buttons/servers.mjs";
+import { billing } from "./guest.mjs";
 import { bootsOf } from "./scene.mjs";
 
 export const disc = "Rescue CD (x64) 2026.iso";
@@ -13,7 +15,7 @@ export async function named(manager, list, displayName, fits = () => true) {
   return (await manager.until(list, ({ items }) => items.some(isIt))).items.find(isIt);
 }
 
-const isReady = ({ stage }) => stage === "ready";
+export const isReady = ({ stage }) => stage === "ready";
 
 /** How many pixels of the guest's screen are lit. */
 function litPixels() {
@@ -42,6 +44,9 @@ async function showsMore(page, typing) {
   await lights(page, before + wordPixels);
 }
 
+const booted = (manager, times) =>
+  manager.until("/vms/mail", ({ state }) => state === "running" && bootsOf(manager, "mail") === times);
+
 export const vmTasks = {
   async "see the cluster's health"({ part, enter, page, manager }) {
     await part("hosts and VMs", async () => {
@@ -56,21 +61,14 @@ export const vmTasks = {
     });
   },
 
-  async "find a VM"({ part, look, page, manager }) {
-    const { displayName, tags, nics } = await manager.get("/vms/orders");
+  async "find a VM"({ part, find, manager }) {
+    const vm = await manager.get("/vms/orders");
+    const { tags, nics } = vm;
     for (const [name, text] of Object.entries({ "by name": "orders data", "by tag": tags[0], "by MAC": nics[0].mac }))
-      await part(name, async () => {
-        await page.getByTestId("search").click();
-        await page.keyboard.type(text);
-        const found = page.locator('.found[data-fresh="true"] [data-found="vm orders"]');
-        await found.waitFor();
-        await look();
-        await found.click();
-        await page.locator("h1", { hasText: displayName }).waitFor();
-      });
+      await part(name, () => find(text, vm));
   },
 
-  async "upload an ISO"({ part, enter, send, person, page, manager, scene }) {
+  async ISO({ part, enter, send, person, page, manager, scene }) {
     await part("upload", async () => {
       const buffer = readFileSync(scene.disc);
       await enter("storage", "/volumes");
@@ -81,7 +79,7 @@ export const vmTasks = {
     });
   },
 
-  async "create a VM"({ part, enter, send, person, manager }) {
+  async "VM from ISO"({ part, enter, send, person, manager }) {
     await part("create", async () => {
       await enter("vms");
       await person.button("newVm.button").click();
@@ -95,7 +93,7 @@ export const vmTasks = {
     });
   },
 
-  async "use the screen"({ part, onVm, send, person, page, manager }) {
+  async screen({ part, onVm, send, person, page, manager }) {
     const { name } = await named(manager, "/vms", newVm);
     async function open() {
       await onVm(name, "running", "screen");
@@ -124,17 +122,49 @@ export const vmTasks = {
     });
   },
 
-  async "start, shut down, reset"({ part, onVm, send, manager }) {
-    const booted = (times) =>
-      manager.until("/vms/mail", ({ state }) => state === "running" && bootsOf(manager, "mail") === times);
-    await part("start", async () => {
-      await onVm("mail", "stopped", "start");
-      await booted(1);
+  async image({ part, enter, send, guest, person, manager, scene }) {
+    const image = "Small Debian.qcow2";
+    await part("fetch", async () => {
+      using web = await webServer(scene.address, () => readFileSync(scene.image));
+      await enter("storage", "/volumes");
+      await person.button("volume.fetch").click();
+      await person.fill({ "volume.url": `${web.url}/${encodeURIComponent(image)}` });
+      await send();
+      await named(manager, "/volumes", image, isReady);
     });
+    await part("VM from the image", async () => {
+      await enter("vms");
+      await person.button("newVm.button").click();
+      await person.choose(person.field("newVm.begin"), image);
+      await person.fill({
+        "table.name": billing.displayName,
+        "table.cpu": 1,
+        "newVm.memory": 0.25,
+        "newVm.disk": 0.25,
+      });
+      await person.tick("customization.none", person.dialog());
+      await send();
+      assert.equal(await guest().ask("uname; nproc; sizes"), "Linux 1 256");
+      await guest().write(0, "system");
+    });
+  },
+
+  async "start on a chosen host"({ part, onVm, send, person, manager }) {
+    await part("start on", async () => {
+      // The dialog proposes the first one.
+      const { host } = (await manager.get("/vms/mail/start-targets")).items[1];
+      await onVm("mail", "stopped", "startOn");
+      await person.row(host.name, person.dialog()).click();
+      await send();
+      assert.equal((await booted(manager, 1)).host.id, host.id);
+    });
+  },
+
+  async "reset, shut down"({ part, onVm, send, manager }) {
     await part("reset", async () => {
       await onVm("mail", "running", "reset");
       await send();
-      await booted(2);
+      await booted(manager, 2);
     });
     await part("shut down", async () => {
       await onVm("mail", "running", "shutDown");
@@ -151,19 +181,7 @@ export const vmTasks = {
     });
   },
 
-  async "change CPU, memory, cards, disc"({ part, openVm, send, person, page, manager }) {
-    await part("CPU and memory", async () => {
-      await openVm("build", "hardware");
-      await person.fill({ "table.cpu": 2, "newVm.memory": 0.25 }, page);
-      await person.button("vmCard.save").first().click();
-      await manager.until("/vms/build", (vm) => vm.cpuCores === 2 && vm.memoryBytes === 256 << 20);
-    });
-    await part("card", async () => {
-      await openVm("files", "hardware");
-      await person.button("vmHardware.addCard").click();
-      await send();
-      await manager.until("/vms/files", (vm) => vm.nics.length === 2);
-    });
+  async "change the ISO"({ part, openVm, person, page, manager }) {
     await part("disc", async () => {
       const { file } = await named(manager, "/volumes", disc);
       await openVm("build", "hardware");
@@ -172,66 +190,16 @@ export const vmTasks = {
     });
   },
 
-  async "add or grow a disk"({ part, openVm, send, person, manager }) {
-    const hasDisk = (bytes) => manager.until("/vms/files", (vm) => vm.disks[1]?.sizeBytes === bytes);
-    await part("add a disk", async () => {
-      await openVm("files", "hardware");
-      await person.button("vmHardware.addDisk").click();
-      await person.fill({ "newVm.disk": 1 });
-      await send();
-      await hasDisk(2 ** 30);
-    });
-    await part("grow a disk", async () => {
-      await openVm("files", "hardware");
-      await person.button("vmHardware.grow", person.row("disk1")).click();
-      await person.fill({ "vmHardware.newSize": 2 });
-      await send();
-      await hasDisk(2 ** 31);
-    });
-  },
-
-  async "snapshot, revert"({ part, onVm, openVm, send, person, manager }) {
-    const [name, description] = ["Before patch 12/26", "Kernel and database, before the monthly patches."];
-    const taken = () => named(manager, "/vms/orders/snapshots", name, isReady);
-    await part("snapshot", async () => {
-      await onVm("orders", "running", "snapshot");
-      await person.fill({ "table.name": name, "vmSnapshot.description": description });
-      await send();
-      assert.equal((await taken()).description, description);
-    });
-    await part("revert", async () => {
-      const { run } = await manager.get("/vms/orders");
-      await openVm("orders", "snapshots");
-      await person.button("vmSnapshot.revert", person.row(name)).click();
-      await send();
-      await manager.until("/vms/orders", (vm) => vm.run > run && vm.state === "running");
-      await taken();
-    });
-  },
-
-  async "clone, template"({ part, onVm, send, person, manager }) {
-    await part("clone", async () => {
-      await onVm("web-01", "running", "clone");
-      await person.fill({ "table.name": "Web shop 03" });
-      await send();
-      await manager.disksAreReady((await named(manager, "/vms", "Web shop 03")).name);
-      assert.equal((await manager.get("/vms/web-01")).state, "running");
-    });
-    await part("template", async () => {
-      await onVm("build", "stopped", "template");
-      await person.fill({ "table.name": "Build agent 2026" });
-      await send();
-      assert.equal((await named(manager, "/volumes", "Build agent 2026", isReady)).template.cpuCores, 2);
-    });
-  },
-
-  async "rename or delete a VM"({ part, onVm, send, person, manager }) {
+  async rename({ part, onVm, send, person, manager }) {
     await part("rename", async () => {
       await onVm("files", "running", "rename");
       await person.fill({ "table.name": "Team files" });
       await send();
       await manager.until("/vms/files", (vm) => vm.displayName === "Team files");
     });
+  },
+
+  async delete({ part, onVm, send, person, manager }) {
     await part("delete", async () => {
       await onVm("old-wiki", "stopped", "delete");
       await person.sees(person.text("vmDelete.goes"), person.dialog());

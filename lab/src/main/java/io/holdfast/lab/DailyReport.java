@@ -4,14 +4,28 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What {@code lab run daily-tasks} has done.
  *
+ * @param tasks those of {@link #DAY}, in that order
  * @param commonest the parts that may take {@link #MOST_CLICKS}
+ * @param otherTasks what else the script has tried
  */
-record DailyReport(List<Task> tasks, List<Part> commonest) {
-    static final int LEAST_DONE = 24;
+record DailyReport(List<Task> tasks, List<Part> commonest, List<Task> otherTasks) {
+    /** What an administrator who comes from vSphere does in a day. */
+    static final List<String> DAY = List.of("""
+            datastore, ISO, image, VM from ISO, screen, add disk, add card, change CPU, grow disk, snapshot, revert,
+            clone, live move, maintenance, folder with quota, VM as a restricted user, bulk move to a folder,
+            repository, backup policy, restore, read a failover, find by address, charts, delete, role on a folder,
+            service with a probe, anti-affinity, move a disk, deploy a template, tags for a policy, restart a guest,
+            suspend, start on a chosen host, change a card's network, disconnect a card,
+            hot-add a disk on another datastore, snapshot with memory, template with two disks, list all snapshots,
+            acknowledge an alarm, alarm on CPU, filter the audit by VM, tag many VMs""".split(",\\s"));
+    /** It is typed on a server, and only watched in the console. */
+    static final String UPDATE = "update";
+
     static final int MOST_CLICKS = 4;
     static final List<String> COMMONEST = List.of("start", "shut down", "move", "snapshot", "screen", "maintenance");
 
@@ -35,10 +49,16 @@ record DailyReport(List<Task> tasks, List<Part> commonest) {
 
     static DailyReport of(List<Task> tasks) {
         return new DailyReport(
-                List.copyOf(tasks),
+                DAY.stream()
+                        .map(name -> tasks.stream()
+                                .filter(task -> task.name().equals(name))
+                                .findFirst()
+                                .orElse(Task.of(name, List.of())))
+                        .toList(),
                 COMMONEST.stream()
                         .map(name -> part(tasks, name).orElse(new Part(name, false, 0, "not tried")))
-                        .toList());
+                        .toList(),
+                tasks.stream().filter(task -> !DAY.contains(task.name())).toList());
     }
 
     private static Optional<Part> part(List<Task> tasks, String name) {
@@ -48,16 +68,16 @@ record DailyReport(List<Task> tasks, List<Part> commonest) {
                 .findFirst();
     }
 
-    long done() {
-        return tasks.stream().filter(Task::done).count();
+    static String count(List<Task> tasks) {
+        return tasks.stream().filter(Task::done).count() + " of " + tasks.size();
     }
 
     /** Why the run fails. */
     List<String> faults() {
         List<String> faults = new ArrayList<>();
-        if (done() < LEAST_DONE) {
-            faults.add("only " + done() + " tasks are done; " + LEAST_DONE + " must be");
-        }
+        Stream.concat(tasks.stream(), otherTasks.stream())
+                .filter(task -> !task.done() && !task.name().equals(UPDATE))
+                .forEach(task -> faults.add("the task '" + task.name() + "' is not done"));
         for (Part part : commonest) {
             if (!part.done()) {
                 faults.add("'" + part.name() + "' is not done");

@@ -7,12 +7,14 @@ import io.holdfast.cli.output.Terminal;
 import io.holdfast.lab.DailyReport.Part;
 import io.holdfast.lab.DailyReport.Task;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "daily-tasks",
         mixinStandardHelpOptions = true,
-        description = "An administrator's 25 daily tasks are done in the console, and their clicks are counted.")
+        description = "An administrator's 43 daily tasks are done in the console, and their clicks are counted.")
 final class DailyTasks implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -39,10 +41,7 @@ final class DailyTasks implements Callable<Integer> {
     @Nullable
     Path steps;
 
-    @Option(
-            names = "--pictures",
-            paramLabel = "FOLDER",
-            description = "cut a host's power at the end, and take the README's pictures")
+    @Option(names = "--pictures", paramLabel = "FOLDER", description = "take the README's pictures")
     @Nullable
     Path pictures;
 
@@ -60,7 +59,25 @@ final class DailyTasks implements Callable<Integer> {
         Map<String, String> environment = new HashMap<>(Map.of("HOLDFAST_LOCALE", language));
         Optional.ofNullable(steps).ifPresent(folder -> environment.put("HOLDFAST_SHOTS", made(folder)));
         Optional.ofNullable(pictures).ifPresent(folder -> environment.put("HOLDFAST_PICTURES", made(folder)));
-        return LabLauncher.inside() ? run(environment, file) : Instance.launch(keep, false);
+        Path image = Programs.here().home().resolve(".tools/lab/daily");
+        if (!LabLauncher.inside()) {
+            makeImage(image);
+            return Instance.launch(keep, false);
+        }
+        environment.put("HOLDFAST_IMAGE", image.resolve("linux.qcow2").toString());
+        return run(environment, file);
+    }
+
+    /** The disk of the Linux guest, once for this repository. */
+    private static void makeImage(Path folder) throws IOException {
+        Path guest = Instance.prepareGuest(Programs.here());
+        Files.createDirectories(folder);
+        for (String name : List.of("image.sh", "init.sh")) {
+            try (InputStream source = Objects.requireNonNull(DailyTasks.class.getResourceAsStream("daily/" + name))) {
+                Files.write(folder.resolve(name), source.readAllBytes());
+            }
+        }
+        Shell.run("bash", folder + "/image.sh", folder.toString(), guest.toString());
     }
 
     private static String made(Path folder) {
@@ -81,6 +98,10 @@ final class DailyTasks implements Callable<Integer> {
         environment.put(
                 "HOLDFAST_BOOT",
                 JSON.writeValueAsString(session.cluster().boot("mail", " holdfast.journal.millis=500")));
+        String neighbour = Network.BUSINESS.address(1);
+        Shell.run("ip", "address", "replace", neighbour + "/24", "dev", Network.BUSINESS.bridge());
+        environment.put("HOLDFAST_NEIGHBOUR", neighbour);
+        environment.put("HOLDFAST_HOSTS", lab.paths().root().resolve("hosts").toString());
         DailyReport report;
         boolean ended;
         try (Progress progress = new Progress(terminal)) {
@@ -97,7 +118,8 @@ final class DailyTasks implements Callable<Integer> {
         String text = JSON.valueToTree(report).toPrettyString() + "\n";
         file.ifPresent(path -> LabHost.write(path, text));
         terminal.line("");
-        terminal.line(report.done() + " of " + report.tasks().size() + " tasks are done in the console.");
+        terminal.line(DailyReport.count(report.tasks()) + " tasks are done in the console, and "
+                + DailyReport.count(report.otherTasks()) + " other tasks.");
         terminal.line("Clicks from the first page: " + clicks(report.commonest()));
         report.faults().forEach(fault -> terminal.line("Failed: " + fault));
         if (!ended) {

@@ -22,7 +22,10 @@ final class DailyTasksTest {
 
         JsonNode report = new ObjectMapper().readTree(file.toFile());
         assertThat(report.path("tasks"))
-                .hasSize(25)
+                .hasSize(43)
+                .allMatch(task -> task.path("done").asBoolean());
+        assertThat(report.path("otherTasks"))
+                .hasSize(17)
                 .filteredOn(task -> !task.path("done").asBoolean())
                 .extracting(task -> task.path("name").asText())
                 .containsExactly("update");
