@@ -4,33 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.lab.DailyReport.Part;
 import io.holdfast.lab.DailyReport.Task;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class DailyReportTest {
 
-    /** The six commonest parts are the first tasks. */
-    private static DailyReport report(int done, int clicks) {
-        List<String> names = Stream.concat(DailyReport.COMMONEST.stream(), Stream.generate(() -> "other"))
-                .limit(25)
-                .toList();
-        return DailyReport.of(IntStream.range(0, 25)
-                .mapToObj(n ->
-                        Task.of(names.get(n), List.of(new Part(names.get(n), n < done, n == 2 ? clicks : 3, ""))))
-                .toList());
+    /** A whole day, whose task "power" has the commonest parts. */
+    private static DailyReport report(String undone, int clicksOfMove) {
+        List<Task> tasks = new ArrayList<>();
+        Stream.concat(DailyReport.DAY.stream(), Stream.of("update", "networks"))
+                .forEach(name -> tasks.add(Task.of(name, List.of(new Part("part", !name.equals(undone), 3, "")))));
+        tasks.add(Task.of(
+                "power",
+                DailyReport.COMMONEST.stream()
+                        .map(name -> new Part(name, true, name.equals("move") ? clicksOfMove : 3, ""))
+                        .toList()));
+        return DailyReport.of(tasks);
     }
 
     @Test
-    void oneTaskMayBeLeft() {
-        assertThat(report(24, 4).faults()).isEmpty();
-        assertThat(report(23, 4).faults()).containsExactly("only 23 tasks are done; 24 must be");
+    void onlyTheUpdateMayBeLeft() {
+        assertThat(report("update", 4).tasks()).hasSize(43);
+        assertThat(report("update", 4).faults()).isEmpty();
+        assertThat(report("suspend", 4).faults()).containsExactly("the task 'suspend' is not done");
+        assertThat(report("networks", 4).faults()).containsExactly("the task 'networks' is not done");
     }
 
     @Test
     void theCommonestMustBeDoneInFourClicks() {
-        assertThat(report(25, 5).faults()).containsExactly("'move' takes 5 clicks; it may take 4");
+        assertThat(report("", 5).faults()).containsExactly("'move' takes 5 clicks; it may take 4");
         assertThat(DailyReport.of(List.of()).faults()).contains("'screen' is not done");
     }
 
