@@ -20,7 +20,7 @@ record Result(String command, String commit, String day, String machine, boolean
 
     /** Says where the figures come from. */
     String source() {
-        return "- `" + command + "`:\n  " + (machine.isEmpty() ? "" : machine + ", ") + day + ", commit " + commit
+        return "- `" + command + "`:\n  " + (machine.isEmpty() ? "" : machine + ", ") + "commit " + commit
                 + (carriedOver ? ", carried over" : "") + "\n";
     }
 

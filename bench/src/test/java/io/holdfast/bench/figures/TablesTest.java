@@ -36,7 +36,7 @@ class TablesTest {
                 .content()
                 .startsWith("before\n")
                 .contains("| 4 | 1.5 / 3.0 / 9.0 s |")
-                .containsPattern("`lab bench one`:\n  quiet, [-0-9]{10}, commit [0-9a-f]{8}\n")
+                .containsPattern("`lab bench one`:\n  quiet, commit [0-9a-f]{8}\n")
                 .endsWith("after\n");
         Tables tables = new Tables(home);
         assertThat(page).hasContent(tables.pages(tables.results()).get(page));
