@@ -43,7 +43,9 @@ final class BuiltCommandLine implements AutoCloseable {
         return all.stream().map(String::valueOf).toList();
     }
 
-    Said run(Map<String, String> variables, List<String> arguments) throws ReflectiveOperationException {
+    /** @param clock the manager's. It skips ahead, and a signature by any other would soon be too old */
+    Said run(TestClock clock, Map<String, String> variables, List<String> arguments)
+            throws ReflectiveOperationException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Object terminal = type("output.Terminal")
@@ -52,7 +54,9 @@ final class BuiltCommandLine implements AutoCloseable {
         Object environment = Proxy.newProxyInstance(
                 loader,
                 new Class<?>[] {type("client.Environment")},
-                (self, method, asked) -> variables.getOrDefault((String) asked[0], ""));
+                (self, method, asked) -> method.getName().equals("wallMillis")
+                        ? clock.trueWallMillis()
+                        : variables.getOrDefault((String) asked[0], ""));
         int code = (Integer) type("Main")
                 .getMethod(
                         "run", type("output.Terminal"), PrintStream.class, type("client.Environment"), String[].class)

@@ -87,6 +87,7 @@ class FourEyesTest {
 
     private static Said type(String token, String line) throws Exception {
         return commandLine.run(
+                AGENTS.clock,
                 Map.of(
                         "HOME",
                         home.toString(),

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -53,6 +54,7 @@ class IncompleteFilesTest {
 
     private static Said type(String line) throws Exception {
         return commandLine.run(
+                AGENTS.clock,
                 Map.of(
                         "HOME",
                         folder.toString(),
@@ -61,6 +63,12 @@ class IncompleteFilesTest {
                         "HOLDFAST_SERVER",
                         "http://127.0.0.1:" + manager.manager.restPort()),
                 List.of(line.replace("@", folder + "/").split(" ")));
+    }
+
+    @Test
+    void rootIsStillSignedInAfterTheClockHasSkippedMinutes() throws Exception {
+        AGENTS.advance(Duration.ofMinutes(3));
+        taken("host list");
     }
 
     private static void taken(String line) throws Exception {

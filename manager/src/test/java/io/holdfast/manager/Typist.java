@@ -165,7 +165,7 @@ final class Typist implements AutoCloseable {
     /** In a thread of its own, which has read nothing from standard input yet. */
     private Said run(List<String> arguments) throws Exception {
         variables.put("HOLDFAST_SERVER", (https ? "https" : "http") + "://127.0.0.1:" + manager.manager.restPort());
-        FutureTask<Said> task = new FutureTask<>(() -> commandLine.run(variables, arguments));
+        FutureTask<Said> task = new FutureTask<>(() -> commandLine.run(agents.clock, variables, arguments));
         Thread command = Thread.ofPlatform().daemon().name("holdfast").start(task);
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!command.join(GLANCE)) {

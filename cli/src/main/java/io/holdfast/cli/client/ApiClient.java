@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -63,6 +64,7 @@ public final class ApiClient implements AutoCloseable {
     private volatile String emergency = "";
     private volatile @Nullable List<Path> authorities;
     private volatile Consumer<Api.Text> warnings = _ -> {};
+    private volatile LongSupplier clock = System::currentTimeMillis;
     private final String language;
     private final String key;
     private final Transport transport = new Transport(CONNECT_TIMEOUT, ANSWER_TIMEOUT, this::http, this::trust);
@@ -96,6 +98,12 @@ public final class ApiClient implements AutoCloseable {
      */
     public ApiClient preferring(@Nullable Path socket) {
         rootSocket = socket == null ? null : new RootSocket(socket, ANSWER_TIMEOUT);
+        return this;
+    }
+
+    /** @param wallMillis dates the signatures of root */
+    public ApiClient signingBy(LongSupplier wallMillis) {
+        clock = wallMillis;
         return this;
     }
 
@@ -392,7 +400,7 @@ public final class ApiClient implements AutoCloseable {
     private Map<String, String> headers(String method, String path, String bodyHash) {
         Map<String, String> headers = new HashMap<>(Map.of("Accept-Language", language));
         if (RootSignature.isNeeded(key)) {
-            headers.put("Authorization", RootSignature.header(key, method, address(path), bodyHash));
+            headers.put("Authorization", RootSignature.header(key, method, address(path), bodyHash, clock.getAsLong()));
         } else if (!key.isEmpty()) {
             headers.put("Authorization", "Bearer " + key);
         }

@@ -4,7 +4,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -32,10 +31,10 @@ final class RootSignature {
      *
      * @param bodyHash of {@link #hash}, or {@link #STREAM}
      */
-    static String header(String key, String method, URI address, String bodyHash) {
+    static String header(String key, String method, URI address, String bodyHash, long wallMillis) {
         String query = address.getRawQuery();
         String path = address.getRawPath() + (query == null ? "" : "?" + query);
-        String time = Long.toString(Instant.now().toEpochMilli());
+        String time = Long.toString(wallMillis);
         String once = UUID.randomUUID().toString();
         try {
             Mac mac = Mac.getInstance(ALGORITHM);

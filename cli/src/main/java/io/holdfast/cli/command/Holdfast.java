@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -52,6 +53,7 @@ public final class Holdfast implements Runnable {
 
     private final Terminal terminal;
     private final Environment environment;
+    private final LongSupplier wallMillis;
     private Consumer<ApiException> reporter = failure -> warn(failure.problem().title());
 
     @Spec
@@ -85,6 +87,7 @@ public final class Holdfast implements Runnable {
 
     public Holdfast(Terminal terminal, Environment environment) {
         this.terminal = terminal;
+        wallMillis = environment::wallMillis;
         // A secret often comes from a file, by $(cat FILE), which leaves a byte order mark and a carriage return.
         this.environment = name -> SavedText.plain(environment.get(name)).replaceFirst("\n+\\z", "");
     }
@@ -102,6 +105,7 @@ public final class Holdfast implements Runnable {
         URI leader = chosen ? null : Credentials.virtualAddress();
         ApiClient api = new ApiClient(manager, words.language(), credentials().of(manager), leader)
                 .breakingGlass(emergency)
+                .signingBy(wallMillis)
                 .warningBy(warning -> {
                     if (json) {
                         warnProgram(warning);
