@@ -151,6 +151,11 @@ final class DebianServer {
         }
     }
 
+    /** Copies its journal to the lab's logs. Its disk is gone when the lab ends. */
+    void keepJournal() {
+        LabHost.write(paths.log().resolve(name() + "-journal.log"), answer("journalctl --no-pager -o short-precise"));
+    }
+
     /** Puts a file into root's home. */
     synchronized void bring(Path file) {
         Shell.run("cp", file.toString(), "/proc/" + machine.orElseThrow().pid() + "/root/root/");

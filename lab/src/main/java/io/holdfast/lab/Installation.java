@@ -174,6 +174,7 @@ final class Installation {
             return 0;
         } catch (LabException e) {
             report.ifPresent(file -> write(file, Map.of(), false));
+            servers.forEach(DebianServer::keepJournal);
             throw e;
         }
     }
