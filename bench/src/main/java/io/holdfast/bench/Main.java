@@ -41,9 +41,11 @@ public final class Main {
               How many VMs the planner places on 20 hard instances, beside what the constraint solver CP-SAT (OR-Tools) finds in N seconds of
               computing each (60: 20 minutes in all). Exit code 1 when the planner places over 0.5 % fewer.
 
-            ./holdfast bench live [--json] [--hosts N] [--vms N] [--seconds N] [--console] [--no-records]
-              Plays N hosts (50; 4 to 2000) with N VMs each (20; 1 to 32) against a real manager, over the real protocol. Measures
+            ./holdfast bench live [--json [FILE]] [--hosts N] [--vms N] [--seconds N] [--runs N] [--starve] [--console] [--no-records]
+              Plays N hosts (50; 4 to 2500) with N VMs each (20; 1 to 32) against a real manager, over the real protocol. Measures
               N quiet seconds (20), the death of a host, a restart of the manager, and the death of a rack.
+              --runs  gives the medians of so many runs (1)
+              --starve  then holds the manager to a fifth of a core for a minute, while another rack fails. Needs root
               --console  times the console in Chromium too: its first paint, a search, and a jump in the tree
               --no-records  the manager keeps no records of failovers
 
@@ -83,10 +85,10 @@ public final class Main {
             Path home = Path.of(System.getProperty("holdfast.home", "."));
             System.exit(new Tables(home).run(words.subList(1, words.size())));
         }
-        boolean json = words.remove("--json");
         if (words.remove("live")) {
-            System.exit(LiveBenchmark.run(words, json));
+            System.exit(LiveBenchmark.run(words));
         }
+        boolean json = words.remove("--json");
         if (words.remove("solver")) {
             System.exit(solver(words, json));
         }

@@ -9,22 +9,44 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ./holdfast bench live}: what a real manager costs under many hosts, and how fast it restarts their VMs. */
 public final class LiveBenchmark {
     private static final int RACK_HOSTS = 25;
     private static final int SAMPLES = 21;
 
-    /** One result; {@code benchmark} is its name for programs. */
-    public record Figure(String benchmark, String what, double value, String unit) {}
+    private static final double STARVED_CORES = 0.2;
+    /** Of these, one bad run is too many. */
+    private static final Set<String> HARM = Set.of("fenced", "twice");
+
+    /**
+     * One result.
+     *
+     * @param benchmark its name for programs
+     * @param value the median of the runs; of a harm, the worst
+     */
+    public record Figure(String benchmark, String what, double value, String unit, List<Double> runs) {
+        Figure(String benchmark, String what, double value, String unit) {
+            this(benchmark, what, value, unit, List.of(value));
+        }
+
+        Figure and(Figure later) {
+            List<Double> all = Stream.concat(runs.stream(), later.runs.stream()).toList();
+            List<Double> sorted = all.stream().sorted().toList();
+            double median = (sorted.get((all.size() - 1) / 2) + sorted.get(all.size() / 2)) / 2;
+            return new Figure(benchmark, what, HARM.contains(benchmark) ? sorted.getLast() : median, unit, all);
+        }
+    }
 
     private final ManagerUnderLoad manager;
     private final PlayedFleet fleet;
@@ -36,15 +58,12 @@ public final class LiveBenchmark {
     }
 
     /** Measures and prints. Gives the exit code: 0 measured, 1 broken off, 2 wrong usage. */
-    public static int run(List<String> arguments, boolean json) {
-        List<String> words = new ArrayList<>(arguments);
-        int hosts = option(words, "--hosts", 50, 4, 2000);
-        int vms = option(words, "--vms", 20, 1, 32);
-        int seconds = option(words, "--seconds", 20, 1, 86_400);
-        boolean console = words.remove("--console");
-        boolean records = !words.remove("--no-records");
-        if (!words.isEmpty()) {
-            System.err.println("holdfast: cannot use '" + String.join(" ", words) + "'. See ./holdfast bench --help");
+    public static int run(List<String> arguments) {
+        LiveOptions options;
+        try {
+            options = LiveOptions.of(arguments);
+        } catch (IllegalArgumentException wrong) {
+            System.err.println("holdfast: " + wrong.getMessage() + ". See ./holdfast bench --help");
             return 2;
         }
         System.setProperty("org.jooq.no-logo", "true");
@@ -53,15 +72,21 @@ public final class LiveBenchmark {
         // Not in /tmp, which may be memory: every decision waits for a flush.
         Path directory = home.resolve("bench/target/live-" + System.currentTimeMillis());
         try {
-            Files.createDirectories(directory);
-            List<Figure> figures = measure(
-                    home, directory, hosts, vms, seconds, console ? ConsoleBenchmark.built(home) : null, records);
-            if (json) {
-                System.out.println(new JsonMapper().writeValueAsString(Map.of("results", figures)));
-            } else {
-                print(figures, System.out);
+            Map<String, Figure> figures = new LinkedHashMap<>();
+            for (int run = 0; run < options.runs(); run++) {
+                Files.createDirectories(directory);
+                measure(home, directory, options).forEach(each -> figures.merge(each.benchmark(), each, Figure::and));
+                delete(directory);
             }
-            delete(directory);
+            String json = new JsonMapper().writeValueAsString(Map.of("results", figures.values()));
+            if (options.printsJson()) {
+                System.out.println(json);
+            } else {
+                print(figures.values(), System.out);
+            }
+            if (options.file() instanceof Path file) {
+                Files.writeString(file, json + "\n");
+            }
             return 0;
         } catch (IOException | InterruptedException | RuntimeException failure) {
             System.err.println("holdfast: " + failure.getMessage() + ". See " + directory.resolve("manager.log"));
@@ -69,7 +94,7 @@ public final class LiveBenchmark {
         }
     }
 
-    private static void print(List<Figure> figures, PrintStream out) {
+    private static void print(Collection<Figure> figures, PrintStream out) {
         figures.forEach(each -> out.printf(Locale.ROOT, "%-66s %10.2f %s%n", each.what(), each.value(), each.unit()));
     }
 
@@ -81,27 +106,15 @@ public final class LiveBenchmark {
         }
     }
 
-    /** Takes an option out of the words; a wrong one stays there. */
-    private static int option(List<String> words, String name, int usual, int least, int most) {
-        int at = words.indexOf(name);
-        if (at < 0 || at + 1 == words.size() || !words.get(at + 1).matches("\\d{1,6}")) {
-            return usual;
-        }
-        int value = Integer.parseInt(words.get(at + 1));
-        if (value >= least && value <= most) {
-            words.subList(at, at + 2).clear();
-        }
-        return value;
-    }
-
-    /** @param console its folder; null: it is not timed */
-    static List<Figure> measure(
-            Path home, Path directory, int hosts, int vmsEach, int seconds, @Nullable Path console, boolean records)
+    static List<Figure> measure(Path home, Path directory, LiveOptions options)
             throws IOException, InterruptedException {
-        try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, records);
+        Path console = options.console() ? ConsoleBenchmark.built(home) : null;
+        int seconds = options.seconds();
+        try (CpuLimit limit = new CpuLimit();
+                ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, options.records());
                 PlayedFleet fleet = new PlayedFleet(manager)) {
             PlayedFleet.await("the manager leads", manager::leads);
-            fleet.build(hosts, vmsEach);
+            fleet.build(options.hosts(), options.vmsEach());
             LiveBenchmark bench = new LiveBenchmark(manager, fleet);
             bench.steady(seconds);
             bench.latency("page", "GET /vms, first 100 (median)", _ -> manager.get("/vms?limit=100"));
@@ -120,11 +133,16 @@ public final class LiveBenchmark {
             bench.cut("host", first.subList(0, 1));
             double peak = manager.peakMebibytes();
             bench.restart();
-            bench.cut("rack", first.subList(1, 1 + Math.clamp(first.size() / 5, 1, RACK_HOSTS)));
+            int rack = Math.clamp(first.size() / 5, 1, RACK_HOSTS);
+            bench.cut("rack", first.subList(1, 1 + rack));
             bench.watched(Math.min(seconds, 10));
+            bench.add("stop", "manager: longest stop of all threads", manager.longestStopSeconds(), "s");
+            if (options.starve()) {
+                bench.starve(limit, first.subList(1 + rack, 1 + 2 * rack), Math.min(seconds, 20));
+            }
             bench.add("memory", "manager: most resident memory", Math.max(peak, manager.peakMebibytes()), "MiB");
             bench.add("fenced", "living hosts fenced", manager.fenced(), "");
-            bench.add("twice", "VMs that run twice", fleet.running() - hosts * vmsEach, "");
+            bench.add("twice", "VMs that run twice", fleet.running() - options.hosts() * options.vmsEach(), "");
             return bench.figures;
         }
     }
@@ -160,6 +178,39 @@ public final class LiveBenchmark {
         }
         double nanos = (double) (System.nanoTime() - begun);
         add("watched", "manager: processor, with a console open", (manager.cpuNanos() - cpu) / nanos, "cores");
+    }
+
+    /** The limit lasts for three times so many seconds, and the rack fails after the first third. */
+    private void starve(CpuLimit limit, List<PlayedAgent> rack, int seconds) throws IOException, InterruptedException {
+        System.err.println("Holding the manager to a fifth of a core for " + 3 * seconds + " s, while a rack fails");
+        int all = fleet.running();
+        fleet.clusters.forEach(cluster -> cluster.suspectedAlive.clear());
+        limit.hold(manager.pid(), STARVED_CORES);
+        Thread.sleep(Duration.ofSeconds(seconds));
+        long cut = System.currentTimeMillis();
+        fleet.cut(rack);
+        Thread.sleep(Duration.ofSeconds(2L * seconds));
+        limit.lift();
+        long lifted = System.nanoTime();
+        PlayedFleet.await("the VMs of the rack run again", () -> fleet.running() >= all);
+        fleet.awaitHealthy();
+        add(
+                "recovered",
+                "starved: from the end of the limit until all is well",
+                (System.nanoTime() - lifted) / 1e9,
+                "s");
+        add("starvedRack", "starved: from the loss of the rack to the last start", (lastStart() - cut) / 1e3, "s");
+        int suspected = fleet.clusters.stream()
+                .mapToInt(cluster -> cluster.suspectedAlive.size())
+                .sum();
+        add("suspected", "starved: living hosts that were probed", suspected, "");
+    }
+
+    private long lastStart() {
+        return fleet.agents.stream()
+                .mapToLong(host -> host.startedWallMillis)
+                .max()
+                .orElseThrow();
     }
 
     private long bytes() {
@@ -200,10 +251,7 @@ public final class LiveBenchmark {
                 .max(Comparator.comparingLong(host -> host.reportedWallMillis))
                 .orElseThrow();
         long silent = last.reportedWallMillis;
-        long started = fleet.agents.stream()
-                .mapToLong(host -> host.startedWallMillis)
-                .max()
-                .orElseThrow();
+        long started = lastStart();
         if (name.equals("host")) {
             add(
                     "suspicion",

@@ -13,19 +13,25 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /** A real manager, started by its own script, on the loopback. Its BMCs are a script that looks for files. */
 final class ManagerUnderLoad implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
+    private static final Pattern STOP = Pattern.compile("Total: (\\d+) ns");
+    private static final long TRY_NANOS = 20_000_000;
 
     final int agentPort;
     final int restPort;
@@ -35,6 +41,8 @@ final class ManagerUnderLoad implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private volatile Process process;
+    private long listening;
+    private long triedNanos = System.nanoTime();
     private final Thread atExit = new Thread(this::kill);
 
     /** @param records it keeps the records of failovers */
@@ -81,6 +89,12 @@ final class ManagerUnderLoad implements AutoCloseable {
         }
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putIfAbsent("HOLDFAST_MANAGER_LIB", System.getProperty("java.class.path"));
+        // Only this variable is read after the script's own options, which switch all logs off.
+        builder.environment()
+                .merge(
+                        "_JAVA_OPTIONS",
+                        "'-Xlog:safepoint:file=" + directory + "/stops-%p.log::filecount=0'",
+                        (given, own) -> given + " " + own);
         return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("manager.log").toFile()))
@@ -112,6 +126,34 @@ final class ManagerUnderLoad implements AutoCloseable {
     int fenced() throws IOException {
         Path file = directory.resolve("fenced");
         return Files.exists(file) ? Files.readAllLines(file).size() : 0;
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    /** Of all its processes so far. The collector makes nearly all stops. */
+    double longestStopSeconds() throws IOException {
+        LongStream.Builder nanos = LongStream.builder();
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "stops-*.log")) {
+            for (Path log : logs) {
+                STOP.matcher(Files.readString(log)).results().forEach(stop -> nanos.add(Long.parseLong(stop.group(1))));
+            }
+        }
+        return nanos.build().max().orElseThrow(() -> new IOException("the manager has logged no stop")) / 1e9;
+    }
+
+    /** Whether the present process has opened the agents' port. Cheap enough for each dial. */
+    synchronized boolean listens() {
+        if (listening != process.pid() && System.nanoTime() - triedNanos > TRY_NANOS) {
+            triedNanos = System.nanoTime();
+            try (var _ = new Socket(InetAddress.getLoopbackAddress(), agentPort)) {
+                listening = process.pid();
+            } catch (IOException refused) {
+                return false;
+            }
+        }
+        return listening == process.pid() && process.isAlive();
     }
 
     long cpuNanos() {

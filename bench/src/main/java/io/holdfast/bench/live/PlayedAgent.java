@@ -5,7 +5,10 @@ import com.google.protobuf.ByteString;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
+import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.agent.rule.LeaderClock;
+import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.protocol.agent.AgentLinkGrpc;
 import io.holdfast.protocol.agent.AgentMessage;
@@ -14,6 +17,7 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskUsage;
 import io.holdfast.protocol.agent.Hello;
+import io.holdfast.protocol.agent.LeaderInstant;
 import io.holdfast.protocol.agent.LeaseObservation;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.ManagerMessage;
@@ -61,6 +65,9 @@ final class PlayedAgent implements AutoCloseable {
         /** The run in each VM's ownership record. */
         private final Map<String, Long> owned = new HashMap<>();
 
+        /** Hosts with power that a peer was asked to probe. */
+        final Set<String> suspectedAlive = ConcurrentHashMap.newKeySet();
+
         volatile ByteString token = ByteString.EMPTY;
 
         /** False: the record shows this run or a higher one. */
@@ -75,10 +82,20 @@ final class PlayedAgent implements AutoCloseable {
     interface Line {
         StreamObserver<AgentMessage> open(StreamObserver<ManagerMessage> incoming);
 
+        /** False: a dial would be refused. That costs a real manager nothing, but here it would take its cores. */
+        default boolean answers() {
+            return true;
+        }
+
         void close();
     }
 
-    private record TlsLine(ManagedChannel channel) implements Line {
+    private record TlsLine(ManagedChannel channel, ManagerUnderLoad manager) implements Line {
+        @Override
+        public boolean answers() {
+            return manager.listens();
+        }
+
         @Override
         public StreamObserver<AgentMessage> open(StreamObserver<ManagerMessage> incoming) {
             channel.resetConnectBackoff();
@@ -107,6 +124,7 @@ final class PlayedAgent implements AutoCloseable {
     private final WitnessRule rule = new WitnessRule();
     private volatile LeaseObservation written = LeaseObservation.getDefaultInstance();
     private final Set<String> refusedStarts = new HashSet<>();
+    private LeaderClock leaderClock = LeaderClock.UNKNOWN;
     private long highestEpoch;
     private long renewals;
     private volatile long renewedNanos;
@@ -115,13 +133,13 @@ final class PlayedAgent implements AutoCloseable {
     private @Nullable Welcome welcome;
     private RepeatedVms toldVms = new RepeatedVms();
 
-    PlayedAgent(JsonNode enrolment, int slot, int port, Storage storage) throws IOException {
+    PlayedAgent(JsonNode enrolment, int slot, ManagerUnderLoad manager, Storage storage) throws IOException {
         this(
                 enrolment.path("hostName").asText(),
                 enrolment.path("hostId").asText(),
                 slot,
                 storage,
-                new TlsLine(channel(enrolment, port)));
+                new TlsLine(channel(enrolment, manager.agentPort), manager));
     }
 
     PlayedAgent(String name, String id, int slot, Storage storage, Line line) {
@@ -165,11 +183,11 @@ final class PlayedAgent implements AutoCloseable {
         renewedNanos = System.nanoTime();
         renewals++;
         writeSlot();
-        if (stream == null) {
-            dial();
-        } else {
+        if (stream != null) {
             report();
             sample();
+        } else if (line.answers()) {
+            dial();
         }
     }
 
@@ -217,12 +235,14 @@ final class PlayedAgent implements AutoCloseable {
     /** Also between two beats, as an agent does when a lease has stood still for two renewals. */
     synchronized void report() {
         Welcome told = welcome;
-        if (told == null || !powered) {
+        if (told == null || !powered || (stream instanceof CallStreamObserver<?> call && !call.isReady())) {
             return;
         }
         reports.increment();
         reportedWallMillis = System.currentTimeMillis();
+        long now = System.nanoTime();
         Report.Builder report = Report.newBuilder()
+                .setSentNanos(now)
                 .setSequence(reports.sum())
                 .setWallMillis(reportedWallMillis)
                 .setHighestEpoch(told.getEpoch())
@@ -241,12 +261,22 @@ final class PlayedAgent implements AutoCloseable {
                     .setGeneration(1)
                     .setSequence(renewals)
                     .setSlotKey(written.getSeal().getKeyNumber())
+                    .setTwoLegs(true)
+                    .setReadAfter(readAfter(now))
                     .setHeld(true));
             observe(report, datastore.getDatastoreId(), told.getWitnesses());
         }
         Report sent = told.getRemembersVms() ? toldVms.leaveOut(report.build()) : report.build();
         reportBytes.add(sent.getSerializedSize());
         send(AgentMessage.newBuilder().setReport(sent));
+    }
+
+    private LeaderInstant.Builder readAfter(long now) {
+        LeaderInstant.Builder instant = LeaderInstant.newBuilder();
+        leaderClock
+                .readAfter(LeaseTimes.fast(), now, now)
+                .ifPresent(nanos -> instant.setEpoch(leaderClock.epoch()).setNanos(nanos));
+        return instant;
     }
 
     private void observe(Report.Builder report, String datastore, int witnesses) {
@@ -301,6 +331,9 @@ final class PlayedAgent implements AutoCloseable {
         if (message.hasWelcome()) {
             welcome = message.getWelcome().toBuilder().clearPeers().build();
             highestEpoch = Math.max(highestEpoch, message.getWelcome().getEpoch());
+        } else if (message.hasGrant()) {
+            LeaderInstant given = message.getGrant().getGiven();
+            leaderClock = leaderClock.granted(given.getEpoch(), given.getNanos(), System.nanoTime());
         } else if (message.hasCommand() && powered) {
             obey(message.getCommand());
         }
@@ -325,6 +358,7 @@ final class PlayedAgent implements AutoCloseable {
                             .execute(() -> answer(result.setPeerAnswer(PeerAnswer.PEER_SILENT)));
                     return;
                 }
+                storage.suspectedAlive.add(suspect);
                 result.setPeerAnswer(PeerAnswer.PEER_AGENT_ANSWERS);
             }
             case PROBE_DATASTORE -> {

@@ -101,7 +101,7 @@ final class PlayedFleet implements AutoCloseable {
         PlayedAgent agent = new PlayedAgent(
                 manager.send("POST", "/hosts/" + name + "/enrolment", ""),
                 host.path("leaseSlot").asInt(),
-                manager.agentPort,
+                manager,
                 storage);
         storage.hosts.add(agent);
         agents.add(agent);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,10 +14,11 @@ class LiveBenchmarkTest {
     /** The rack dies under a new leader, which knows the host that died before only from its witnesses. */
     @Test
     void aRealManagerRestartsVmsOnSmallReports(@TempDir Path directory) throws Exception {
-        Map<String, Double> figures = LiveBenchmark.measure(Path.of(".."), directory, 16, 2, 1, null, true).stream()
+        LiveOptions options = LiveOptions.of(List.of("--hosts", "16", "--vms", "2", "--seconds", "1", "--starve"));
+        Map<String, Double> figures = LiveBenchmark.measure(Path.of(".."), directory, options).stream()
                 .collect(Collectors.toMap(LiveBenchmark.Figure::benchmark, LiveBenchmark.Figure::value));
         assertThat(figures)
-                .containsKeys("host", "rack")
+                .containsKeys("host", "rack", "stop", "recovered")
                 .containsEntry("fenced", 0.0)
                 .containsEntry("twice", 0.0);
         assertThat(figures.get("report")).as("bytes; 2,800 with all slots").isLessThan(1500);
@@ -24,7 +26,22 @@ class LiveBenchmarkTest {
 
     @Test
     void wrongOptionsStartNothing() {
-        assertThat(LiveBenchmark.run(List.of("--hosts", "1"), false)).isEqualTo(2);
-        assertThat(LiveBenchmark.run(List.of("--vms"), false)).isEqualTo(2);
+        assertThat(LiveBenchmark.run(List.of("--hosts", "1"))).isEqualTo(2);
+        assertThat(LiveBenchmark.run(List.of("--vms"))).isEqualTo(2);
+        assertThat(LiveBenchmark.run(List.of("--json", "no/such/folder.json"))).isEqualTo(2);
+    }
+
+    @Test
+    void severalRunsGiveTheMedianButHideNoHarm() {
+        assertThat(ofRuns("cpu", 9, 1, 2)).isEqualTo(2);
+        assertThat(ofRuns("twice", 0, 1, 0)).isEqualTo(1);
+    }
+
+    private static double ofRuns(String name, double... values) {
+        return DoubleStream.of(values)
+                .mapToObj(value -> new LiveBenchmark.Figure(name, "", value, ""))
+                .reduce(LiveBenchmark.Figure::and)
+                .orElseThrow()
+                .value();
     }
 }
