@@ -134,6 +134,7 @@ final class Installation {
             step(progress, "each agent speaks over the management network", this::linksOverManagement);
             leaveTheManager();
             upgrade.ifPresent(story -> upgrade(story, progress));
+            step(progress, "the manager serves its manual", this::manual);
             DebianServer victim = host();
             // The page says to pull the cord, so the BMC can prove nothing.
             victim.bmc().losePower();
@@ -389,6 +390,14 @@ final class Installation {
             throw new LabException("the console's page is blank: its script is not served");
         }
         return "with its script";
+    }
+
+    private String manual() {
+        String page = fetch("https://127.0.0.1:" + ManagerNode.REST_PORT + "/help/reference/alarms");
+        if (!page.contains("alarm-vm-down")) {
+            throw new LabException("the installed manager does not find its manual");
+        }
+        return "the page of alarms";
     }
 
     private String linksOverManagement() {

@@ -9,6 +9,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,11 +47,10 @@ public final class HelpSite {
     /** An installation has the manual in {@code doc} beside {@code lib}, and a checkout beside the modules. */
     public static Manual installed() {
         try {
-            Path program = Path.of(HelpSite.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
+            // Not by the code source: a class from the start-up cache has the place where the cache was made, or none.
+            String name = HelpSite.class.getName().replace('.', '/') + ".class";
+            String address = String.valueOf(HelpSite.class.getResource("/" + name));
+            Path program = Path.of(new URI(address.replaceFirst("^jar:", "").replaceFirst("!?/" + name + "$", "")));
             Path top = program.resolve("../../..").normalize();
             return new Manual(Files.isDirectory(top.resolve("doc")) ? top.resolve("doc") : top);
         } catch (URISyntaxException impossible) {
