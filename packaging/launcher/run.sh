@@ -143,7 +143,8 @@ command_bench() {
     export HOLDFAST_MANAGER_LIB HOLDFAST_MANAGER_CACHE=$HOLDFAST_HOME/manager/target/holdfast-manager.aot
   fi
   if [[ " $* " = *" --console "* ]]; then build_console; fi
-  run_java bench io.holdfast.bench.Main -- "$@"
+  # No thread of its collector runs beside what is measured.
+  run_java bench io.holdfast.bench.Main -XX:+UseSerialGC -- "$@"
 }
 
 # The distribution: what an upgrade of a pair takes; and the packages made of it.

@@ -2,9 +2,10 @@ package io.holdfast.bench.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.agent.rule.LeaderClock;
@@ -151,13 +152,16 @@ final class PlayedAgent implements AutoCloseable {
     }
 
     private static ManagedChannel channel(JsonNode enrolment, int port) throws IOException {
-        return Grpc.newChannelBuilderForAddress(
+        return NettyChannelBuilder.forAddress(
                         "127.0.0.1",
                         port,
                         TlsChannelCredentials.newBuilder()
                                 .keyManager(pem(enrolment, "certificate"), pem(enrolment, "key"))
                                 .trustManager(pem(enrolment, "ca"))
                                 .build())
+                // As the real agent dials.
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1500)
+                .disableRetry()
                 .directExecutor()
                 .build();
     }
@@ -329,8 +333,12 @@ final class PlayedAgent implements AutoCloseable {
 
     private synchronized void receive(ManagerMessage message) {
         if (message.hasWelcome()) {
+            boolean first = welcome == null;
             welcome = message.getWelcome().toBuilder().clearPeers().build();
             highestEpoch = Math.max(highestEpoch, message.getWelcome().getEpoch());
+            if (first) {
+                report();
+            }
         } else if (message.hasGrant()) {
             LeaderInstant given = message.getGrant().getGiven();
             leaderClock = leaderClock.granted(given.getEpoch(), given.getNanos(), System.nanoTime());
