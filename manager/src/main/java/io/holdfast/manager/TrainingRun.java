@@ -1,5 +1,7 @@
 package io.holdfast.manager;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.holdfast.core.Now;
 import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.ManagerSettings.DatabaseSettings;
@@ -7,6 +9,7 @@ import io.holdfast.manager.access.ClusterSecret;
 import io.holdfast.manager.leadership.BootClock;
 import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
+import io.holdfast.manager.link.TrainingAgent;
 import io.holdfast.manager.power.PowerDrivers;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.DatabaseCopy;
@@ -32,9 +35,9 @@ import java.util.jar.JarFile;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
- * Lets a manager do for a few seconds what every start does (lead as one of a pair, store, answer; on a database in a
- * temporary folder), so that the JVM can write a start-up cache of the classes it needed: {@code holdfast-manager
- * --train CACHE}.
+ * Lets a manager do for a few seconds what every start does (lead as one of a pair, store, answer, greet an agent; on a
+ * database in a temporary folder), so that the JVM can write a start-up cache of the classes it needed:
+ * {@code holdfast-manager --train CACHE}.
  */
 final class TrainingRun {
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -99,7 +102,7 @@ final class TrainingRun {
             }
             ledger.rehearse();
             String key = Files.readString(state.resolve(ClusterSecret.ROOT_KEY)).strip();
-            use(client, "http://127.0.0.1:" + manager.restPort(), key);
+            use(client, "http://127.0.0.1:" + manager.restPort(), key, manager.agentPort());
         }
     }
 
@@ -112,11 +115,21 @@ final class TrainingRun {
     }
 
     /** Answers that refuse train as well as others. */
-    private static void use(HttpClient client, String server, String key) throws IOException, InterruptedException {
+    private static void use(HttpClient client, String server, String key, int agentPort)
+            throws IOException, InterruptedException {
         send(client, key, "POST", server + "/api/v1/session", "{\"name\": \"nobody\", \"password\": \"training\"}");
         send(client, key, "POST", server + "/api/v1/clusters", "{\"name\": \"training\"}");
-        send(client, key, "POST", server + "/api/v1/hosts", "{\"name\": \"h1\", \"address\": \"127.0.0.1\"}");
-        send(client, key, "POST", server + "/api/v1/hosts/h1/enrolment", "{}");
+        send(
+                client,
+                key,
+                "POST",
+                server + "/api/v1/hosts",
+                "{\"name\": \"h1\", \"cluster\": \"training\", \"address\": \"127.0.0.1\"}");
+        JsonNode enrolment =
+                new JsonMapper().readTree(send(client, key, "POST", server + "/api/v1/hosts/h1/enrolment", "{}"));
+        if (enrolment.has("certificate")) {
+            TrainingAgent.dial(agentPort, enrolment, LIMIT);
+        }
         send(
                 client,
                 key,
@@ -141,7 +154,7 @@ final class TrainingRun {
         send(client, key, "POST", server + "/api/v1/management/switch-over", "{\"force\": true}");
     }
 
-    private static void send(HttpClient client, String key, String method, String address, String body)
+    private static String send(HttpClient client, String key, String method, String address, String body)
             throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address))
                 .timeout(LIMIT)
@@ -154,7 +167,7 @@ final class TrainingRun {
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        client.send(request, HttpResponse.BodyHandlers.ofString());
+        return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
     /** There need be no MariaDB where packages are built: its driver's classes are read without one. */

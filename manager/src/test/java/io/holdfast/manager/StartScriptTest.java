@@ -50,6 +50,15 @@ class StartScriptTest {
     }
 
     @Test
+    void aLargeHeapGetsTheConcurrentCollectorWhereTheRuntimeHasIt() throws IOException {
+        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024"))).contains("+UseSerialGC");
+        Files.writeString(
+                Files.createDirectories(directory.resolve("lib/server")).resolve("libjvm.so"), "ShenandoahGCMode");
+        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024"))).contains("+UseShenandoahGC");
+        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "512"))).contains("+UseSerialGC");
+    }
+
+    @Test
     void newCodeAndNewClassesDoNotStopAManagerWithALargeHeap() throws IOException {
         assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024")))
                 .contains("-XX:SweeperThreshold=100", "-XX:MetaspaceSize=256m");
