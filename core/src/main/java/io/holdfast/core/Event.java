@@ -29,8 +29,17 @@ public sealed interface Event {
     /** It leads no longer: nothing is decided or commanded until it leads again; health goes on being followed. */
     record LostLeadership(Now now) implements Event {}
 
-    /** Time has passed. Send one at least every 100 ms. */
-    record Tick(Now now) implements Event {}
+    /**
+     * Time has passed. Send one at least every 100 ms.
+     *
+     * @param readNanos all that had reached this machine by then was told before. Later reports may still be unread
+     */
+    record Tick(Now now, long readNanos) implements Event {
+        /** Of a manager that is not behind. */
+        public Tick(Now now) {
+            this(now, now.monotonicNanos());
+        }
+    }
 
     /** An agent has opened its connection. */
     record HostConnected(Now now, HostId host, Hello hello) implements Event {}

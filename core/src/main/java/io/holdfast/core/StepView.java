@@ -28,6 +28,9 @@ import org.pcollections.PSortedMap;
 
 /** What a step reads of the stored state. {@link StepDraft} changes it. */
 public abstract sealed class StepView permits StepDraft {
+    private @Nullable Vm lastVm;
+    private @Nullable PSortedMap<VmId, Vm> lastVmAmong;
+
     /**
      * What the database will hold after this step, without the failovers and recoveries that are still being written.
      */
@@ -145,9 +148,21 @@ public abstract sealed class StepView permits StepDraft {
         return settings().policy().with(vm.ha().policy());
     }
 
+    /**
+     * Null: it is not in the inventory. Several rules ask in a row for each VM of a report, so the last one is kept.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    public @Nullable Vm findVm(VmId id) {
+        if (lastVm == null || lastVmAmong != vms() || !lastVm.id().equals(id)) {
+            lastVmAmong = vms();
+            lastVm = lastVmAmong.get(id);
+        }
+        return lastVm;
+    }
+
     /** The VM must be in the inventory. */
     public Vm vm(VmId vm) {
-        return Objects.requireNonNull(vms().get(vm));
+        return Objects.requireNonNull(findVm(vm));
     }
 
     /** The VM must have been placed. */

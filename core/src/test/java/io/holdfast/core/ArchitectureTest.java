@@ -190,6 +190,7 @@ class ArchitectureTest {
                 "ALARM_SNAPSHOT_AGE",
                 "ALARM_CLOCK",
                 "ALARM_CLOCK_STEPPED",
+                "ALARM_MANAGER_BEHIND",
                 "ALARM_RESERVE",
                 "ALARM_RECOVERY_TIME",
                 "PROBE_NO_HOST",

@@ -9,6 +9,9 @@ import io.holdfast.core.decision.Core;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.HostId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -107,16 +110,36 @@ class LatenessTest {
     }
 
     @Test
-    void aHostThatIsHeardAgainStaysAPartOfItsCrowd() {
-        unread(1, 36, true);
-        world.run(6000);
-        unread(1, 1, false);
+    void silenceCountsOnlyAsFarAsTheManagerHasRead() {
+        unread(1, HOSTS, true);
+        world.readUntilNanos = world.now().monotonicNanos();
+        world.run(60_000);
+        assertThat(suspects()).isZero();
+
+        unread(2, HOSTS, false);
         world.run(600);
-        assertThat(suspects()).isEqualTo(35);
+        world.readUntilNanos = Long.MAX_VALUE;
+        world.run(200);
+        assertThat(suspects()).as("the host that is really silent").isEqualTo(1);
+    }
 
-        unread(1, 1, true);
-
-        assertThat(world.until(6000, () -> suspects() == 36)).isBetween(4900L, 5200L);
+    @Test
+    void theSuspectsOfACrowdTakeTurnsAndNoneIsForgotten() {
+        unread(1, 36, true);
+        world.run(9000);
+        Set<HostId> asked = new HashSet<>();
+        for (int tick = 0; tick < 12; tick++) {
+            int before = world.sent(Command.ProbePeer.class).size();
+            world.run(100);
+            List<HostId> targets = world.sent(Command.ProbePeer.class).stream()
+                    .skip(before)
+                    .map(Command.ProbePeer::target)
+                    .distinct()
+                    .toList();
+            assertThat(targets).hasSizeLessThanOrEqualTo(32);
+            asked.addAll(targets);
+        }
+        assertThat(asked).hasSize(36);
     }
 
     @Test

@@ -119,7 +119,7 @@ final class World {
         for (int number = 1; number <= hostCount; number++) {
             addHost(number);
         }
-        every(100, 0, () -> feed(new Event.Tick(now())));
+        every(100, 0, () -> feed(new Event.Tick(now(), Math.min(nanos, readUntilNanos))));
         run(3000);
     }
 
@@ -280,6 +280,9 @@ final class World {
     }
 
     /** One step, its commit, its commands, and the invariants. */
+    /** The manager tells the core that it has read nothing that came later. */
+    long readUntilNanos = Long.MAX_VALUE;
+
     Step feed(Event event) {
         overheard.accept(event);
         State before = state;

@@ -19,6 +19,7 @@ import io.holdfast.manager.link.AgentListener;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
+import io.holdfast.manager.link.ReportedVms;
 import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.performance.PerformanceHistory;
 import io.holdfast.manager.pki.HostCertificate;
@@ -52,6 +53,7 @@ final class AgentRouter implements AgentListener {
     private final SteadyClock clock;
     private final PerformanceHistory performance;
     private final InetSocketAddress listen;
+    private final ReportedVms vms = new ReportedVms();
     private volatile @Nullable CommandRunner runner;
 
     AgentRouter(
@@ -181,7 +183,8 @@ final class AgentRouter implements AgentListener {
         hosts.disk(id, new DiskSpace(report.getDiskFreeBytes(), report.getDiskTotalBytes(), report.getDiskReadOnly()));
         clusters.of(id).ifPresent(loop -> {
             SlotKeys.Checked checked = configurations.slotKeys().check(loop.state(), id, report);
-            var translated = AgentReports.report(checked.report(), loop.state().vms());
+            var translated = AgentReports.report(
+                    checked.report(), vms.of(id, report, loop.state().vms()));
             loop.learn(now -> new Event.HostReported(now, id, translated));
             if (checked.news()) {
                 loop.learn(now -> new Event.SealsChecked(now, id, checked.keyInUse(), checked.forged()));
@@ -225,6 +228,7 @@ final class AgentRouter implements AgentListener {
         HostId id = new HostId(hostId);
         LOG.info("Agent of {} disconnected", hostId);
         sessions.disconnected(hostId);
+        vms.forget(id);
         clusters.of(id).ifPresent(loop -> loop.learn(now -> new Event.HostDisconnected(now, id)));
     }
 }

@@ -10,6 +10,7 @@ import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.arbiter.ArbiterSights;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.OverlayRuns;
+import io.holdfast.manager.engine.BacklogAlarm;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.CommandRunner;
@@ -175,6 +176,7 @@ public final class Manager implements AutoCloseable {
         this.world = world;
         this.ledger = world.ledger();
         workers = new Workers(world.clock(), this::tell);
+        workers.yieldWhile(clusters::busy);
         arbiters = new ArbiterSights(this::wallMillis);
         ClusterSecret secret = ClusterSecret.read(settings.state().resolve("pki/secrets.key"));
         SecretBox box = SecretBox.openOrCreate(settings.state().resolve("pki/secrets.key"));
@@ -305,6 +307,9 @@ public final class Manager implements AutoCloseable {
         Alarms alarms = new Alarms(this::wallMillis, this::tell);
         alarms.add(workers::alarms);
         alarms.add(world.clock()::alarms);
+        // A database that refuses holds the loops up too, and has its own alarm.
+        BacklogAlarm backlog =
+                new BacklogAlarm(() -> clusters.behind() && ledger.refusedMillis() == 0, alarms.standing());
         tasks = new Tasks(ledger, leadership, clusters, workers);
         Frame frame = new Frame(
                 clusters,
@@ -355,7 +360,8 @@ public final class Manager implements AutoCloseable {
         healer.start();
         tasks.start(task -> hub.publish("task", task));
         renewal.start(workers);
-        ticks = leading.startTicks(Duration.ofMillis(TICK_MILLIS));
+        ticks = leading.startTicks(Duration.ofMillis(TICK_MILLIS), agents);
+        workers.every("backlog", Duration.ofSeconds(1), backlog::look);
         workers.every("database-watch", Duration.ofMillis(TICK_MILLIS), database::look);
         workers.every("power-monitor", Duration.ofSeconds(1), monitor::pause, monitor::round);
         workers.every("sign-of-life", Duration.ofSeconds(1), monitor::seekSigns);

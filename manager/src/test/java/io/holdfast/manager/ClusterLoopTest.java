@@ -19,13 +19,16 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.store.TimelineRecord;
+import io.holdfast.manager.store.Transaction;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,13 +39,90 @@ class ClusterLoopTest {
     private static final HostId HOST = new HostId("h1");
     private final AtomicBoolean deposed = new AtomicBoolean();
 
+    private final List<Transaction> commits = new CopyOnWriteArrayList<>();
+    private volatile StoredState stored = restored().stored();
+    private volatile int answerLostAt = -1;
+
+    private List<TimelineRecord> commit(Transaction transaction) {
+        commits.add(transaction);
+        stored = stored.apply(transaction.changes());
+        if (commits.size() == answerLostAt) {
+            throw new StorageException("no answer", new IllegalStateException());
+        }
+        return List.of();
+    }
+
+    /** Three boots and a tick wait when the loop begins. */
+    private State afterABurst(Shell shell) throws Exception {
+        try (ClusterLoop loop = new ClusterLoop(restored(), ledger(), () -> new Now(System.nanoTime(), 0), shell)) {
+            loop.takeOver(5, null);
+            List.of("boot-1", "boot-2", "boot-3").forEach(boot -> loop.learn(now -> connected(now, boot)));
+            loop.tick(0);
+            loop.start();
+            assertThat(loop.mark().get(10, TimeUnit.SECONDS)).isTrue();
+            return loop.state();
+        }
+    }
+
+    private static String boot(State state) {
+        return Objects.requireNonNull(
+                        Objects.requireNonNull(state.health().get(HOST)).hello())
+                .bootId();
+    }
+
+    @Test
+    void eventsThatWaitShareATransactionAndNothingIsToldBeforeIt() throws Exception {
+        Shell shell = new Shell();
+        assertThat(afterABurst(shell).stored()).isEqualTo(stored);
+        assertThat(commits).extracting(Transaction::cause).containsExactly("BecameLeader", "HostConnected");
+        assertThat(shell.toldUnstored).isFalse();
+    }
+
+    @Test
+    void aGroupWhoseOutcomeIsUnknownIsRememberedButNotDecidedAgain() throws Exception {
+        answerLostAt = 2;
+        Shell shell = new Shell();
+        shell.nextEpoch = OptionalLong.of(6);
+        State state = afterABurst(shell);
+        assertThat(state.leading()).isTrue();
+        assertThat(boot(state)).isEqualTo("boot-3");
+        assertThat(commits)
+                .extracting(Transaction::cause)
+                .containsExactly("BecameLeader", "HostConnected", "BecameLeader");
+    }
+
+    @Test
+    void soItIsForOneOfAPairThatThenStandsBy() throws Exception {
+        answerLostAt = 2;
+        State state = afterABurst(new Shell());
+        assertThat(state.leading()).isFalse();
+        assertThat(boot(state)).isEqualTo("boot-3");
+    }
+
+    @Test
+    void reportsNeverPushAHelloOut() throws Exception {
+        Report report = AgentReports.report(io.holdfast.protocol.agent.Report.getDefaultInstance(), List.of());
+        try (ClusterLoop loop = new ClusterLoop(restored(), ledger(), () -> new Now(1, 0), new Shell())) {
+            for (int count = 0; count < 30_000; count++) {
+                loop.learn(now -> new Event.HostReported(now, HOST, report));
+            }
+            loop.learn(now -> connected(now, "boot-1"));
+            loop.start();
+            assertThat(loop.mark().get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(boot(loop.state())).isEqualTo("boot-1");
+        }
+    }
+
     private Ledger ledger() {
         return (Ledger) Proxy.newProxyInstance(
                 Ledger.class.getClassLoader(), new Class<?>[] {Ledger.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("commit") && deposed.get()) {
                         throw new DeposedException("This process", 5);
                     }
-                    return method.getName().equals("commit") ? List.of() : null;
+                    if (method.getName().equals("commit")) {
+                        return commit((Transaction) arguments[0]);
+                    }
+                    return method.getName().equals("load") ? stored : null;
                 });
     }
 
@@ -85,8 +165,8 @@ class ClusterLoopTest {
             while (events.get() < 20_000) {
                 loop.learn(Event.LostLeadership::new);
             }
-            loop.tick();
-            loop.tick();
+            loop.tick(0);
+            loop.tick(0);
             assertThat(events).as("the second tick is tried too").hasValue(20_002);
         }
     }
@@ -104,7 +184,7 @@ class ClusterLoopTest {
                 nanos.set(instant);
                 loop.learn(now -> new Event.HostReported(now, HOST, report));
                 if (instant == 60) {
-                    loop.tick();
+                    loop.tick(0);
                 }
             }
             loop.start();
@@ -113,7 +193,9 @@ class ClusterLoopTest {
         assertThat(shell.heardNanos).containsExactly(1L, 2L, 60L, 61L, 100L);
     }
 
-    private static final class Shell implements ClusterLoop.Shell {
+    private final class Shell implements ClusterLoop.Shell {
+        OptionalLong nextEpoch = OptionalLong.empty();
+        boolean toldUnstored;
         final Set<Long> heardNanos = new LinkedHashSet<>();
 
         @Override
@@ -121,6 +203,7 @@ class ClusterLoopTest {
 
         @Override
         public void stepped(ClusterLoop loop, State state, List<Change> changes, List<TimelineRecord> lines) {
+            toldUnstored |= state.stored().commit() > stored.commit();
             state.health().values().forEach(host -> heardNanos.add(host.heardNanos()));
         }
 
@@ -131,7 +214,7 @@ class ClusterLoopTest {
 
         @Override
         public OptionalLong retakeLeadership(ClusterLoop asking, long epoch) {
-            return OptionalLong.empty();
+            return nextEpoch;
         }
 
         @Override

@@ -37,6 +37,8 @@ final class TwinAgents implements AutoCloseable {
     volatile boolean movesEnd;
     /** How far the hosts' wall clocks are from the true time; null: they do not tell their time. */
     volatile @Nullable Duration clocksWrongBy;
+    /** So far the link says that it is behind. */
+    volatile Duration unread = Duration.ZERO;
     /** No guest answers the probe of a service. */
     volatile boolean probesFail;
 
@@ -167,6 +169,11 @@ final class TwinAgents implements AutoCloseable {
 
             @Override
             public void drop(String hostId) {}
+
+            @Override
+            public long unreadNanos() {
+                return unread.toNanos();
+            }
         };
     }
 

@@ -96,7 +96,7 @@ public final class Core {
                 turn.leads = false;
                 turn.leading = false;
             }
-            case Event.Tick ignored -> tick(turn);
+            case Event.Tick tick -> tick(turn, tick.readNanos());
             case Event.HostConnected connected -> {
                 if (turn.hosts().containsKey(connected.host())) {
                     HostReports.connected(turn, connected.host(), connected.hello());
@@ -194,8 +194,8 @@ public final class Core {
         turn.planDue = true;
     }
 
-    private static void tick(StepDraft turn) {
-        Suspicions.tick(turn);
+    private static void tick(StepDraft turn, long readNanos) {
+        Suspicions.tick(turn, readNanos);
         if (!turn.leading) {
             return;
         }

@@ -744,6 +744,10 @@ public enum Message implements Wording {
             WARNING,
             "The manager's clock has jumped by {0} s, and the hosts' clocks do not confirm that. The manager keeps to the time from before. Check its time server. If the new time is right, correct the hosts' clocks.",
             "管理节点的时钟跳变了 {0} 秒，但各主机的时钟未能印证。管理节点继续沿用跳变前的时间。请检查其时间服务器。如果新时间正确，请校正各主机的时钟。"),
+    ALARM_MANAGER_BEHIND(
+            WARNING,
+            "The manager is behind with the hosts' reports, so a failover takes longer. Give it more processor time, and check its database's disk.",
+            "管理节点未能及时处理各主机的上报，故障切换会因此变慢。请为其分配更多 CPU，并检查其数据库所在的磁盘。"),
     ALARM_BACKUP_LATE(
             WARNING,
             "A backup of the manager is due every night, and none was made for {0} days. Find out why: \"journalctl -u holdfast-backup\". Then make one: \"holdfast backup create\".",

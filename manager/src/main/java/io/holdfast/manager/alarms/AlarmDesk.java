@@ -94,10 +94,7 @@ public final class AlarmDesk {
     }
 
     List<Api.Alarm> ofClusters(List<State> states) {
-        return marked(states.stream()
-                .flatMap(state -> story.alarms(state).stream())
-                .map(Api.Alarm::new)
-                .toList());
+        return marked(story.alarms(states).stream().map(Api.Alarm::new).toList());
     }
 
     private List<Api.Alarm> ofNodes() {

@@ -13,6 +13,7 @@ import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.manager.engine.Inbox.Item;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.OperationRecord;
@@ -27,12 +28,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shell round the core for one cluster: one queue, one thread, and for each event: step → commit → commands
- * (docs/development/architecture.md, "The step function").
+ * The shell round the core for one cluster: one queue, one thread, and for each event, or each group of them: step →
+ * commit → commands (docs/development/architecture.md, "The step function").
  *
  * <p>Nothing is carried out, and no request is answered, before its changes are committed, and nothing at all is unless
  * the process may act under the state's epoch. A failed commit leaves the outcome unknown: the state is loaded again
@@ -52,32 +50,21 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterLoop.class);
-    /**
-     * Far above what a cluster of 250 hosts sends in a second; beyond it reports are dropped, which the core sees as
-     * silence.
-     */
-    private static final int QUEUE_LIMIT = 20_000;
-
-    private static final int DROPS_A_LINE = 1000;
     private static final long RETRY_MILLIS = 500;
 
     private final ClusterId cluster;
     private final Ledger ledger;
     private final ManagerClock clock;
     private final Shell shell;
-    private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE_LIMIT);
-    private final AtomicBoolean tickWaits = new AtomicBoolean();
-    private final Object intake = new Object();
+    private final Inbox inbox;
     private final Thread thread;
     private volatile State state;
     private volatile boolean stopped;
     private volatile Limits limits = Limits.NONE;
     private volatile CompletableFuture<Boolean> nextCommit = new CompletableFuture<>();
     private volatile @Nullable Recorder recorder;
-    /** Guarded by {@link #intake}. */
-    private long dropped;
-    /** Guarded by {@link #intake}. */
-    private final WaitingReports reports = new WaitingReports();
+    private volatile boolean busy;
+    private volatile @Nullable Long doneNanos;
 
     /**
      * What the loop needs from outside. Its methods are called on the loop's thread, and must not wait for the network.
@@ -104,25 +91,6 @@ public final class ClusterLoop implements AutoCloseable {
         void deposed(long epoch, DeposedException cause);
     }
 
-    /** What waits in the queue. */
-    private sealed interface Item {
-        record Learned(Event event) implements Item {}
-
-        record Reported(WaitingReports.Place place) implements Item {}
-
-        record Asked(Now now, Submission submission, CompletableFuture<Answer> answer) implements Item {}
-
-        /** @param stored null: nothing has moved since it was followed last */
-        record TakeOver(Now now, long epoch, @Nullable StoredState stored) implements Item {}
-
-        record Follow(StoredState stored) implements Item {}
-
-        /** A mark in the queue. It is completed when everything before it has been dealt with. */
-        record Mark(CompletableFuture<Boolean> reached) implements Item {}
-
-        record Stop() implements Item {}
-    }
-
     /**
      * @param restored the state to begin with, from the database
      * @param clock monotonic, the same for all loops of a process
@@ -133,12 +101,14 @@ public final class ClusterLoop implements AutoCloseable {
         this.ledger = ledger;
         this.clock = clock;
         this.shell = shell;
+        inbox = new Inbox(cluster, clock);
         this.thread =
                 Thread.ofPlatform().name("cluster-" + restored.cluster().name()).unstarted(this::run);
     }
 
     /** Begins to step, as the leader of this epoch. */
     public void lead(long epoch) {
+        busy = Core.busy(state, clock.get());
         learn(now -> new Event.BecameLeader(now, epoch));
         thread.start();
     }
@@ -154,31 +124,19 @@ public final class ClusterLoop implements AutoCloseable {
      * @param stored what the database holds since the epoch was taken; null: what was given to {@link #follow} last
      */
     public void takeOver(long epoch, @Nullable StoredState stored) {
-        put(new Item.TakeOver(clock.get(), epoch, stored));
+        inbox.put(new Item.TakeOver(clock.get(), epoch, stored));
     }
 
     /** Takes in what another leader has written. */
     public void follow(StoredState stored) {
-        put(new Item.Follow(stored));
+        inbox.put(new Item.Follow(stored));
     }
 
     /** Completes when everything that waits now has been dealt with. */
     public CompletableFuture<Boolean> mark() {
         CompletableFuture<Boolean> reached = new CompletableFuture<>();
-        put(new Item.Mark(reached));
+        inbox.put(new Item.Mark(reached));
         return reached;
-    }
-
-    /** These come seldom and must not be lost: room is made at the expense of what agents will say again. */
-    private void put(Item item) {
-        synchronized (intake) {
-            while (!queue.offer(item)) {
-                tickWaits.set(false);
-                if (queue.poll() instanceof Item.Asked asked) {
-                    asked.answer().completeExceptionally(new BusyException());
-                }
-            }
-        }
     }
 
     void limitBy(Limits all) {
@@ -230,9 +188,14 @@ public final class ClusterLoop implements AutoCloseable {
         return state;
     }
 
-    /** See {@link Core#busy}; any thread. */
+    /** {@link Core#busy} as of the last tick; any thread. */
     boolean busy() {
-        return Core.busy(state, clock.get());
+        return busy;
+    }
+
+    /** The age of the oldest report that may not have been dealt with yet; any thread. */
+    long behindNanos() {
+        return doneNanos instanceof Long done ? clock.get().monotonicNanos() - done : 0;
     }
 
     /** Whether the machine that says Hello is this host; by the state as of now. */
@@ -245,39 +208,12 @@ public final class ClusterLoop implements AutoCloseable {
      * as a network may do, too.
      */
     public void learn(Function<Now, Event> what) {
-        synchronized (intake) {
-            if (!offer(what.apply(clock.get()))) {
-                tickWaits.set(false); // It may have been the tick, and then no other would ever follow.
-                // A line for each would fill the disk, and slow the manager down further.
-                if (dropped++ % DROPS_A_LINE == 0) {
-                    LOG.warn(
-                            "Cluster {} is more than {} events behind: {} dropped so far",
-                            cluster,
-                            QUEUE_LIMIT,
-                            dropped);
-                }
-            }
-        }
+        inbox.learn(what);
     }
 
-    private boolean offer(Event event) {
-        if (event instanceof Event.HostReported report) {
-            WaitingReports.Place place = new WaitingReports.Place(report);
-            boolean queued = queue.offer(new Item.Reported(place));
-            if (queued) {
-                reports.queued(report.host(), place);
-            }
-            return queued;
-        }
-        reports.before(event);
-        return queue.offer(new Item.Learned(event));
-    }
-
-    /** Lets time pass; at most one tick waits in the queue. */
-    public void tick() {
-        if (tickWaits.compareAndSet(false, true)) {
-            learn(Event.Tick::new);
-        }
+    /** Lets time pass. See {@link Event.Tick#readNanos}. */
+    public void tick(long readNanos) {
+        inbox.tick(readNanos);
     }
 
     /**
@@ -287,10 +223,8 @@ public final class ClusterLoop implements AutoCloseable {
      */
     public CompletableFuture<Answer> ask(Submission submission) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
-        synchronized (intake) {
-            if (stopped || !queue.offer(new Item.Asked(clock.get(), submission, answer))) {
-                answer.completeExceptionally(new BusyException());
-            }
+        if (stopped || !inbox.ask(submission, answer)) {
+            answer.completeExceptionally(new BusyException());
         }
         return answer;
     }
@@ -299,8 +233,7 @@ public final class ClusterLoop implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        queue.clear();
-        queue.add(new Item.Stop());
+        inbox.stop();
         if (Thread.currentThread() != thread) {
             try {
                 thread.join(10_000);
@@ -313,7 +246,7 @@ public final class ClusterLoop implements AutoCloseable {
     private void run() {
         try {
             while (!stopped) {
-                take(queue.take());
+                take(inbox.take());
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -325,11 +258,6 @@ public final class ClusterLoop implements AutoCloseable {
         try {
             switch (item) {
                 case Item.Learned learned -> learned(learned.event());
-                case Item.Reported reported -> {
-                    if (reported.place().report() instanceof Event.HostReported report) {
-                        learned(report);
-                    }
-                }
                 case Item.Asked asked -> asked(asked);
                 case Item.TakeOver take -> takenOver(take);
                 case Item.Follow follow -> followed(follow.stored());
@@ -348,29 +276,56 @@ public final class ClusterLoop implements AutoCloseable {
         }
     }
 
-    private void learned(Event event) throws InterruptedException {
-        if (event instanceof Event.Tick) {
-            tickWaits.set(false);
-        }
+    private void learned(Event first) throws InterruptedException {
+        Event event = first;
         for (int tries = 1; !stopped; tries++) {
+            StepGroup group = new StepGroup(state, event);
+            group.fillFrom(inbox);
+            event = group.steps().getLast().event();
+            State before = state;
             try {
-                Step step = Core.step(state, event);
-                commitAndCarryOut(event, step);
-                leadAboveRaisedEpoch(step.changes(), event.now());
+                commitAndCarryOut(group);
+                leadAboveRaisedEpoch(group.steps().getLast().step().changes(), event.now());
                 return;
             } catch (StorageException failure) {
                 LOG.error(
                         "Commit failed ({} times): {}; loading the state again", tries, failure.getMessage(), failure);
+                keepWhatWasLearned(before, group);
                 if (!reload(event.now())) {
                     followed(event);
                     return;
                 }
             } catch (DeposedException lost) {
+                keepWhatWasLearned(before, group);
                 stepDown(lost, event.now());
                 followed(event);
                 return;
+            } catch (RuntimeException failure) {
+                keepWhatWasLearned(before, group);
+                throw failure;
             }
         }
+    }
+
+    /**
+     * Takes all events of a failed group but the last in as a standby would. They are not decided again: the group may
+     * be stored after all, and then they would be older than the database.
+     */
+    private void keepWhatWasLearned(State before, StepGroup failed) {
+        List<Event> events = failed.events();
+        if (events.size() == 1) {
+            return;
+        }
+        State known = Core.step(
+                        before, new Event.LostLeadership(events.getFirst().now()))
+                .state();
+        for (Event event : events.subList(0, events.size() - 1)) {
+            known = Core.step(known, event).state();
+        }
+        State.Memory memory = known.memory();
+        state = State.recall(
+                state.stored(),
+                new State.Memory(before.leading(), memory.counter(), memory.health(), memory.working()));
     }
 
     /** Agents have seen higher epochs than this manager's: they obey the next one only. */
@@ -409,8 +364,7 @@ public final class ClusterLoop implements AutoCloseable {
     }
 
     private void lead(Now now, long epoch) throws DeposedException {
-        Event event = new Event.BecameLeader(now, epoch);
-        commitAndCarryOut(event, Core.step(state, event));
+        commitAndCarryOut(new StepGroup(state, new Event.BecameLeader(now, epoch)));
     }
 
     private void followed(StoredState stored) {
@@ -420,20 +374,23 @@ public final class ClusterLoop implements AutoCloseable {
         }
     }
 
-    private void commitAndCarryOut(Event event, Step step) throws DeposedException {
-        String cause = event.getClass().getSimpleName();
-        List<TimelineRecord> lines = step.changes().isEmpty()
+    private void commitAndCarryOut(StepGroup group) throws DeposedException {
+        List<Change> changes = group.changes();
+        String cause = group.steps().getFirst().event().getClass().getSimpleName();
+        List<TimelineRecord> lines = changes.isEmpty()
                 ? List.of()
                 : commit(new Transaction(
-                        cluster,
-                        cause,
-                        step.changes(),
-                        Map.of(),
-                        null,
-                        step.state().epoch()));
-        State before = state;
-        publish(step.state(), step.changes(), step.commands(), lines);
-        record(before, event, step);
+                        cluster, cause, changes, Map.of(), null, group.state().epoch()));
+        int left = group.steps().size();
+        for (StepGroup.Taken taken : group.steps()) {
+            Step step = taken.step();
+            publish(step.state(), step.changes(), step.commands(), --left == 0 ? lines : List.of());
+            record(taken.before(), taken.event(), step);
+            if (taken.event() instanceof Event.Tick tick) {
+                doneNanos = tick.readNanos();
+                busy = Core.busy(state, tick.now());
+            }
+        }
     }
 
     private List<TimelineRecord> commit(Transaction transaction) throws DeposedException {

@@ -1,6 +1,7 @@
 package io.holdfast.manager.engine;
 
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.replay.Recording;
@@ -8,13 +9,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The loops of all clusters of one manager; read by any thread. */
 public final class Clusters {
+    private static final long BEHIND_NANOS = 1_000_000_000L;
+
     private final Map<ClusterId, ClusterLoop> loops = new ConcurrentSkipListMap<>();
+    /** Where each host was found last. Every report asks. */
+    private final Map<HostId, ClusterLoop> homes = new ConcurrentHashMap<>();
 
     private volatile Limits limits = Limits.NONE;
     private volatile @Nullable Consumer<Recording> records;
@@ -49,13 +55,30 @@ public final class Clusters {
 
     /** Whether any cluster needs the processor now. Work that can wait leaves it to that cluster's loop. */
     public boolean busy() {
-        return loops.values().stream().anyMatch(ClusterLoop::busy);
+        return loops.values().stream().anyMatch(ClusterLoop::busy) || overloaded();
+    }
+
+    /** Whether reports wait for so long that a failover would be late. */
+    public boolean behind() {
+        return loops.values().stream().anyMatch(loop -> loop.behindNanos() > BEHIND_NANOS);
+    }
+
+    /** Behind, and so large that it helps to put other work off. */
+    public boolean overloaded() {
+        return behind()
+                && states().stream().mapToInt(state -> state.hosts().size()).sum() > Cluster.CROWD;
     }
 
     /** The cluster that this host belongs to. */
     public Optional<ClusterLoop> of(HostId host) {
-        return loops.values().stream()
+        ClusterLoop known = homes.get(host);
+        if (known != null && known.state().hosts().containsKey(host)) {
+            return Optional.of(known);
+        }
+        Optional<ClusterLoop> found = loops.values().stream()
                 .filter(loop -> loop.state().hosts().containsKey(host))
                 .findFirst();
+        found.ifPresentOrElse(loop -> homes.put(host, loop), () -> homes.remove(host));
+        return found;
     }
 }

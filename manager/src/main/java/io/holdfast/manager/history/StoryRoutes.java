@@ -135,12 +135,22 @@ public final class StoryRoutes {
 
     /** The alarms that stand in a cluster, as far as the caller sees them. */
     public List<ObjectNode> alarms(State state) {
+        return alarms(state, ofManager.get());
+    }
+
+    /** Of several clusters. Finding the manager's own alarms looks at all hosts, so it is done once. */
+    public List<ObjectNode> alarms(List<State> states) {
+        List<Alarm> own = ofManager.get();
+        return states.stream().flatMap(state -> alarms(state, own).stream()).toList();
+    }
+
+    private List<ObjectNode> alarms(State state, List<Alarm> own) {
         List<ObjectNode> result = new ArrayList<>();
         state.alarms().values().forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
         monitor.alarms(state).forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
         database.alarms(state).forEach(alarm -> result.add(StoryView.alarm(state, alarm, true)));
         List<State> states = clusters.states();
-        for (Alarm alarm : ofManager.get()) {
+        for (Alarm alarm : own) {
             if (AlarmObjects.home(states, alarm)
                     .cluster()
                     .id()

@@ -11,6 +11,7 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.engine.CommandRunner;
 import io.holdfast.manager.link.AgentConfigurations;
+import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.VmCopies;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.LeadershipStore;
@@ -40,9 +41,6 @@ import org.slf4j.LoggerFactory;
 /** Runs the loop of each cluster under this manager's leadership: alone at once, or as one of a pair in its turn. */
 public final class Leading {
     private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
-    /** After a pause of the whole process, what came in meanwhile is taken in before time is said to have passed. */
-    private static final long STALL_MILLIS = 400;
-
     /** How often a standby looks whether the leader has written. */
     private static final long FOLLOW_MILLIS = 250;
     /** So long at most a planned switch-over waits for what was taken in before. */
@@ -60,7 +58,6 @@ public final class Leading {
     private final LeadershipView leadership;
     private final @Nullable PairLeadership pairLeadership;
     private final @Nullable PairRole role;
-    private long lastTickNanos;
     private volatile long epoch;
 
     /**
@@ -129,19 +126,19 @@ public final class Leading {
     }
 
     /** Starts the ticks, at a fixed rate. They end when the returned thread is interrupted. */
-    public Thread startTicks(Duration period) {
-        lastTickNanos = nanos();
+    public Thread startTicks(Duration period, AgentLink link) {
         return Thread.ofPlatform()
                 .name("timers")
                 .daemon()
-                .start(node.clock().tracked("timers", () -> tickEvery(period)));
+                .start(node.clock().tracked("timers", () -> tickEvery(period, link)));
     }
 
-    private void tickEvery(Duration period) {
+    private void tickEvery(Duration period, AgentLink link) {
         try {
-            for (long due = lastTickNanos + period.toNanos(); ; due += period.toNanos()) {
+            for (long due = nanos() + period.toNanos(); ; due = Math.max(due + period.toNanos(), nanos())) {
                 node.clock().sleep(Duration.ofNanos(Math.max(0, due - nanos())));
-                tick();
+                long readNanos = nanos() - link.unreadNanos();
+                clusters.all().forEach(loop -> loop.tick(readNanos));
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -260,18 +257,6 @@ public final class Leading {
             loop.takeOver(pairLeadership.epoch(), null);
         }
         return loop;
-    }
-
-    /** Tells every loop that time has passed. */
-    private void tick() {
-        long now = nanos();
-        boolean stalled = now - lastTickNanos > TimeUnit.MILLISECONDS.toNanos(STALL_MILLIS);
-        lastTickNanos = now;
-        if (stalled) {
-            LOG.warn("This process stood still for more than {} ms", STALL_MILLIS);
-            return; // The next tick comes after the network's threads have had their turn.
-        }
-        clusters.all().forEach(ClusterLoop::tick);
     }
 
     /** Sends each host of a cluster its Welcome. */

@@ -5,6 +5,7 @@ import io.holdfast.core.Change;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.State;
 import io.holdfast.core.healing.Roster;
+import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.pki.DatabaseAuthority;
@@ -42,6 +43,7 @@ public final class AgentConfigurations {
     private final Path directory;
     private final LongFunction<@Nullable Arbiter> arbiter;
     private final Map<String, String> reachedAt = new ConcurrentHashMap<>();
+    private final Map<ClusterId, Circle> circles = new ConcurrentHashMap<>();
     private volatile Supplier<Roster> roster = () -> Roster.EMPTY;
 
     /**
@@ -100,11 +102,19 @@ public final class AgentConfigurations {
     /** The greeting for a host of this state; null: the state does not know the host. */
     public @Nullable Welcome of(State state, HostId id) {
         Host host = state.hosts().get(id);
-        return host == null ? null : of(state, host, Circle.of(state));
+        return host == null ? null : of(state, host, circle(state));
+    }
+
+    /** Made once for all hosts that dial after a start. */
+    @SuppressWarnings("ReferenceEquality") // The state's maps never change.
+    private Circle circle(State state) {
+        return circles.compute(
+                state.cluster().id(),
+                (_, last) -> last != null && last.inventory() == state.hosts() ? last : Circle.of(state));
     }
 
     /** What is the same in all greetings of a cluster. */
-    private record Circle(List<Peer> hosts, int witnesses) {
+    private record Circle(Map<HostId, Host> inventory, List<Peer> hosts, int witnesses) {
         static Circle of(State state) {
             Collection<Host> hosts = state.hosts().values();
             // A witness must see every slot of its host. Where hosts differ in their datastores, all report everything.
@@ -114,7 +124,9 @@ public final class AgentConfigurations {
                             .count()
                     == 1;
             return new Circle(
-                    hosts.stream().map(AgentCommands::peer).toList(), alike ? LeaseView.witnesses(hosts.size()) : 0);
+                    state.hosts(),
+                    hosts.stream().map(AgentCommands::peer).toList(),
+                    alike ? LeaseView.witnesses(hosts.size()) : 0);
         }
     }
 
@@ -148,7 +160,7 @@ public final class AgentConfigurations {
 
     /** Sends each host of this state its greeting anew. */
     public void sendAll(State state, AgentLink link) {
-        Circle circle = Circle.of(state);
+        Circle circle = circle(state);
         for (Host host : state.hosts().values()) {
             link.send(
                     host.id().value(),

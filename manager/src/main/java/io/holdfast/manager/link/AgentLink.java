@@ -14,6 +14,14 @@ public interface AgentLink {
      */
     boolean send(String hostId, ManagerMessage message);
 
+    /**
+     * All that had reached this machine so long before this call has been told to the listener. Waits a moment for that
+     * time to become 0.
+     */
+    default long unreadNanos() throws InterruptedException {
+        return 0;
+    }
+
     /** Ends the stream of this host, when it has one: its certificate is no longer welcome. */
     void drop(String hostId);
 

@@ -69,6 +69,9 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     /** Reports are a few kilobytes; the largest is a host with a thousand VMs. */
     private static final int MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 
+    /** Messages that wait for an agent which reads none. Later ones are dropped, as for an agent that is away. */
+    private static final int MOST_UNSENT = 10_000;
+
     private static final String REPLACED =
             "This host has been enrolled anew since:" + " copy the folder of the last enrolment, or enrol it again";
     private static final long RENEWAL_PAUSE_NANOS = TimeUnit.HOURS.toNanos(12);
@@ -86,6 +89,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     private final AgentListener listener;
     private final LazyAuthority authority;
     private final LongSupplier wallMillis;
+    private final LinkThreads threads = new LinkThreads();
     private final Server server;
 
     /**
@@ -125,7 +129,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                 .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
                 .build();
         // The calls only enqueue, so they run on the network's threads.
-        this.server = NettyServerBuilder.forAddress(address, credentials)
+        this.server = threads.serve(NettyServerBuilder.forAddress(address, credentials))
                 .directExecutor()
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
@@ -157,6 +161,11 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     public boolean send(String hostId, ManagerMessage message) {
         Stream stream = streams.get(hostId);
         return stream != null && stream.send(message);
+    }
+
+    @Override
+    public long unreadNanos() throws InterruptedException {
+        return threads.unreadNanos();
     }
 
     @Override
@@ -192,6 +201,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }
+        threads.close();
     }
 
     private static InputStream pem(String text) {
@@ -292,6 +302,8 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
         private final String remoteAddress;
         private final ServerCallStreamObserver<ManagerMessage> answers;
         private final RepeatedVms vms = new RepeatedVms();
+        private final ReportBacklog reports = new ReportBacklog(threads.afterRound(), this::reported);
+        private int unsent;
         private boolean ended;
         private volatile String authorities = "";
         private String sentAuthorities = "";
@@ -310,11 +322,15 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             this.localAddress = localAddress;
             this.remoteAddress = remoteAddress;
             this.answers = answers;
-            answers.setOnCancelHandler(() -> gone("cancelled"));
+            answers.setOnCancelHandler(() -> {
+                reports.flush();
+                gone("cancelled");
+            });
         }
 
         synchronized boolean send(ManagerMessage message) {
-            if (ended || answers.isCancelled()) {
+            unsent = answers.isReady() ? 0 : Math.min(unsent + 1, MOST_UNSENT);
+            if (ended || answers.isCancelled() || unsent == MOST_UNSENT) {
                 return false;
             }
             answers.onNext(message);
@@ -338,11 +354,15 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                 end(Status.UNAUTHENTICATED.withDescription(REPLACED));
                 return;
             }
+            if (message.hasReport()) {
+                reports.read(vms.putBack(message.getReport()));
+                return;
+            }
+            reports.flush();
             if (message.hasHello()) {
                 greet(message);
                 return;
             }
-            Report report = message.hasReport() ? vms.putBack(message.getReport()) : null;
             synchronized (ofHost) {
                 if (streams.get(hostId) != this) {
                     // A newer stream of this host has taken over, or Hello has not come. What comes late here is void:
@@ -351,14 +371,20 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                 }
                 if (message.hasCertificateEndsWallMillis()) {
                     listener.certificate(hostId, message.getCertificateEndsWallMillis());
-                } else if (report != null) {
-                    authorities = report.getAuthorities();
-                    lookAtCertificate(report.getWallMillis());
-                    listener.reported(hostId, report);
                 } else if (message.hasUsage()) {
                     listener.sampled(hostId, message.getUsage());
                 } else if (message.hasResult()) {
                     listener.resulted(hostId, message.getResult());
+                }
+            }
+        }
+
+        private void reported(Report report) {
+            synchronized (ofHost) {
+                if (streams.get(hostId) == this) {
+                    authorities = report.getAuthorities();
+                    lookAtCertificate(report.getWallMillis());
+                    listener.reported(hostId, report);
                 }
             }
         }
@@ -456,11 +482,13 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
 
         @Override
         public void onError(Throwable failure) {
+            reports.flush();
             gone(failure.getMessage());
         }
 
         @Override
         public void onCompleted() {
+            reports.flush();
             synchronized (this) {
                 if (!ended) {
                     ended = true;

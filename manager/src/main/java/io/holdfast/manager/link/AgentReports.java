@@ -84,10 +84,20 @@ public final class AgentReports {
 
     /** A report. */
     public static io.holdfast.core.health.Report report(Report report, Map<VmId, Vm> vms) {
+        return report(report, vms(report, vms));
+    }
+
+    static List<VmStatus> vms(Report report, Map<VmId, Vm> vms) {
+        // A list of this kind is not copied again by the core.
+        return List.copyOf(report.getVmsList().stream().map(vm -> vm(vm, vms)).toList());
+    }
+
+    /** A report whose VMs are translated already. */
+    public static io.holdfast.core.health.Report report(Report report, List<VmStatus> vms) {
         return new io.holdfast.core.health.Report(
                 report.getSequence(),
                 report.getLeasesList().stream().map(AgentReports::lease).toList(),
-                report.getVmsList().stream().map(vm -> vm(vm, vms)).toList(),
+                vms,
                 report.getUplinksList().stream().map(AgentReports::uplink).toList(),
                 report.getObservationsList().stream()
                         .map(AgentReports::observation)
@@ -313,15 +323,17 @@ public final class AgentReports {
                 plane(seen.getManagement()),
                 plane(seen.getBusiness()),
                 seen.getMailboxAcknowledged(),
-                seen.getVmsList().stream()
-                        .filter(vm -> !HandOverMarks.isMark(vm))
-                        .map(vm -> new SlotVm(
-                                new VmId(vm.getVmId()),
-                                vm.getRun(),
-                                vm.getEnded(),
-                                HandOverMarks.marked(vm, seen.getVmsList()),
-                                ParkedMarks.marked(vm, seen.getVmsList())))
-                        .toList(),
+                seen.getVmsCount() == 0
+                        ? List.of()
+                        : seen.getVmsList().stream()
+                                .filter(vm -> !HandOverMarks.isMark(vm))
+                                .map(vm -> new SlotVm(
+                                        new VmId(vm.getVmId()),
+                                        vm.getRun(),
+                                        vm.getEnded(),
+                                        HandOverMarks.marked(vm, seen.getVmsList()),
+                                        ParkedMarks.marked(vm, seen.getVmsList())))
+                                .toList(),
                 seen.getRunsLeftOut());
     }
 

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Gives each host a key for its lease slots, and checks the slots that observers report. A key is derived from the
@@ -36,11 +37,14 @@ public final class SlotKeys {
      */
     public record Checked(Report report, long keyInUse, List<DatastoreId> forged, boolean news) {}
 
-    private static final int MOST_REMEMBERED = 10_000;
+    /** One key of one host, and the last slot that it was found to seal on each datastore. */
+    private record Proven(long number, Predicate<LeaseObservation> seals, Map<String, LeaseObservation> last) {}
 
-    private final Map<String, LeaseObservation> lastSealed = new ConcurrentHashMap<>();
+    /** For each host; more than it has datastores. */
+    private static final int MOST_REMEMBERED = 256;
+
     /** By host. Only a seal that holds puts a key here, so made-up hosts take no room. */
-    private final Map<String, SlotKey> provenKeys = new ConcurrentHashMap<>();
+    private final Map<String, Proven> provenKeys = new ConcurrentHashMap<>();
 
     private final BiFunction<String, Long, byte[]> secrets;
     private final Map<String, Long> numbers = new ConcurrentHashMap<>();
@@ -61,10 +65,6 @@ public final class SlotKeys {
     }
 
     private SlotKey key(String hostId, long number) {
-        SlotKey proven = provenKeys.get(hostId);
-        if (proven != null && proven.getNumber() == number) {
-            return proven;
-        }
         return SlotKey.newBuilder()
                 .setNumber(number)
                 .setSecret(ByteString.copyFrom(secrets.apply(hostId, number)))
@@ -127,20 +127,21 @@ public final class SlotKeys {
 
     /** All observers report the same slot of a dead host, twice a second. Its seal is computed once. */
     private boolean sealed(LeaseObservation seen) {
-        LeaseObservation content = seen.toBuilder().clearUnchangedMillis().build();
-        String slot = seen.getHostId() + "/" + seen.getDatastoreId() + "/" + seen.getRunsLeftOut();
-        if (content.equals(lastSealed.get(slot))) {
+        long number = seen.getSeal().getKeyNumber();
+        Proven key = provenKeys.get(seen.getHostId());
+        if (key == null || key.number() != number) {
+            key = new Proven(number, SlotSeals.checker(key(seen.getHostId(), number)), new ConcurrentHashMap<>());
+        } else if (key.last().get(seen.getDatastoreId()) instanceof LeaseObservation last
+                && SlotSeals.alike(last, seen)) {
             return true;
         }
-        SlotKey key = key(seen.getHostId(), seen.getSeal().getKeyNumber());
-        if (!SlotSeals.holds(key, seen)) {
+        if (!key.seals().test(seen)) {
             return false;
         }
         provenKeys.put(seen.getHostId(), key);
-        if (lastSealed.size() >= MOST_REMEMBERED) {
-            lastSealed.clear();
+        if (key.last().size() < MOST_REMEMBERED) {
+            key.last().put(seen.getDatastoreId(), seen);
         }
-        lastSealed.put(slot, content);
         return true;
     }
 

@@ -19,8 +19,10 @@ import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.VmCopy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
@@ -37,6 +39,8 @@ public final class VmCopies {
     private final HostCalls hosts;
     private final SecretBox box;
     private final VmCopyJson json = new VmCopyJson();
+    /** A VM waits once, with the latest state. */
+    private final Map<VmId, State> waiting = new ConcurrentHashMap<>();
     /** In order, and never on the thread that decides. */
     private final Executor sender = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("vm-copies").factory());
@@ -59,7 +63,10 @@ public final class VmCopies {
     }
 
     private void sendSoon(State state, VmId id) {
-        sender.execute(hosts.clock().tracked("vm-copies", () -> send(state, id)));
+        if (waiting.put(id, state) == null) {
+            sender.execute(hosts.clock()
+                    .tracked("vm-copies", () -> send(Objects.requireNonNull(waiting.remove(id)), id)));
+        }
     }
 
     private void send(State state, VmId id) {

@@ -35,6 +35,9 @@ public final class PerformanceHistory {
     /** Samples are written in batches, because the cluster's database flushes to the same disk. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
+    /** Hosts send a sample each minute, and a later one takes the place of one that waits. */
+    private static final Duration MOST_WAIT = Duration.ofSeconds(45);
+
     private static final Duration IDLE = Duration.ofMillis(500);
     /** The last room on the disk belongs to the cluster's database. */
     private static final long RESERVED_BYTES = 256L << 20;
@@ -64,7 +67,10 @@ public final class PerformanceHistory {
 
     /** Writes what has come. Samples that wait when the manager closes are dropped. */
     public void start(Workers workers) {
-        workers.every("performance", IDLE, () -> wrote ? PAUSE : IDLE, this::writeNews);
+        workers.every("performance", IDLE, () -> wrote ? PAUSE : IDLE, () -> {
+            workers.awaitCalm(MOST_WAIT);
+            writeNews();
+        });
     }
 
     /** Never waits. Figures about a VM that is not placed on this host are dropped. */

@@ -10,6 +10,7 @@ import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.SecureBootCheck;
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -56,7 +57,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadinessDesk {
     private static final long PAUSE_MILLIS = 2000;
-    private static final long MOST_WAIT_MILLIS = 30_000;
+    private static final Duration MOST_WAIT = Duration.ofSeconds(30);
+
+    /** After a large cluster the round rests so many times as long as that took. */
+    private static final int REST = 10;
 
     private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
     /** Codes of the supervisor's alarms while which the other node could not take over with everything. */
@@ -138,13 +142,6 @@ public final class ReadinessDesk {
         return Duration.ofMillis(Math.max(PAUSE_MILLIS, vms));
     }
 
-    /** Judging would slow a failover down. And a cluster whose agents are still dialling would be judged as broken. */
-    private void awaitCalm(Workers workers, long latestNanos) throws InterruptedException {
-        while (parts.clusters().busy() && now().monotonicNanos() - latestNanos < 0) {
-            workers.sleep(PAUSE_MILLIS);
-        }
-    }
-
     /** Alarms about disks that fill up, clocks that go wrong, and reserves and recovery times that are broken. */
     public List<Alarm> alarms() {
         long wall = now().wallMillis();
@@ -157,13 +154,18 @@ public final class ReadinessDesk {
     }
 
     private void round(Workers workers) throws InterruptedException {
-        long latestNanos = now().monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(MOST_WAIT_MILLIS);
         try {
             for (ClusterLoop loop : parts.clusters().all()) {
-                awaitCalm(workers, latestNanos);
+                // A cluster whose agents are still dialling would also be judged as broken.
+                workers.awaitCalm(MOST_WAIT);
                 State state = loop.state();
                 if (state.leading()) {
+                    long began = workers.nanos();
                     look(state);
+                    if (state.hosts().size() > Cluster.CROWD) {
+                        workers.sleep(
+                                Duration.ofNanos(Math.min(REST * (workers.nanos() - began), MOST_WAIT.toNanos())));
+                    }
                 } else {
                     latest.remove(state.cluster().id());
                     reserves.note(state.cluster(), List.of(), 0);

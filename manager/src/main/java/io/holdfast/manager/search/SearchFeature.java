@@ -8,6 +8,7 @@ import io.holdfast.manager.http.Query;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.LastSamples;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,10 @@ public final class SearchFeature {
                         String.valueOf(LONGEST_QUERY));
             }
             int limit = Query.limit(context);
+            if (frame.clusters().overloaded()) {
+                context.header("Retry-After", "5");
+                throw ProblemException.of(ProblemText.BUSY);
+            }
             List<State> states = Directory.asked(context, frame.clusters(), frame.directory());
             Search search = new Search(new SearchText(text), samples);
             if (!text.isEmpty()) {

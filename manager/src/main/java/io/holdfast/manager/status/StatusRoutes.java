@@ -162,7 +162,6 @@ public final class StatusRoutes {
         int hosts = 0;
         int connected = 0;
         int failovers = 0;
-        int alarms = 0;
         for (State state : states) {
             if (rights.sees(state)) {
                 hosts += state.hosts().size();
@@ -171,11 +170,10 @@ public final class StatusRoutes {
                         .count();
                 failovers += state.failovers().size();
             }
-            alarms += story.alarms(state).size();
         }
         result.hosts(new Api.Status.Hosts().total(hosts).connected(connected));
         result.vms(vmFigures(rights, states, countsProtected));
-        return result.activeFailovers(failovers).alarms(alarms);
+        return result.activeFailovers(failovers).alarms(story.alarms(states).size());
     }
 
     private Api.Status.Vms vmFigures(Rights rights, List<State> states, boolean countsProtected) {
@@ -272,8 +270,8 @@ public final class StatusRoutes {
                                 .distinct()
                                 .toList());
             }
-            story.alarms(state).forEach(alarm -> alarms.add(new Api.Alarm(alarm)));
         }
+        story.alarms(states).forEach(alarm -> alarms.add(new Api.Alarm(alarm)));
         List<Api.Failover> failovers = new ArrayList<>();
         story.newest(states, SNAPSHOT_FAILOVERS).forEach(failover -> failovers.add(new Api.Failover(failover)));
         List<Api.Event> events =

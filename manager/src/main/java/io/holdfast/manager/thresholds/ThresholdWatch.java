@@ -46,7 +46,8 @@ public final class ThresholdWatch {
         frame.serve(new ThresholdRoutes(frame, watch.records, () -> watch.changed.set(true)).routes());
     }
 
-    private void look() {
+    private void look() throws InterruptedException {
+        frame.workers().awaitCalm(Duration.ofMinutes(1));
         List<State> states = frame.clusters().states();
         if (!frame.leadership().leads() || states.isEmpty() || !states.stream().allMatch(State::leading)) {
             return;

@@ -99,6 +99,13 @@ public final class EventHub {
         return false;
     }
 
+    /** An event that streams want can't be sent. They end, and their clients come back for a snapshot. */
+    synchronized void lose() {
+        missed = ++last;
+        kept.clear();
+        endStreams();
+    }
+
     /** Sends an event to all streams. */
     public synchronized void publish(String kind, JsonNode data) {
         Frame frame = frame(++last, kind, data);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +38,16 @@ public final class LiveView implements AutoCloseable {
 
     /** So many VMs are rendered in each look, in turn: a glance misses such things as a host's new name. */
     private static final int IN_TURN = 200;
+
+    /** For a failover in a large cluster, or a backlog of reports. Lines and alarms do not wait. */
+    private static final Duration MOST_WAIT = Duration.ofSeconds(2);
+
+    private static final Duration MOST_WAIT_UNWATCHED = Duration.ofSeconds(10);
+    /** Lines and alarms that wait to be rendered. Beyond that the streams begin anew, with a snapshot. */
+    private static final int MOST_WAITING = 8000;
+
+    /** While no stream carries hosts or VMs, the inventory gets one look in so many. */
+    private static final int UNRENDERED = 4;
 
     private static final Sent UNSENT = new Sent(NullNode.instance, NullNode.instance, 0);
 
@@ -59,7 +70,9 @@ public final class LiveView implements AutoCloseable {
     /** Each cluster as it was at the last look. */
     private final Map<ClusterId, State> seen = new HashMap<>();
 
+    private final AtomicInteger waiting = new AtomicInteger();
     private long looks;
+    private long unrenderedLooks;
 
     private record KnownVm(VmView.Glance glance, String sent) {}
 
@@ -86,6 +99,7 @@ public final class LiveView implements AutoCloseable {
     public void start() {
         wake = workers.every("live-view", Duration.ofMillis(LONGEST_PAUSE_MILLIS - LEAST_PAUSE_MILLIS), () -> {
             try {
+                workers.awaitCalm(hub.watched() ? MOST_WAIT : MOST_WAIT_UNWATCHED);
                 look();
             } finally {
                 workers.sleep(pauseMillis());
@@ -142,6 +156,9 @@ public final class LiveView implements AutoCloseable {
             if (latest != null) {
                 send("failover", latest);
             }
+        }
+        if (hub.watched() && !hub.watched("vm") && !hub.watched("host") && unrenderedLooks++ % UNRENDERED != 0) {
+            return; // A console of a large site asks for its lists itself.
         }
         List<State> all = states.get();
         Map<String, Sent> before = new HashMap<>(sent);
@@ -210,9 +227,18 @@ public final class LiveView implements AutoCloseable {
 
     /** For the thread that decides, which renders nothing. */
     private void sendSoon(String kind, Supplier<JsonNode> data) {
-        if (hub.wants(kind)) {
-            soon.execute(() -> hub.publish(kind, data.get()));
+        if (!hub.wants(kind)) {
+            return;
         }
+        if (waiting.get() >= MOST_WAITING) {
+            hub.lose();
+            return;
+        }
+        waiting.incrementAndGet();
+        soon.execute(() -> {
+            waiting.decrementAndGet();
+            hub.publish(kind, data.get());
+        });
     }
 
     private void send(String kind, Supplier<JsonNode> data) {

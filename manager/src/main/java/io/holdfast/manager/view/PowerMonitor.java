@@ -148,10 +148,13 @@ public final class PowerMonitor {
      * is called each second, and returns at once.
      */
     public void seekSigns() {
+        if (clusters.busy()) {
+            return;
+        }
         long turn = 0;
         for (State state : clusters.states()) {
             for (Host host : state.hosts().values()) {
-                Sought next = state.leading() && !clusters.busy() ? nextRead(state, host) : null;
+                Sought next = state.leading() ? nextRead(state, host) : null;
                 if (next != null && turn * APART_MILLIS < 1000 && asking.add(host.id())) {
                     sought.put(host.id(), next);
                     long waitMillis = APART_MILLIS * turn++;

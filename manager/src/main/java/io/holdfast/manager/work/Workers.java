@@ -10,6 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,11 +19,13 @@ import java.util.function.Supplier;
  */
 public final class Workers implements AutoCloseable {
     private static final int IDLE_SECONDS = 10;
+    private static final Duration CALM_LOOK = Duration.ofSeconds(1);
     private static final Duration END_LIMIT = Duration.ofSeconds(1);
 
     private final ManagerClock clock;
     private final Failures failures;
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
+    private volatile BooleanSupplier urgent = () -> false;
 
     /** @param told hears of each alarm that begins (true) or ends; must not wait */
     public Workers(ManagerClock clock, BiConsumer<Alarm, Boolean> told) {
@@ -41,6 +44,19 @@ public final class Workers implements AutoCloseable {
         workers.add(worker);
         worker.start();
         return worker;
+    }
+
+    /** @param urgent whether reports, grants or a failover need the processor now */
+    public void yieldWhile(BooleanSupplier urgent) {
+        this.urgent = urgent;
+    }
+
+    /** Comes before work that can wait, but no longer than this. */
+    public void awaitCalm(Duration most) throws InterruptedException {
+        long end = nanos() + most.toNanos();
+        while (urgent.getAsBoolean() && nanos() - end < 0) {
+            sleep(CALM_LOOK);
+        }
     }
 
     /** For work that waits for hosts, so that a silent one holds up no other. */

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,8 @@ class AgentLinkServerTest {
     private volatile boolean clockRead;
     private volatile long certificateEnds;
     private volatile boolean enrolledAnew;
+    /** A result keeps the link's thread until this completes. */
+    private volatile CompletableFuture<Boolean> hold = CompletableFuture.completedFuture(true);
 
     /** Knows host h1 only. */
     private final class Listener implements AgentListener {
@@ -99,6 +102,7 @@ class AgentLinkServerTest {
         @Override
         public void resulted(String hostId, CommandResult result) {
             heard.add("result " + result.getOperationId());
+            hold.join();
         }
 
         @Override
@@ -147,6 +151,7 @@ class AgentLinkServerTest {
 
     @AfterEach
     void stop() {
+        hold.complete(true);
         channels.forEach(ManagedChannel::shutdownNow);
         server.close();
     }
@@ -210,6 +215,26 @@ class AgentLinkServerTest {
                 .build());
         assertThat(List.of(String.valueOf(nextHeard()), String.valueOf(nextHeard()), String.valueOf(nextHeard())))
                 .containsExactly("connected h1", "report 1 vm", "report 2 vm");
+    }
+
+    @Test
+    void aLinkThatIsHeldUpTellsHowFarItHasRead() throws Exception {
+        hold = new CompletableFuture<>();
+        var agent = open(authority.issueForHost("h1"), new Client());
+        agent.onNext(hello("h1"));
+        agent.onNext(AgentMessage.newBuilder()
+                .setResult(CommandResult.getDefaultInstance())
+                .build());
+        await().until(() -> heard.size() == 2);
+        long held = System.nanoTime();
+        agent.onNext(report(1));
+        for (int look = 0; look < 10; look++) {
+            assertThat(System.nanoTime() - server.unreadNanos()).isLessThan(held);
+        }
+
+        hold.complete(true);
+
+        await().until(() -> heard.contains("report 1") && server.unreadNanos() == 0);
     }
 
     /** A year would be over some day, and the host could not connect any more. */

@@ -37,6 +37,16 @@ class EventHubTest {
         assertThat(kinds(without)).containsExactly("snapshot", "alarm", "alarm");
     }
 
+    @Test
+    void aLostEventEndsTheStreamsAndTheyBeginWithASnapshot() throws InterruptedException {
+        EventHub hub = new EventHub("one", System::nanoTime);
+        EventHub.Client client = hub.open(null, Set.of(), () -> NullNode.instance);
+        hub.publish("alarm", NullNode.instance);
+        hub.lose();
+        assertThat(client.ended()).isTrue();
+        assertThat(kinds(hub.open("one-1", Set.of(), () -> NullNode.instance))).containsExactly("snapshot");
+    }
+
     private static List<String> kinds(EventHub.Client client) throws InterruptedException {
         List<String> kinds = new ArrayList<>();
         for (EventHub.Frame frame = client.next(0); frame != null; frame = client.next(0)) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -63,10 +64,38 @@ public final class SlotSeals {
         return text;
     }
 
+    /** Whether {@link #holds} says the same of both. It compares all that a seal covers, and is far cheaper. */
+    public static boolean alike(LeaseObservation one, LeaseObservation other) {
+        return one.getSequence() == other.getSequence()
+                && one.getGeneration() == other.getGeneration()
+                && one.getManagementValue() == other.getManagementValue()
+                && one.getBusinessValue() == other.getBusinessValue()
+                && one.getMailboxAcknowledged() == other.getMailboxAcknowledged()
+                && one.getRunsLeftOut() == other.getRunsLeftOut()
+                && one.getDatastoreId().equals(other.getDatastoreId())
+                && one.getHostId().equals(other.getHostId())
+                && one.getSeal().equals(other.getSeal())
+                && one.getVmsList().equals(other.getVmsList());
+    }
+
     /** Whether the owner of this key has written what was seen. */
     public static boolean holds(SlotKey key, LeaseObservation seen) {
+        return holds(mac(key), seen);
+    }
+
+    /** The same for many slots, with a key that is set up once. Any thread may use it. */
+    public static Predicate<LeaseObservation> checker(SlotKey key) {
+        Mac mac = mac(key);
+        return seen -> {
+            synchronized (mac) {
+                return holds(mac, seen);
+            }
+        };
+    }
+
+    private static boolean holds(Mac mac, LeaseObservation seen) {
         boolean bare = seen.getRunsLeftOut() && seen.getVmsCount() == 0;
-        ByteString due = code(mac(key), bare ? withoutRuns(seen) : withRuns(seen));
+        ByteString due = code(mac, bare ? withoutRuns(seen) : withRuns(seen));
         ByteString borne =
                 bare ? seen.getSeal().getWithoutRuns() : seen.getSeal().getWithRuns();
         return MessageDigest.isEqual(due.toByteArray(), borne.toByteArray());

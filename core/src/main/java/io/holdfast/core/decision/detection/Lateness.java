@@ -3,27 +3,24 @@ package io.holdfast.core.decision.detection;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Suspicion;
-import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.HostId;
 
 /**
- * Puts suspicions off while a crowd of hosts is late (safety argument, section 5). Then it is nearly always the manager
- * that is behind: a thousand agents dial at once after its start, or it got no processor for a moment. Questions about
- * hundreds of hosts would keep it behind for good.
+ * Puts suspicions off while a crowd of hosts is late (safety argument, section 5). Then the cause is nearly always on
+ * the manager's side: its network pauses, or a thousand agents dial at once after its start.
  *
  * <p>Only new suspicions wait, and only for a limited time. Hosts that are suspect already are pursued as ever.
  *
  * @param late hosts that are not suspect, and whose report is overdue
  * @param unheard hosts that are not suspect, and have connected to an earlier manager but not to this process
- * @param doubted hosts that are suspect, but not found dead: for 25 s, or on the manager's side
  * @param many more than so many are a crowd. A rack is smaller, so its loss is noticed at once
  */
-public record Lateness(int late, int unheard, int doubted, int many) {
+public record Lateness(int late, int unheard, int many) {
     private static final int MANY = Cluster.CROWD;
     private static final int SHARE = 5;
     private static final long SILENCE_LIMIT_NANOS = 5_000_000_000L;
-    /** For hosts that have yet to connect, and for all others while a crowd of those dials. */
+    /** For hosts that have yet to connect. */
     private static final long DIALLING_LIMIT_NANOS = 25_000_000_000L;
     /** The last few reports of a backlog are read within this time. */
     private static final long CALM_NANOS = 400_000_000L;
@@ -44,22 +41,20 @@ public record Lateness(int late, int unheard, int doubted, int many) {
                 return true;
             }
         }
-        return of(turn).crowd();
+        return of(turn, turn.nanos()).crowd();
     }
 
     /** Counts. A small cluster never has a crowd. */
-    static Lateness of(StepDraft turn) {
+    static Lateness of(StepDraft turn, long readNanos) {
         int late = 0;
         int unheard = 0;
-        int doubted = 0;
         if (turn.hosts().size() > MANY) {
             for (HostHealth host : turn.health.values()) {
-                late += overdue(turn, host) ? 1 : 0;
+                late += overdue(turn, host, readNanos) ? 1 : 0;
                 unheard += awaited(turn, host) ? 1 : 0;
-                doubted += doubted(turn, host) ? 1 : 0;
             }
         }
-        return new Lateness(late, unheard, doubted, Math.max(MANY, turn.hosts().size() / SHARE));
+        return new Lateness(late, unheard, Math.max(MANY, turn.hosts().size() / SHARE));
     }
 
     /** Whether so many hosts are late that the manager itself is the likely cause. */
@@ -68,11 +63,10 @@ public record Lateness(int late, int unheard, int doubted, int many) {
     }
 
     /** Earlier than a suspicion: when reading stops, 30 % of the hosts are overdue before the first is suspect. */
-    private static boolean overdue(StepDraft turn, HostHealth host) {
+    private static boolean overdue(StepDraft turn, HostHealth host, long atNanos) {
         return host.suspicion() == null
                 && host.heardNanos() != 0
-                && turn.nanos() - host.heardNanos()
-                        > 1_200_000L * turn.settings().reportIntervalMillis();
+                && atNanos - host.heardNanos() > 1_200_000L * turn.settings().reportIntervalMillis();
     }
 
     private static boolean awaited(StepDraft turn, HostHealth host) {
@@ -81,25 +75,14 @@ public record Lateness(int late, int unheard, int doubted, int many) {
                 && turn.facts().containsKey(host.host());
     }
 
-    private static boolean doubted(StepDraft turn, HostHealth host) {
-        return host.suspicion() instanceof Suspicion suspicion
-                && suspicion.verdict() != Verdict.DEAD
-                && (suspicion.verdict() == Verdict.MANAGER_SIDE
-                        || turn.nanos() - suspicion.sinceNanos() < DIALLING_LIMIT_NANOS);
-    }
-
-    /**
-     * Gives the late hosts of a crowd a moment more. Once for each tick. The crowd's suspects count too: else each host
-     * that is heard again would be suspect at its next late report, and the questions would never end.
-     */
+    /** Gives the late hosts of a crowd a moment more. Once for each tick. */
     void forgive(StepDraft turn) {
-        if (late + unheard + doubted <= many) {
+        if (!crowd()) {
             return;
         }
-        long limitNanos = unheard > many ? DIALLING_LIMIT_NANOS : SILENCE_LIMIT_NANOS;
         for (HostHealth host : turn.health.values()) {
-            if (overdue(turn, host)) {
-                extend(turn, host, Math.min(turn.nanos() + CALM_NANOS, host.heardNanos() + limitNanos));
+            if (overdue(turn, host, turn.nanos())) {
+                extend(turn, host, Math.min(turn.nanos() + CALM_NANOS, host.heardNanos() + SILENCE_LIMIT_NANOS));
             }
         }
     }
@@ -109,14 +92,19 @@ public record Lateness(int late, int unheard, int doubted, int many) {
         return crowd() && turn.nanos() - host.graceUntilNanos() < DIALLING_LIMIT_NANOS;
     }
 
-    /** A host connects to this process for the first time. In a large cluster others may be in line behind it. */
-    public static void arrived(StepDraft turn) {
+    /**
+     * A host connects to this process for the first time. In a large cluster others may be in line behind it, and its
+     * own first report waits for its Welcome.
+     */
+    public static void arrived(StepDraft turn, HostId first) {
         if (turn.hosts().size() <= MANY) {
             return;
         }
+        extend(turn, turn.health(first), turn.nanos() + SILENCE_LIMIT_NANOS);
         for (HostHealth host : turn.health.values()) {
-            if (awaited(turn, host)) {
-                extend(turn, host, turn.nanos() + ARRIVALS_NANOS);
+            // A little longer than needed, so that not each arrival writes all others anew.
+            if (host.graceUntilNanos() < turn.nanos() + ARRIVALS_NANOS && awaited(turn, host)) {
+                extend(turn, host, turn.nanos() + ARRIVALS_NANOS + ARRIVALS_NANOS / 10);
             }
         }
     }

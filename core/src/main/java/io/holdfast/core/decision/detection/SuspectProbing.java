@@ -26,6 +26,8 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.patience.BmcSign;
 import io.holdfast.core.text.Message;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
@@ -55,19 +57,41 @@ public final class SuspectProbing {
     private SuspectProbing() {}
 
     /**
-     * Pursues the suspect hosts. Those of a crowd that has vanished at once take their turn only when their peers are
-     * asked. The manager is probably short of processor time, and looking at all their runs would keep it so.
+     * Pursues the suspect hosts. Those that {@link #rests rest} take turns, so a tick costs no more than for a rack.
      */
     public static void tick(StepDraft turn) {
-        boolean crowd = turn.suspects.size() > Cluster.CROWD;
+        List<HostId> due = new ArrayList<>();
         for (HostId host : turn.suspects) {
-            boolean rests = crowd
-                    && turn.health(host).hasVerdict(Verdict.MANAGER_SIDE)
-                    && !peersDue(turn, turn.suspicion(host));
-            if (!rests) {
+            if (!rests(turn, host)) {
                 pursue(turn, host);
+            } else if (peersDue(turn, turn.suspicion(host))) {
+                due.add(host);
             }
         }
+        due.sort(Comparator.comparingLong(host -> turn.suspicion(host).peers().askedNanos()));
+        due.stream().limit(Cluster.CROWD).forEach(host -> pursue(turn, host));
+    }
+
+    /**
+     * Whether a suspect is looked at only when its peers are asked, or an answer is news. That holds in a large cluster
+     * for a dead host that has no run left, and for a crowd of hosts that show life.
+     */
+    private static boolean rests(StepDraft turn, HostId host) {
+        Suspicion suspicion = turn.suspicion(host);
+        if (suspicion.verdict() == Verdict.DEAD) {
+            return settled(turn, host);
+        }
+        boolean lives =
+                suspicion.verdict() == Verdict.MANAGER_SIDE || suspicion.peers().answered() != null;
+        return lives && turn.suspects.size() > Cluster.CROWD;
+    }
+
+    /** Whether nothing is left to prove against a dead host of a large cluster. It may stay dead for weeks. */
+    public static boolean settled(StepDraft turn, HostId host) {
+        return turn.hosts().size() > Cluster.CROWD
+                && turn.health(host).hasVerdict(Verdict.DEAD)
+                && turn.liveOn(host).isEmpty()
+                && turn.stored().straying().isEmpty();
     }
 
     /** Asks what is to be asked now, judges, seeks proofs, and forces where that is allowed. */
@@ -169,7 +193,9 @@ public final class SuspectProbing {
                     turn.name(event.prober()),
                     event.answer().message().asArgument());
         }
-        pursue(turn, event.target());
+        if (before != event.answer() || !rests(turn, event.target())) {
+            pursue(turn, event.target());
+        }
     }
 
     private static void askPower(StepDraft turn, HostId host) {

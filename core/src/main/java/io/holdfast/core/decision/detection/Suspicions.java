@@ -42,17 +42,20 @@ public final class Suspicions {
         }
     }
 
-    /** Time has passed: who has missed a report? */
-    public static void tick(StepDraft turn) {
+    /**
+     * Who has missed a report? Silence counts only as far as the manager has read. Else one that is short of processor
+     * time would suspect living hosts, and the questions about them would keep it behind.
+     */
+    public static void tick(StepDraft turn, long readNanos) {
         long missedNanos = 1_500_000L * turn.settings().reportIntervalMillis();
-        Lateness lateness = Lateness.of(turn);
+        Lateness lateness = Lateness.of(turn, readNanos);
         lateness.forgive(turn);
         boolean held = false;
         for (HostHealth host : turn.health.values()) {
             held |= host.holdUntilNanos() != 0;
             boolean quiet = host.suspicion() == null
-                    && turn.nanos() > host.graceUntilNanos()
-                    && turn.nanos() - host.heardNanos() > missedNanos
+                    && readNanos > host.graceUntilNanos()
+                    && readNanos - host.heardNanos() > missedNanos
                     && (host.hello() != null || turn.facts().containsKey(host.host()));
             if (quiet && host.heardNanos() != 0) {
                 String millis = String.valueOf(turn.now.millisSince(host.heardNanos()));

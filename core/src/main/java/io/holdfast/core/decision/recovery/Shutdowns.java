@@ -86,7 +86,7 @@ public final class Shutdowns {
     }
 
     static void store(StepDraft turn, VmId id, @Nullable Shutdown order) {
-        Vm vm = turn.vms().get(id);
+        Vm vm = turn.findVm(id);
         if (vm != null && !Objects.equals(vm.shutdown(), order)) {
             turn.put(vm.withShutdown(order));
             turn.clear(Message.ALARM_SHUTDOWN_IGNORED, id.value());
@@ -96,7 +96,7 @@ public final class Shutdowns {
 
     /** How this run was told to end; null: it was not. */
     public static @Nullable Shutdown of(StepDraft turn, Placement run) {
-        Vm vm = turn.vms().get(run.vm());
+        Vm vm = turn.findVm(run.vm());
         Shutdown order = vm == null ? null : vm.shutdown();
         return order != null && order.run() == run.run() ? order : null;
     }
@@ -106,7 +106,7 @@ public final class Shutdowns {
         if (GuestRestarts.leavesAlone(turn, run)) {
             return;
         }
-        Vm vm = turn.vms().get(run.vm());
+        Vm vm = turn.findVm(run.vm());
         LeaderMemory.Stop stop = turn.stops.get(RunKey.of(run));
         if (stop == null && (awaitsMove(turn, run.vm()) || ForcedRelocation.spares(turn, run))) {
             return;
@@ -141,7 +141,7 @@ public final class Shutdowns {
 
     /** An order that never kills waits for the end of this VM's live move. */
     static boolean awaitsMove(StepDraft turn, VmId id) {
-        Vm vm = turn.vms().get(id);
+        Vm vm = turn.findVm(id);
         if (vm == null
                 || vm.shutdown() == null
                 || vm.shutdown().kills()

@@ -21,7 +21,7 @@ final class GuestLayouts {
     /** A report names the live run of this VM. */
     static void reported(StepDraft turn, VmStatus status) {
         GuestLayout layout = status.layout();
-        Vm vm = layout == null ? null : turn.vms().get(status.vm());
+        Vm vm = layout == null ? null : turn.findVm(status.vm());
         // The record of an old database may describe other disks.
         if (layout == null || vm == null || turn.haFrozen()) {
             return;

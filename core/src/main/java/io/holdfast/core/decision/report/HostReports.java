@@ -71,7 +71,7 @@ public final class HostReports {
         boolean sameBoot = before != null && before.bootId().equals(hello.bootId());
         turn.put(health.withHello(hello, turn.nanos(), sameBoot));
         if (health.heardNanos() == 0) {
-            Lateness.arrived(turn);
+            Lateness.arrived(turn, host);
         }
         if (before != null && sameBoot && hello.agentStart() > before.agentStart()) {
             Suspicions.explain(turn, host, Verdict.AGENT_DOWN);
@@ -218,7 +218,9 @@ public final class HostReports {
         }
         Report last = before.report();
         boolean booted = ofAnotherBoot(turn, host);
-        if (OldDatabase.shownBy(turn, host, report, back || booted ? null : last)) {
+        boolean changed = last == null || back || usabilityChanged(last, report);
+        boolean repeated = !changed && !booted && RepeatedRuns.needNoLook(turn, before, report);
+        if (OldDatabase.shownBy(turn, host, report, back || booted ? null : last, repeated)) {
             return;
         }
         if (last == null || !last.watchdog().equals(report.watchdog()) || booted) {
@@ -228,13 +230,13 @@ public final class HostReports {
         LeaseInForce.reported(turn, host, report);
         lookAfterWatchdog(turn, host);
         boolean fresh = back || last == null;
-        if (last == null || fresh || usabilityChanged(last, report)) {
-            turn.planDue = true;
-        }
+        turn.planDue |= changed;
         HostPlanes.leases(turn, host, last, report, fresh);
         DatastoreSpace.reported(turn, last, report);
         LostPaths.reported(turn, host, last, report);
-        RunReports.reported(turn, host, report);
+        if (!repeated) {
+            RunReports.reported(turn, host, report);
+        }
         StrayRuns.reported(turn, host, report);
         StorageLoss.reported(turn, host, report);
         HostPlanes.uplinks(turn, host, report);
@@ -312,12 +314,15 @@ public final class HostReports {
      * looking at every suspect at every report would cost the square of a large outage.
      */
     private static void pursueObserved(StepDraft turn, Report report) {
-        for (HostId suspect : turn.suspects) {
-            for (LeaseObservation observation : report.observationsOf(suspect)) {
-                if (!observation.runsLeftOut() && mayProve(turn, observation)) {
-                    SuspectProbing.pursue(turn, suspect);
-                    break;
-                }
+        HostId pursued = null;
+        // They are in the order of their hosts.
+        for (LeaseObservation slot : turn.suspects.isEmpty() ? List.<LeaseObservation>of() : report.observations()) {
+            if (!slot.runsLeftOut()
+                    && !slot.host().equals(pursued)
+                    && mayProve(turn, slot)
+                    && !SuspectProbing.settled(turn, slot.host())) {
+                pursued = slot.host();
+                SuspectProbing.pursue(turn, pursued);
             }
         }
     }

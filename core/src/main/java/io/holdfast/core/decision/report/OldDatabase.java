@@ -15,6 +15,7 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.health.SlotVm;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
+import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -97,16 +98,18 @@ public final class OldDatabase {
      * Looks for something in a report that this database never gave out.
      *
      * @param last the report that was looked at before; null: none since the host connected, or came back
+     * @param repeated see {@link RepeatedRuns}
      * @return the database is old: nothing else may be concluded from the report
      */
-    static boolean shownBy(StepDraft turn, HostId host, Report report, @Nullable Report last) {
+    static boolean shownBy(StepDraft turn, HostId host, Report report, @Nullable Report last, boolean repeated) {
         boolean first = last == null;
         if (report.highestEpoch() > turn.epoch()) {
             epoch(turn, host, report.highestEpoch());
             return true;
         }
         Set<VmId> placed = turn.liveOn(host);
-        for (int at = 0; at < report.vms().size(); at++) {
+        int runs = repeated && turn.unknownVms.isEmpty() ? 0 : report.vms().size();
+        for (int at = 0; at < runs; at++) {
             VmStatus status = report.vms().get(at);
             if (last != null
                     && at < last.vms().size()
@@ -152,7 +155,9 @@ public final class OldDatabase {
             }
         }
         for (DatastoreId datastore : unexamined) {
-            if (showsAllOthers(turn, host, report, datastore) && !report.seeksStrangers(datastore)) {
+            if (!othersDial(turn)
+                    && showsAllOthers(turn, host, report, datastore)
+                    && !report.seeksStrangers(datastore)) {
                 turn.examined = turn.examined.plus(HostCapacity.key(host, datastore));
                 turn.planDue |= !turn.moves().isEmpty();
             }
@@ -199,6 +204,16 @@ public final class OldDatabase {
             }
         }
         return result;
+    }
+
+    /** Hosts of a large cluster are still in line. To seek their slots at each report would keep them there. */
+    private static boolean othersDial(StepDraft turn) {
+        return turn.hosts().size() > Cluster.CROWD
+                && turn.health.values().stream()
+                        .anyMatch(other -> other.hello() == null
+                                && other.suspicion() == null
+                                && turn.nanos() < other.graceUntilNanos()
+                                && turn.facts().containsKey(other.host()));
     }
 
     private static boolean showsAllOthers(StepDraft turn, HostId host, Report report, DatastoreId datastore) {
@@ -278,7 +293,7 @@ public final class OldDatabase {
             PSortedMap<RunKey, Long> unknown = turn.unknownVms;
             if (report != null
                     && ((known && commit(turn, health.host(), report.highestCommit()))
-                            || shownBy(turn, health.host(), report, null))) {
+                            || shownBy(turn, health.host(), report, null, false))) {
                 return true;
             }
             if (!health.reporting()) {

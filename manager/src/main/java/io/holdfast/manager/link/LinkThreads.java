@@ -1,0 +1,89 @@
+package io.holdfast.manager.link;
+
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads that read the agents' connections, and how far they have got. Each works in rounds: it reads every
+ * connection that has something, and then runs its tasks.
+ *
+ * <p>They also accept new connections, a few in each round, and the kernel keeps few more. So when all hosts dial at
+ * once, the rest dial again at no cost to the manager. Else they would all begin a handshake, and give it up after 10
+ * s.
+ */
+final class LinkThreads implements AutoCloseable {
+    private static final long WAIT_MILLIS = 20;
+    private static final int ACCEPTS_A_ROUND = 64;
+
+    private final int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
+            count,
+            new DefaultThreadFactory("agent-link", true),
+            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+
+    /** Opens when each thread has finished a round that began after {@link #askedNanos}. */
+    private CountDownLatch rounds = new CountDownLatch(0);
+
+    private long askedNanos = System.nanoTime();
+    private long readNanos = askedNanos;
+
+    NettyServerBuilder serve(NettyServerBuilder server) {
+        return server.bossEventLoopGroup(group)
+                .workerEventLoopGroup(group)
+                .withOption(ChannelOption.SO_BACKLOG, 2 * ACCEPTS_A_ROUND)
+                .withOption(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_A_ROUND))
+                .channelType(Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
+    }
+
+    /** Runs tasks at the end of the round of the calling thread, which must be one of these. */
+    Executor afterRound() {
+        for (EventExecutor thread : group) {
+            if (thread.inEventLoop()) {
+                return thread;
+            }
+        }
+        throw new IllegalStateException(Thread.currentThread() + " reads no connection");
+    }
+
+    /** See {@link AgentLink#unreadNanos}. */
+    synchronized long unreadNanos() throws InterruptedException {
+        long now = System.nanoTime();
+        if (rounds.getCount() == 0 && !group.isShuttingDown()) {
+            readNanos = askedNanos;
+            askedNanos = now;
+            rounds = ask();
+        }
+        return now - (rounds.await(WAIT_MILLIS, TimeUnit.MILLISECONDS) ? askedNanos : readNanos);
+    }
+
+    private CountDownLatch ask() {
+        CountDownLatch done = new CountDownLatch(count);
+        for (EventExecutor thread : group) {
+            // The present round may have begun earlier. What a task schedules runs after the next one.
+            thread.execute(() -> {
+                var _ = thread.schedule(done::countDown, 0, TimeUnit.NANOSECONDS);
+            });
+        }
+        return done;
+    }
+
+    @Override
+    public synchronized void close() {
+        var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+}
