@@ -62,6 +62,9 @@ final class TwinAgents implements AutoCloseable {
     /** Hosts work on the commands for which this holds, until {@link #finishSlowWork}. */
     volatile Predicate<Command> slow = _ -> false;
 
+    /** Runs on the manager's thread that is about to send a message. */
+    volatile Runnable beforeSending = () -> {};
+
     final List<Runnable> slowAnswers = new CopyOnWriteArrayList<>();
 
     /** Why no host can mount an NFS export; empty: they can. */
@@ -156,6 +159,7 @@ final class TwinAgents implements AutoCloseable {
         return new AgentLink() {
             @Override
             public boolean send(String hostId, ManagerMessage message) {
+                beforeSending.run();
                 synchronized (TwinAgents.this) {
                     TwinHost host = hosts.get(hostId);
                     if (host == null || !listeners.contains(newListener) || !host.connected(newListener)) {

@@ -55,6 +55,7 @@ public final class Leading {
     private final EventHub hub;
     private final LiveView live;
     private final Consumer<State> welcome;
+    private final Object welcoming = new Object();
     private final LeadershipView leadership;
     private final @Nullable PairLeadership pairLeadership;
     private final @Nullable PairRole role;
@@ -259,10 +260,16 @@ public final class Leading {
         return loop;
     }
 
-    /** Sends each host of a cluster its Welcome. */
-    public void tellAgents(State state) {
-        if (leadership.mayAct(state.epoch())) {
-            welcome.accept(state);
+    /** Sends each host of a cluster its Welcome. A host keeps the last, so an older state must not overtake a newer. */
+    public void tellAgents(State seen) {
+        synchronized (welcoming) {
+            State state = clusters.states().stream()
+                    .filter(each -> each.cluster().id().equals(seen.cluster().id()))
+                    .findFirst()
+                    .orElse(seen);
+            if (leadership.mayAct(state.epoch())) {
+                welcome.accept(state);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.manager.link;
 
+import io.holdfast.protocol.agent.Welcome;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -468,7 +469,12 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             if (older != null && older != this) {
                 older.end(Status.ABORTED.withDescription("A newer stream of this host has been opened"));
             }
-            send(ManagerMessage.newBuilder().setWelcome(welcome).build());
+            // A change since it was made has missed this stream, or is overtaken by it.
+            while (send(ManagerMessage.newBuilder().setWelcome(welcome).build())
+                    && listener.welcome(hostId, hello) instanceof Welcome now
+                    && !now.toBuilder().setCommit(welcome.getCommit()).build().equals(welcome)) {
+                welcome = now;
+            }
         }
 
         private void gone(@Nullable String why) {

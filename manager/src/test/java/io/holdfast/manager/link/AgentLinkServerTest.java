@@ -59,6 +59,8 @@ class AgentLinkServerTest {
     private volatile boolean clockRead;
     private volatile long certificateEnds;
     private volatile boolean enrolledAnew;
+    private volatile boolean changesAtHello;
+    private volatile long epoch = 7;
     /** A result keeps the link's thread until this completes. */
     private volatile CompletableFuture<Boolean> hold = CompletableFuture.completedFuture(true);
 
@@ -66,7 +68,7 @@ class AgentLinkServerTest {
     private final class Listener implements AgentListener {
         @Override
         public @Nullable Welcome welcome(String hostId, Hello hello) {
-            return hostId.equals("h1") ? Welcome.newBuilder().setEpoch(7).build() : null;
+            return hostId.equals("h1") ? Welcome.newBuilder().setEpoch(epoch).build() : null;
         }
 
         @Override
@@ -92,6 +94,7 @@ class AgentLinkServerTest {
         @Override
         public void connected(String hostId, Hello hello) {
             heard.add("connected " + hostId);
+            epoch += changesAtHello ? 1 : 0;
         }
 
         @Override
@@ -235,6 +238,15 @@ class AgentLinkServerTest {
         hold.complete(true);
 
         await().until(() -> heard.contains("report 1") && server.unreadNanos() == 0);
+    }
+
+    @Test
+    void aChangeDuringTheGreetingReachesTheHost() throws Exception {
+        changesAtHello = true;
+        Client client = new Client();
+        open(authority.issueForHost("h1"), client).onNext(hello("h1"));
+        assertThat(client.next()).isInstanceOf(ManagerMessage.class);
+        assertThat(client.next()).isEqualTo(ManagerMessage.newBuilder().setWelcome(Welcome.newBuilder().setEpoch(8)).build());
     }
 
     /** A year would be over some day, and the host could not connect any more. */
