@@ -86,6 +86,22 @@ final class Machine {
                 .isPresent();
     }
 
+    /**
+     * Its programs stand still for so long, while its clocks go on. The youngest go on first, so that no supervisor
+     * finds its services stopped.
+     */
+    void pause(long millis) {
+        List<String> ids = ProcessTable.find(pidNamespace, "").stream()
+                .filter(entry -> entry.pid() != pid)
+                .map(entry -> String.valueOf(entry.pid()))
+                .toList();
+        Shell.run(
+                "sh",
+                "-c",
+                "kill -STOP %s; sleep %s; kill -CONT %s; true"
+                        .formatted(String.join(" ", ids), millis / 1000.0, String.join(" ", ids.reversed())));
+    }
+
     /** Ends it at once, with all of its processes. */
     void kill() {
         ProcessHandle.of(pid).filter(handle -> alive()).ifPresent(ProcessHandle::destroyForcibly);

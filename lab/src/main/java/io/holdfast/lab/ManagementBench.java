@@ -105,6 +105,10 @@ final class ManagementBench {
                 + seconds(result.streamMillis())
                 + ", VIP settled " + seconds(result.vipMillis())
                 + result.vmsMillis().map(vms -> ", VMs start " + seconds(vms)).orElse("")
+                + result.paused()
+                        .map(pause ->
+                                ", lead " + (pause.leadKept() ? "kept" : "lost") + " after " + seconds(pause.millis()))
+                        .orElse("")
                 + result.returned()
                         .map(back -> ", returned in " + seconds(back.inSyncMillis()) + " with a pause of "
                                 + seconds(back.pauseMillis()) + " from " + seconds(back.pauseFromMillis()) + " on")
@@ -260,6 +264,15 @@ final class ManagementBench {
                 trials.stream().flatMap(one -> one.vmsMillis().stream()).toList();
         if (!vms.isEmpty()) {
             json.put("vmsMillis", vms);
+        }
+        Map<Long, Map<String, Integer>> pauses = new LinkedHashMap<>();
+        trials.stream().flatMap(one -> one.paused().stream()).forEach(pause -> {
+            Map<String, Integer> counts = pauses.computeIfAbsent(pause.millis(), _ -> new LinkedHashMap<>());
+            counts.merge("trials", 1, Integer::sum);
+            counts.merge("leadKept", pause.leadKept() ? 1 : 0, Integer::sum);
+        });
+        if (!pauses.isEmpty()) {
+            json.put("pauses", pauses);
         }
         return json;
     }

@@ -163,6 +163,13 @@ public final class ManagementMachine {
         mouth = Optional.empty();
     }
 
+    /** Returns when the pause is over. @return CLOCK_BOOTTIME before it, in nanoseconds */
+    long pause(long millis) {
+        long before = Clock.bootNanos();
+        requirePower().pause(millis);
+        return before;
+    }
+
     /** Pulls its cable. @return CLOCK_BOOTTIME just before, in nanoseconds */
     synchronized long pull() {
         requirePower();

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param vipMillis from the fault until exactly one node has the VIP for good
  * @param vmsMillis slowest VM's start elsewhere, when a hypervisor host was lost too
  * @param returned what the return of a lost machine took, when one was lost
+ * @param paused what became of the lead, when its node stood still
  * @param lost acknowledged writes that one of the nodes has not
  * @param twoLeaders signs of two leaders: epochs that went down at agents and in the journal, up to now
  * @param load the machine's load average over the last minute, at the end
@@ -22,10 +23,28 @@ record ManagementResult(
         long vipMillis,
         Optional<Long> vmsMillis,
         Optional<Return> returned,
+        Optional<Pause> paused,
         List<String> lost,
         int twoLeaders,
         double load,
         String story) {
+
+    /** A pause of the leader's node, and whether the same process leads afterwards. */
+    record Pause(long millis, boolean leadKept) {}
+
+    ManagementResult with(Pause pause) {
+        return new ManagementResult(
+                nextAckMillis,
+                streamMillis,
+                vipMillis,
+                vmsMillis,
+                returned,
+                Optional.of(pause),
+                lost,
+                twoLeaders,
+                load,
+                story);
+    }
 
     /**
      * The return of a machine that was lost.

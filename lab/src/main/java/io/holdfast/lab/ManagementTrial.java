@@ -42,6 +42,9 @@ final class ManagementTrial {
     private static final long STEADY_MILLIS = 1_000;
     private static final long BETWEEN_LOSSES_MILLIS = 2_000;
 
+    /** Around the database's suspicion and the lease. */
+    private static final long[] PAUSES_MILLIS = {800, 900, 1_000, 1_100, 1_200, 1_300};
+
     private static final int[][] LOSSES_OF_TWO = {{0, 1}, {1, 0}};
 
     /** The orders of three losses; with the two orders in which the data nodes come back the 12 of issue 4. */
@@ -76,6 +79,7 @@ final class ManagementTrial {
         return switch (trouble) {
             case BOTH_LOSE_POWER, ALL_LOSE_POWER -> blackout(trouble, order);
             case HOST_ALONE, NODE_AND_HOST -> withHost(trouble);
+            case NODE_PAUSE -> paused(PAUSES_MILLIS[order % PAUSES_MILLIS.length]);
             default -> single(trouble);
         };
     }
@@ -96,6 +100,15 @@ final class ManagementTrial {
                 ? switchOver()
                 : lab.apply(trouble.call(victim).orElseThrow());
         return outcome(trouble, victim, fault, Optional.empty());
+    }
+
+    private ManagementResult paused(long millis) {
+        String holder = "select holder from holdfast.leadership";
+        ManagementMachine victim = pair.active();
+        List<String> before = pair.peer(victim).rows(holder);
+        ManagementResult result = outcome(ManagementTrouble.NODE_PAUSE, victim, victim.pause(millis), Optional.empty());
+        return result.with(new ManagementResult.Pause(
+                millis, pair.peer(victim).rows(holder).equals(before)));
     }
 
     private long switchOver() {
@@ -168,6 +181,7 @@ final class ManagementTrial {
                 settled,
                 vms,
                 returned,
+                Optional.empty(),
                 lost(),
                 EpochCheck.twoLeaders(lab, victim(victim)),
                 load(),
@@ -243,6 +257,7 @@ final class ManagementTrial {
                 (served - last) / 1_000_000,
                 stream.pauses().longestMillis(last, end),
                 vip.settledMillis(last, end),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 lost(),

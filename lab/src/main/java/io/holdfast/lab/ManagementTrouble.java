@@ -16,6 +16,7 @@ enum ManagementTrouble {
     POWER_CUT(3_500, "power cut of the active node"),
     MANAGER_KILL(4_000, "manager's process of the active node killed"),
     MANAGER_STOP(4_000, "manager's process of the active node hung"),
+    NODE_PAUSE(6_000, "all processes of the active node stand still, for 0.8 to 1.3 s"),
     CONSOLE_KILL(4_000, "listener of console and REST closed on the active node"),
     DATABASE_KILL(4_000, "database of the active node killed"),
     KEEPALIVED_KILL(4_000, "keepalived of the active node killed"),
@@ -80,6 +81,7 @@ enum ManagementTrouble {
             case SWITCH_OVER,
                     MANAGER_KILL,
                     MANAGER_STOP,
+                    NODE_PAUSE,
                     CONSOLE_KILL,
                     DATABASE_KILL,
                     KEEPALIVED_KILL,
@@ -122,7 +124,7 @@ enum ManagementTrouble {
             case CUT_OFF -> Optional.of(Fault.CUT_OFF);
             case CUT_OFF_PEER -> Optional.of(Fault.CUT_OFF_PEER);
             case CABLE_OUT -> Optional.of(Fault.CABLE_OUT);
-            case SWITCH_OVER, HOST_ALONE, BOTH_LOSE_POWER, ALL_LOSE_POWER -> Optional.empty();
+            case SWITCH_OVER, NODE_PAUSE, HOST_ALONE, BOTH_LOSE_POWER, ALL_LOSE_POWER -> Optional.empty();
         };
         return fault.map(one -> new Fault.Call(
                 one,
