@@ -24,7 +24,8 @@ import java.util.Optional;
  * <tr><td>watching</td><td>row glimpsed, later than the one seen</td><td>watching, its still-stand counted from now</td><td></td></tr>
  * <tr><td>watching</td><td>row read, same as seen, still for less than the lease</td><td>watching</td><td></td></tr>
  * <tr><td>watching</td><td>row read, same as seen, still for the whole lease, answered for two renewal intervals without a gap</td><td>taking</td><td>take, if epoch and beat are still those</td></tr>
- * <tr><td>watching</td><td>row read, it is free or this very process's</td><td>taking</td><td>take, likewise</td></tr>
+ * <tr><td>watching</td><td>row read, still for the whole lease, its holder's node evicted</td><td>taking</td><td>take, likewise</td></tr>
+ * <tr><td>watching</td><td>row read, it is free, an ended process's or this very process's</td><td>taking</td><td>take, likewise</td></tr>
  * <tr><td>taking</td><td>committed within three quarters of the lease since the attempt's start</td><td>leading</td><td>begin acting</td></tr>
  * <tr><td>taking</td><td>committed later, changed nothing, outcome unknown, or unanswered</td><td>watching from scratch</td><td></td></tr>
  * <tr><td>leading</td><td>tick, nothing under way, renewal due</td><td>leading</td><td>renew</td></tr>
@@ -183,7 +184,8 @@ public final class Leadership {
             case LeadershipEvent.Tick tick -> tick(tick.nowNanos());
             case LeadershipEvent.RowRead read ->
                 isCurrent(read.attempt())
-                        ? new Leadership(this, read.nowNanos()).rowRead(read.row(), read.nowNanos())
+                        ? new Leadership(this, read.nowNanos())
+                                .rowRead(read.row(), read.holderEvicted(), read.nowNanos())
                         : stay();
             case LeadershipEvent.RowGlimpsed glimpsed -> to(glimpsed(glimpsed.row(), glimpsed.nowNanos()));
             case LeadershipEvent.Committed committed ->
@@ -225,15 +227,16 @@ public final class Leadership {
                         }));
     }
 
-    private Step rowRead(LeadershipRow read, long nowNanos) {
-        if (read.free() || read.holder().equals(self)) {
+    private Step rowRead(LeadershipRow read, boolean holderEvicted, long nowNanos) {
+        if (read.free() || read.holderEnded() || read.holder().equals(self)) {
             return take(read, nowNanos);
         }
         if (row.isEmpty() || !row.get().equals(read)) {
             return to(new Leadership(
                     this, Phase.WATCHING, Optional.of(read), nowNanos, nextAttemptNanos, Optional.empty()));
         }
-        if (!reached(sinceNanos, terms.lease(), nowNanos) || !reached(sightNanos, terms.sight(), nowNanos)) {
+        boolean renewalMayShow = !holderEvicted && !reached(sightNanos, terms.sight(), nowNanos);
+        if (!reached(sinceNanos, terms.lease(), nowNanos) || renewalMayShow) {
             return to(new Leadership(this, Phase.WATCHING, row, sinceNanos, nextAttemptNanos, Optional.empty()));
         }
         return take(read, nowNanos);

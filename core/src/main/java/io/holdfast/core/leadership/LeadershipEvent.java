@@ -13,8 +13,17 @@ public sealed interface LeadershipEvent {
     /** Time has passed. The shell ticks at least once in a quarter of the renewal interval. */
     record Tick(long nowNanos) implements LeadershipEvent {}
 
-    /** The row was read, with the read's own time of return within {@code nowNanos}. */
-    record RowRead(long attempt, LeadershipRow row, long nowNanos) implements LeadershipEvent {}
+    /**
+     * The row was read, with the read's own time of return within {@code nowNanos}.
+     *
+     * @param holderEvicted the database goes on without the holder's node, so no renewal is about to show. The holder
+     *     may live: this shortens no lease
+     */
+    record RowRead(long attempt, LeadershipRow row, boolean holderEvicted, long nowNanos) implements LeadershipEvent {
+        public RowRead(long attempt, LeadershipRow row, long nowNanos) {
+            this(attempt, row, false, nowNanos);
+        }
+    }
 
     /**
      * This node's own copy showed the row, which may be an old one: it is read without waiting for what the others have

@@ -24,6 +24,11 @@ public record LeadershipRow(String holder, long epoch, long beat) {
         return holder.isEmpty();
     }
 
+    /** The holder's own node has seen its process end, and has put this word in place of the process's id. */
+    public boolean holderEnded() {
+        return holder.endsWith("/ended");
+    }
+
     /** Whether it comes after the other one in the row's history. */
     public boolean isAfter(LeadershipRow other) {
         return epoch != other.epoch ? epoch > other.epoch : beat > other.beat;

@@ -160,6 +160,15 @@ class LeadershipPropertyTest {
             queue.add(new Scheduled(nowNanos + delayNanos, scheduled++, body));
         }
 
+        /** As a supervisor does. What the dead process had sent may come before or after it. */
+        void tellEnd(String holder) {
+            after(latency(), () -> {
+                if (row.holder().equals(holder)) {
+                    row = new LeadershipRow("node/ended", row.epoch(), row.beat() + 1);
+                }
+            });
+        }
+
         void checkOneActs() {
             long acting = processes.stream()
                     .filter(process -> process.alive && process.state.mayAct(process.clock()))
@@ -259,6 +268,9 @@ class LeadershipPropertyTest {
         void mishap() {
             int kind = world.calm ? 9999 : world.random.nextInt(10_000);
             if (kind < 8) {
+                if (kind < 4) {
+                    world.tellEnd(name());
+                }
                 kill();
                 world.after((100 + world.random.nextInt(3000)) * MILLI, this::restart);
             } else if (kind < 12) {
@@ -319,7 +331,9 @@ class LeadershipPropertyTest {
                                 LeadershipRow seen = world.everyRowLooksFree
                                         ? new LeadershipRow("", world.row.epoch(), world.row.beat())
                                         : world.row;
-                                return () -> new LeadershipEvent.RowRead(read.attempt(), seen, clock());
+                                // Safety must not rest on this word, so it is often wrong.
+                                boolean evicted = read.attempt() % 3 == 0;
+                                return () -> new LeadershipEvent.RowRead(read.attempt(), seen, evicted, clock());
                             },
                             read.attempt());
                 case LeadershipAction.TakeRow take ->

@@ -97,6 +97,26 @@ class LeadershipTest {
     }
 
     @Test
+    void theRowOfAnEndedProcessIsTakenAtOnce() {
+        LeadershipRow ended = new LeadershipRow("other/ended", 7, 41);
+        assertThat(read(millis(0), new LeadershipRow("ended/a1", 7, 40), millis(10)))
+                .isEmpty();
+        assertThat(read(millis(100), ended, millis(110)))
+                .containsExactly(new LeadershipAction.TakeRow(3, ended, new LeadershipRow("me", 8, 42)));
+    }
+
+    @Test
+    void anEvictedHolderGetsItsWholeLeaseAndNoMore() {
+        read(millis(0), OTHERS, millis(100));
+        on(new LeadershipEvent.Tick(millis(1000)));
+        assertThat(on(new LeadershipEvent.RowRead(2, OTHERS, true, millis(1099))))
+                .isEmpty();
+        on(new LeadershipEvent.Tick(millis(1100)));
+        assertThat(on(new LeadershipEvent.RowRead(3, OTHERS, true, millis(1100))))
+                .hasExactlyElementsOfTypes(LeadershipAction.TakeRow.class);
+    }
+
+    @Test
     void aFreeRowIsTakenAtOnce() {
         LeadershipRow free = new LeadershipRow("", 7, 40);
         assertThat(read(millis(0), free, millis(10)))
