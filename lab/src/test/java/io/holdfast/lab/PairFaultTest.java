@@ -43,6 +43,12 @@ final class PairFaultTest {
     @MethodSource("others")
     void soItIsWithTheOtherFaults(ManagementTrouble trouble) {
         nothingIsLostOneLeadsAndWritesGoOn(trouble);
+        if (trouble == ManagementTrouble.MANAGER_KILL) {
+            assertThat(PairLab.pair().nodes())
+                    .anySatisfy(node -> assertThat(node.folder().resolve("supervisor.log"))
+                            .content()
+                            .contains("nobody need wait for its lease"));
+        }
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import io.holdfast.manager.ManagerSettings.InvalidSettingException;
 import io.holdfast.manager.http.RestServer;
 import io.holdfast.manager.leadership.BootClock;
 import io.holdfast.manager.leadership.Leading;
+import io.holdfast.manager.leadership.PairLeadership;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentLinkServer;
 import io.holdfast.manager.power.PowerDrivers;
@@ -90,6 +91,9 @@ public final class ManagerMain {
         try {
             Manager manager = start(settings, why -> Runtime.getRuntime().halt(why.exitCode()));
             Runtime.getRuntime().addShutdownHook(new Thread(manager::close, "shutdown"));
+            if (manager.leadership() instanceof PairLeadership pair) {
+                pair.leaveNote(settings.state());
+            }
             log.info("State in {}", settings.state().toAbsolutePath());
             invite(settings, manager);
         } catch (IOException | GeneralSecurityException | DeposedException | RuntimeException failure) {

@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.leadership.LeadershipRow;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.DatabaseCopy;
+import io.holdfast.protocol.file.HolderNote;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -191,6 +193,27 @@ class PairTest {
             OnTheClock.await()
                     .atMost(Duration.ofSeconds(40))
                     .until(() -> pair.agents.findings.byVolume.containsKey(oldDisk));
+        }
+    }
+
+    @Test
+    void theRowOfAnEndedLeaderIsTakenWithoutItsLeaseAndIsNoPlannedSwitchOver() throws Exception {
+        Database file = Database.sqlite(directory.resolve("shared.db"));
+        DatabaseCopy.begin(file);
+        try (TestPair pair = new TestPair(directory, file)) {
+            pair.first.vanish();
+            String ended = new HolderNote("node-1/a1", 1, "").endedHolder();
+            // The beat never stands still, so no lease runs out.
+            await().atMost(Duration.ofSeconds(20)).until(() -> {
+                LeadershipRow row = pair.second.row.read();
+                if (row.holder().startsWith("node-1")) {
+                    pair.second.row.take(row, new LeadershipRow(ended, row.epoch(), row.beat() + 1));
+                }
+                return pair.second.leads();
+            });
+            JsonNode last = pair.second.get("/management").body().path("lastSwitchOver");
+            assertThat(last.path("cause").asText()).isEqualTo("takeover");
+            assertThat(last.path("from").asText()).isEqualTo("node-1");
         }
     }
 

@@ -147,6 +147,11 @@ final class TestPair implements AutoCloseable {
         }
 
         @Override
+        public boolean onlyCopy() {
+            return inner.onlyCopy();
+        }
+
+        @Override
         public boolean take(LeadershipRow before, LeadershipRow after) {
             pass();
             boolean taken = inner.take(before, after);

@@ -11,6 +11,9 @@ import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.store.LeadershipStore;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.store.SwitchOverRecord.Cause;
+import io.holdfast.protocol.file.HolderNote;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -134,6 +137,15 @@ public final class PairLeadership implements LeadershipView, AutoCloseable {
         return self;
     }
 
+    /** Tells this node's supervisor which process the holder is, by a note in the manager's folder. */
+    public void leaveNote(Path state) {
+        try {
+            HolderNote.of(self, ProcessHandle.current().pid()).write(state.resolve(HolderNote.FILE));
+        } catch (IOException failure) {
+            LOG.warn("No note for the supervisor: if this process dies, its lease is waited for", failure);
+        }
+    }
+
     @Override
     public boolean pair() {
         return true;
@@ -171,7 +183,11 @@ public final class PairLeadership implements LeadershipView, AutoCloseable {
         boolean fresh = clock.getAsLong() - movedNanos < terms.lease().toNanos();
         // The row that was seen before this process led itself says nothing any more.
         boolean former = last.epoch() < highestEpoch;
-        return last.free() || !fresh || former || last.holder().equals(self)
+        return last.free()
+                        || last.holderEnded()
+                        || !fresh
+                        || former
+                        || last.holder().equals(self)
                 ? Optional.empty()
                 : Optional.of(nodeOf(last.holder()));
     }
@@ -240,7 +256,8 @@ public final class PairLeadership implements LeadershipView, AutoCloseable {
             return;
         }
         if (!row.equals(seen) || !sawAnyone) {
-            movedNanos = nowNanos;
+            // The word of a leader's end is no sign of that leader.
+            movedNanos = row.holderEnded() && sawAnyone ? movedNanos : nowNanos;
             seen = row;
             sawAnyone = true;
         }
@@ -353,7 +370,6 @@ public final class PairLeadership implements LeadershipView, AutoCloseable {
         return failure.getMessage() + (cause == null ? "" : " (" + cause.getMessage() + ")");
     }
 
-    /** The node in the id of a process. */
     @Override
     public void close() {
         boolean led = leads();
@@ -414,7 +430,8 @@ public final class PairLeadership implements LeadershipView, AutoCloseable {
                 case LeadershipAction.ReadRow read -> {
                     try {
                         LeadershipRow row = store.read();
-                        on(now -> new LeadershipEvent.RowRead(read.attempt(), row, now));
+                        boolean evicted = holderEvicted(row);
+                        on(now -> new LeadershipEvent.RowRead(read.attempt(), row, evicted, now));
                     } catch (StorageException unknown) {
                         LOG.debug("The leadership row can't be read: {}", reason(unknown));
                         on(now -> new LeadershipEvent.OutcomeUnknown(read.attempt(), now));
@@ -428,6 +445,18 @@ public final class PairLeadership implements LeadershipView, AutoCloseable {
                     changed(release.attempt(), () -> store.release(release.holder(), release.epoch()));
                 case LeadershipAction.BeginActing _, LeadershipAction.EndActing _ ->
                     throw new IllegalStateException("not for the row: " + action);
+            }
+        }
+
+        /** Asked only when renewals are overdue. A failure here must not cost the read. */
+        private boolean holderEvicted(LeadershipRow row) {
+            try {
+                return clock.getAsLong() - movedNanos >= terms.actingLimit().toNanos()
+                        && !nodeOf(row.holder()).equals(node)
+                        && store.onlyCopy();
+            } catch (StorageException unknown) {
+                LOG.warn("The database's members can't be read: {}", reason(unknown));
+                return false;
             }
         }
 

@@ -17,6 +17,9 @@ public interface LeadershipStore extends AutoCloseable {
      */
     LeadershipRow glimpse();
 
+    /** Whether the replicated database goes on with this node's copy as its only one. */
+    boolean onlyCopy();
+
     /** Changes the row from exactly {@code before}; false: it was another one, or this node was replaced. */
     boolean take(LeadershipRow before, LeadershipRow after);
 

@@ -5,6 +5,7 @@ import static io.holdfast.manager.schema.Tables.LEADERSHIP;
 
 import io.holdfast.core.leadership.LeadershipRow;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.UpdateSetMoreStep;
 import org.jooq.impl.DSL;
@@ -22,6 +23,7 @@ public final class SqlLeadershipStore implements LeadershipStore {
 
     private static final int ROW = 1;
 
+    private final boolean replicated;
     private final Session session;
     private final Session glimpses;
 
@@ -30,6 +32,7 @@ public final class SqlLeadershipStore implements LeadershipStore {
      *     connection
      */
     public SqlLeadershipStore(Database database, Duration answerLimit) {
+        this.replicated = database.replicated();
         this.session = new Session(database, answerLimit);
         this.glimpses = new Session(database.unsynchronized(), answerLimit);
     }
@@ -42,6 +45,24 @@ public final class SqlLeadershipStore implements LeadershipStore {
     @Override
     public LeadershipRow glimpse() {
         return row(glimpses);
+    }
+
+    @Override
+    public boolean onlyCopy() {
+        return replicated
+                && session
+                        .run(query -> query.fetch("show global status like 'wsrep_incoming_addresses'")
+                                .getValues(1, String.class))
+                        .stream()
+                        .anyMatch(SqlLeadershipStore::oneServer);
+    }
+
+    /** Galera lists an address for each member, and an empty one for an arbiter. */
+    private static boolean oneServer(String addresses) {
+        return Stream.of(addresses.split(",", -1))
+                        .filter(address -> !address.isBlank())
+                        .count()
+                == 1;
     }
 
     private static LeadershipRow row(Session session) {

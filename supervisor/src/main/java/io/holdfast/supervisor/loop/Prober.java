@@ -51,6 +51,11 @@ final class Prober {
         DatabaseProbe databaseProbe =
                 new DatabaseProbe(settings.databaseSocket(), settings.databaseUser(), database::alive);
         prober.loop("manager", MANAGER_EVERY, () -> probes.manager(services.of(Service.MANAGER)));
+        HolderWatch holder = HolderWatch.of(settings);
+        prober.loop("holder", MANAGER_EVERY, () -> {
+            holder.look();
+            return Observation.Tick::new;
+        });
         prober.loop("console", CONSOLE_EVERY, () -> probes.console(services.of(Service.CONSOLE)));
         prober.loop("manager-patiently", PATIENTLY_EVERY, () -> probes.patiently(Service.MANAGER));
         prober.loop("console-patiently", PATIENTLY_EVERY, () -> probes.patiently(Service.CONSOLE));
