@@ -4786,7 +4786,7 @@ components:
       required: [at, cause, from, to, durationMillis, epoch, text]
       properties:
         at: {type: string, format: date-time, description: When the new leader began to act}
-        cause: {type: string, enum: [first, planned, takeover, restart, stall], description: 'first: nobody led before; planned: handed over; takeover: the former leader was silent for a lease; restart: another process of the same node; stall: the same process, after the database stood still'}
+        cause: {type: string, enum: [first, planned, takeover, restart, stall], description: 'first: nobody led before; planned: handed over; takeover: the former leader has died, or was silent for a lease; restart: another process of the same node; stall: the same process, after the database stood still'}
         from: {type: [string, 'null']}
         to: {type: string}
         durationMillis: {type: [integer, 'null'], description: 'From the last sign of the former leader that the new one saw until it acted; null where it saw none'}
