@@ -22,6 +22,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +85,7 @@ class ReleasedStateTest {
     private static void answersAsThen(Release release, Path state) throws IOException {
         List<String> differences = new ArrayList<>();
         int compared = 0;
-        try (TwinAgents agents = new TwinAgents();
+        try (TwinAgents agents = onTheDayOf(release);
                 TestManager manager = TestManager.start(state, agents, new TestManager.Panel())) {
             for (String line : release.text("answers.tsv.gz").lines().toList()) {
                 String[] recorded = line.split("\t", -1);
@@ -105,6 +106,20 @@ class ReleasedStateTest {
         }
         assertThat(differences).isEmpty();
         assertThat(compared).isGreaterThan(500);
+    }
+
+    /** Tokens end and old events are pruned, so the recorded answers hold only for their own time. */
+    private static TwinAgents onTheDayOf(Release release) throws IOException {
+        String status = release.text("answers.tsv.gz")
+                .lines()
+                .filter(line -> line.startsWith("/status\t"))
+                .findFirst()
+                .orElseThrow();
+        Instant then = Instant.parse(
+                JSON.readTree(status.split("\t", -1)[2]).path("now").asText());
+        TwinAgents agents = new TwinAgents();
+        agents.clock.setWrongBy(Duration.between(Instant.now(), then).plusHours(1));
+        return agents;
     }
 
     /** @return how many values were compared */
