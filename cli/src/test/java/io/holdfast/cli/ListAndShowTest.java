@@ -175,7 +175,22 @@ class ListAndShowTest {
 
         assertThat(Run.of(server, "cluster show").words()).contains("EXPIRY 15000 ms", "LEAST EXPIRY ALLOWED 14283 ms");
         assertThat(Run.of(server, "datastore list").words())
-                .contains("san default iscsi 10.77.2.2:3260/iqn.2026-11.io.holdfast.lab:san – – – 1 of 2 reach it");
+                .contains("san default iscsi 10.77.2.2:3260/iqn.2026-11.io.holdfast.lab:san – – 1 of 2 reach it –");
         assertThat(Run.of(server, "alarm list").out()).contains("The BMC of host3 does not answer");
+    }
+
+    /** Scripts cut columns by their places. */
+    @ParameterizedTest
+    @CsvSource({
+        "datastore list, /datastores, NAME CLUSTER LOCATION SIZE FREE HOSTS",
+        "alarm list, /alarms, SINCE SEVERITY ALARM WHAT",
+        "volume list, /volumes, NAME DATASTORE SIZE FORMAT STAGE VMS",
+        "snapshot list web, /vms/web/snapshots, NAME TIME STAGE FROZEN PROBLEM DESCRIPTION"
+    })
+    void newColumnsFollowTheReleasedOnes(String command, String route, String released) {
+        // Any items will do for the head.
+        server.on("GET " + route, 200, "datastores");
+
+        assertThat(Run.of(server, command).words().getFirst()).startsWith(released);
     }
 }

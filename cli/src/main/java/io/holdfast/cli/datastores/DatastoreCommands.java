@@ -55,7 +55,7 @@ public final class DatastoreCommands implements Runnable {
                 session.api().get(ApiClient.query("/datastores", Map.of("cluster", cluster))),
                 Api.ListDatastoresAnswer::new,
                 answer -> {
-                    Table table = session.table("name", "cluster", "location", ">size", ">free", ">promised", "hosts");
+                    Table table = session.table("name", "cluster", "location", ">size", ">free", "hosts", ">promised");
                     for (Api.Datastore datastore : NameOrder.byName(answer.items(), Api.Datastore::name)) {
                         table.row(
                                 View.value(datastore.name()),
@@ -67,8 +67,8 @@ public final class DatastoreCommands implements Runnable {
                                 datastore.hasSpace()
                                         ? View.size(datastore.space().freeBytes())
                                         : View.value(""),
-                                View.size(datastore.space().promisedBytes()),
-                                reach(session, datastore.hosts()));
+                                reach(session, datastore.hosts()),
+                                View.size(datastore.space().promisedBytes()));
                     }
                     format.print(session, table, "none.datastores");
                 });

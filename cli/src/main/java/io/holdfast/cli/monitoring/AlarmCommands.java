@@ -43,15 +43,15 @@ public final class AlarmCommands implements Runnable {
     int list() {
         Session session = root.session();
         return session.show(session.api().get("/alarms"), Api.ListAlarmsAnswer::new, answer -> {
-            Table table = session.table("since", "severity", "alarm", "alarmKey", "state", "what");
+            Table table = session.table("since", "severity", "alarm", "what", "alarmKey", "state");
             for (Api.Alarm alarm : answer.items()) {
                 table.row(
                         Cell.of(View.instant(alarm.since())),
                         View.code(session, alarm.severity()),
                         View.value(alarm.code()),
+                        Cell.of(session.words().text(alarm.text())),
                         View.value(alarm.key()),
-                        View.value(state(session, alarm)),
-                        Cell.of(session.words().text(alarm.text())));
+                        View.value(state(session, alarm)));
             }
             table.print(session.terminal(), session.words().of("none.alarms"));
         });

@@ -57,16 +57,16 @@ public final class SnapshotCommands implements Runnable {
         }
         Session session = root.session();
         return session.show(session.api().get(of(vm)), Api.ListSnapshotsAnswer::new, answer -> {
-            Table table = session.table("name", "time", "stage", "frozen", "memory", "problem", "description");
+            Table table = session.table("name", "time", "stage", "frozen", "problem", "description", "memory");
             for (Api.VmSnapshot snapshot : answer.items()) {
                 table.row(
                         Names.both(snapshot.name(), snapshot.displayName()),
                         Cell.of(View.instant(snapshot.takenAt())),
                         View.code(session, snapshot.stage()),
                         View.yesNo(session, snapshot.frozen()),
-                        View.yesNo(session, snapshot.holdsMemory()),
                         Cell.of(session.words().text(snapshot.problem())),
-                        Cell.of(snapshot.description().replaceAll("\\s+", " ")));
+                        Cell.of(snapshot.description().replaceAll("\\s+", " ")),
+                        View.yesNo(session, snapshot.holdsMemory()));
             }
             table.print(session.terminal(), session.words().of("none.snapshots"));
         });

@@ -36,7 +36,7 @@ public record VolumeWork(Holdfast root) {
                 session.api().get(ApiClient.query("/volumes", Map.of("cluster", cluster, "usage", "true"))),
                 Api.ListVolumesAnswer::new,
                 answer -> {
-                    Table table = session.table("name", "datastore", ">size", ">onDatastore", "format", "stage", "vms");
+                    Table table = session.table("name", "datastore", ">size", "format", "stage", "vms", ">onDatastore");
                     for (Api.Volume volume : NameOrder.byName(answer.items(), Api.Volume::name)) {
                         if (images && !volume.image()) {
                             continue;
@@ -46,7 +46,6 @@ public record VolumeWork(Holdfast root) {
                                 Names.both(volume.name(), volume.displayName()),
                                 View.value(volume.datastore().name()),
                                 View.size(volume.sizeBytes()),
-                                View.size(volume.usedBytes()),
                                 View.code(session, format),
                                 volume.progress().usable()
                                         ? Cell.of(session.words()
@@ -59,7 +58,8 @@ public record VolumeWork(Holdfast root) {
                                         + (leftovers(volume).isEmpty()
                                                 ? ""
                                                 : " (" + session.words().of("volume.leftovers", leftovers(volume))
-                                                        + ")")));
+                                                        + ")")),
+                                View.size(volume.usedBytes()));
                     }
                     output.print(session, table, "none.volumes");
                 });
