@@ -47,6 +47,7 @@ import picocli.CommandLine.Option;
         })
 public final class SetupCommand implements Callable<Integer> {
     private static final int AGENT_PORT = 7443;
+    private static final int CONSOLE_PORT = 7480;
     private static final List<Integer> MANAGER_PORTS = List.of(AGENT_PORT, JoinDesk.PORT);
     private static final long MANAGER_SECONDS = 60;
     private static final long DESK_SECONDS = 30;
@@ -124,6 +125,7 @@ public final class SetupCommand implements Callable<Integer> {
         session.terminal().line(session.words().of("setup.installed"));
         session.terminal().line("  holdfast" + join);
         invite(session, own);
+        tellOfConsolePort(session, findings.firewall());
         JsonNode state = manager.state(findings.name());
         offerPair(session, state);
         String vip = dialogue.isEmpty() || options.preview || !state.has("offer")
@@ -151,7 +153,14 @@ public final class SetupCommand implements Callable<Integer> {
             Api.CreateSignInLinkAnswer link =
                     Json.parse(session.api().post("/accounts/admin/link", null), Api.CreateSignInLinkAnswer::new);
             session.terminal().line(session.words().of("setup.signIn"));
-            session.terminal().line("  https://" + own + ":7480" + link.path());
+            session.terminal().line("  https://" + own + ":" + CONSOLE_PORT + link.path());
+        }
+    }
+
+    /** Who may reach the console is the owner's choice, and a second {@code setup} must not widen a narrow rule. */
+    static void tellOfConsolePort(Session session, FirewallChoice firewall) {
+        if (firewall.closes(List.of(CONSOLE_PORT))) {
+            session.terminal().line(session.words().of("setup.consolePort", String.valueOf(CONSOLE_PORT)));
         }
     }
 

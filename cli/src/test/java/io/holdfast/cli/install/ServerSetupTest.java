@@ -14,6 +14,7 @@ import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.setup.Changes;
 import io.holdfast.cli.setup.FakeServer;
 import io.holdfast.cli.setup.Findings;
+import io.holdfast.cli.setup.FirewallChoice;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -250,6 +252,18 @@ class ServerSetupTest {
                 .doesNotContain("7443", "7433");
         assertThat(root.resolve(Changes.MANAGER_NOTES.substring(1)))
                 .hasContent("ufw delete allow 7443/tcp\nufw delete allow 7433/tcp\n");
+    }
+
+    @Test
+    void setupTellsOfTheConsolesPortOnlyWhileAFirewallMayCloseIt() {
+        Terminal terminal = Terminal.plain(new PrintStream(out, true, StandardCharsets.UTF_8));
+        var session = new Holdfast(terminal, name -> "").session();
+
+        SetupCommand.tellOfConsolePort(session, new FirewallChoice(FirewallChoice.Kind.NONE, Set.of()));
+        SetupCommand.tellOfConsolePort(session, new FirewallChoice(FirewallChoice.Kind.UFW, Set.of(7480)));
+        assertThat(said()).isEmpty();
+        SetupCommand.tellOfConsolePort(session, new FirewallChoice(FirewallChoice.Kind.UFW, Set.of(7443)));
+        assertThat(said()).contains("Allow TCP port 7480");
     }
 
     @Test
