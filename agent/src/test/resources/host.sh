@@ -4,11 +4,18 @@
 # With N it is host N of several: the storage server is elsewhere, and the test puts in the cables s0 (storage) and m0 (management).
 # Commands come as lines on standard input: cut, join (the storage cable), libvirtd-stop, libvirtd-start, link-stop, link-start,
 # freezer (lets the keeper park guests), copy, original (where new connections to the storage lead).
+# If the file DIR/cpu-group names a control group, libvirt has the CPU controller there, and sees no other group.
 set -e
 dir=$1 n=${2:-}
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
 mount --make-rprivate /
 mount -t proc proc /proc
+controllers=
+if [ -e "$dir/cpu-group" ]; then
+  mount --bind --mkdir "$(<"$dir/cpu-group")" "$dir/groups"
+  umount --lazy /sys/fs/cgroup
+  controllers='"cpu"'
+fi
 mount -t sysfs sysfs /sys
 mkdir -p "$dir"/etc{,.work} "$dir"/var{,.work} "$dir/cache"
 mount -t overlay overlay -o "lowerdir=/etc,upperdir=$dir/etc,workdir=$dir/etc.work" /etc
@@ -30,7 +37,7 @@ dynamic_ownership = 0
 remember_owner = 0
 security_driver = "none"
 namespaces = []
-cgroup_controllers = []
+cgroup_controllers = [$controllers]
 stdio_handler = "file"
 X
 hostname "test-host$n"
