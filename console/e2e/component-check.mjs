@@ -88,6 +88,18 @@ async function managementSwitchOver(base) {
   check("the history has each change of the lead", rows === 3, String(rows));
 }
 
+async function noticeBesideDialog(base) {
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await page.goto(`${base}/vms?locale=en&theme=light`);
+  await page.click(".page-head .ant-btn-primary");
+  await page.waitForSelector('[role="dialog"] form');
+  const gap = await page.evaluate(() => {
+    const dialogLeft = (innerWidth - document.querySelector('[role="dialog"]').offsetWidth) / 2;
+    return dialogLeft - document.querySelector(".notices").getBoundingClientRect().right;
+  });
+  check("notices stand beside a dialog, and cover none of its buttons", gap >= 0, `${gap} pixels`);
+}
+
 /** One look at each page. console/screenshots.sh has the whole matrix. */
 async function everyPage(base) {
   await playFailover(base);
@@ -117,6 +129,7 @@ try {
   await withMock(connectionLoss);
   await withMock(preferencesStay);
   await withMock(managementSwitchOver);
+  await withMock(noticeBesideDialog);
   await withMock(printedFailover);
   await withMock(everyPage);
 } finally {
