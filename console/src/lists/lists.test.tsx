@@ -56,7 +56,7 @@ it("the filter stands in the address, and Back brings it back", async () => {
   await screen.findByText("mail");
   fireEvent.change(screen.getByRole("searchbox"), { target: { value: "网" } });
   await waitFor(() => expect(router.state.location.search).toEqual({ "vms.search": "网" }));
-  expect(screen.queryByText("mail")).toBeNull();
+  await waitFor(() => expect(screen.queryByText("mail")).toBeNull());
   act(() => router.history.push("/?vms.tag=edge"));
   await screen.findByText("mail");
   expect(screen.queryByText("网银")).toBeNull();
