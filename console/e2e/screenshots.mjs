@@ -1,5 +1,5 @@
 // Checks every page in both languages, both themes and two widths, and makes the pictures for docs/.
-//   console/screenshots.sh [--all DIRECTORY] [--only PATTERN] [--looks en-light,zh-dark]
+//   console/screenshots.sh [--all DIRECTORY] [--only PATTERN] [--looks en-light,zh-dark] [--widths 1280]
 // --all puts every picture of the matrix there instead; --only chooses routes, and /frame is menu, tasks and search.
 // The exit code is 1 if a page has a fault.
 import { parseArgs } from "node:util";
@@ -8,11 +8,12 @@ import { inspectPages, playFailover } from "./pages.mjs";
 import { cameraAt } from "./picture.mjs";
 import { withMock } from "./with-mock.mjs";
 
-const { all, only, looks } = parseArgs({
+const { all, only, looks, widths } = parseArgs({
   options: {
     all: { type: "string" },
     only: { type: "string", default: "." },
     looks: { type: "string", default: "en-light,zh-dark,en-dark,zh-light" },
+    widths: { type: "string", default: "1280,1920" },
   },
 }).values;
 const docs = `${import.meta.dirname}/../../docs/images/console`;
@@ -28,7 +29,7 @@ async function walk(base, look) {
   for await (const { name, width, faults } of inspectPages(page, base, {
     locale,
     theme,
-    widths: [1280, 1920],
+    widths: widths.split(",").map(Number),
     only: new RegExp(only),
   })) {
     console.log([`${faults.length ? "FAILED" : "ok"} ${name} ${look} ${width}`, ...faults].join("\n  "));
