@@ -14,7 +14,7 @@ export const hardwareTasks = {
     });
     await part("start", async () => {
       await onVm(billing.name, "stopped", "start");
-      assert.equal(await guest().ask("nproc"), "2");
+      assert.equal(await guest().ask("cat /sys/devices/system/cpu/present"), "0-1");
       assert.ok(Number(await guest().ask("awk '/MemTotal/ { print $2 }' /proc/meminfo")) > 256 << 10);
     });
   },

@@ -144,7 +144,7 @@ export const vmTasks = {
       });
       await person.tick("customization.none", person.dialog());
       await send();
-      assert.equal(await guest().ask("uname; nproc; sizes"), "Linux 1 256");
+      assert.equal(await guest().ask("uname; cat /sys/devices/system/cpu/present; sizes"), "Linux 0 256");
       await guest().write(0, "system");
     });
   },

@@ -21,7 +21,8 @@ install init.sh root/init
 (cd root && find . | cpio -o -H newc --quiet) >initrd
 
 # The kernel's self-tests take a sixth of an emulated boot. Its test of the timer panics under load.
-echo 'DEFAULT vmlinuz initrd=initrd console=ttyS0 quiet cryptomgr.notests no_timer_check' >syslinux.cfg
+# An emulated boot on two CPUs can hang, with a timer interrupt that stays in service for ever.
+echo 'DEFAULT vmlinuz initrd=initrd console=ttyS0 quiet cryptomgr.notests no_timer_check maxcpus=1' >syslinux.cfg
 truncate -s 48M disk
 mformat -i disk -h 16 -s 32 ::
 mcopy -i disk "$guest/vmlinuz" initrd syslinux.cfg ::
