@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.datastores.Copies;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
@@ -171,6 +172,20 @@ class TwoCopiesTest {
         left.clear();
         world.run(3000);
         assertThat(named()).isEmpty();
+    }
+
+    @Test
+    void hostOnTheCopyIsFoundBeforeTheAlarmThoughNoTwoHostsReadEachOther() {
+        begin(3);
+        world.told = (host, report) -> FewWitnesses.ofTheNext(host, told(host, report));
+        bootOnTheCopy(2);
+        world.until(30_000, () -> cameUpOnACopy(2));
+        assertThat(named()).isEmpty();
+        assertThat(List.of(1, 3)).noneMatch(this::cameUpOnACopy);
+    }
+
+    private boolean cameUpOnACopy(int host) {
+        return new Copies(world.state.stored(), world.state.health()).cameUpOnACopy(World.host(host), FakeHost.STORE);
     }
 
     @Test

@@ -145,7 +145,19 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
                         && health.get(slot.host()) instanceof HostHealth peer
                         && peer.renews(datastore))
                 .limit(PEERS)
-                .anyMatch(slot -> (own.legs().fellBack() || behind(slot)) && lacks(slot.host(), host, own));
+                .anyMatch(slot -> (own.legs().fellBack() || behind(slot)) && lackedFor(slot.host(), host, own));
+    }
+
+    /** In a large cluster the peer may not read this host's slot. Then those who do speak for it. */
+    private boolean lackedFor(HostId peer, HostId host, LeaseStatus own) {
+        boolean unread = health.get(peer) instanceof HostHealth known
+                && known.report() instanceof Report report
+                && report.leavesOut(own.datastore())
+                && report.observationsOf(host).isEmpty();
+        return unread
+                ? health.values().stream()
+                        .anyMatch(other -> other.renews(own.datastore()) && lacks(other.host(), host, own))
+                : lacks(peer, host, own);
     }
 
     private boolean behind(LeaseObservation slot) {

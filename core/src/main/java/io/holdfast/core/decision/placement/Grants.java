@@ -115,7 +115,20 @@ public final class Grants {
                 .flatMap(observer -> Stream.ofNullable(observer.report()))
                 .flatMap(seen -> seen.observationsOf(host).stream())
                 .toList();
-        return !slots.isEmpty() && slots.stream().allMatch(slot -> slot.unchangedMillis() >= expiryMillis);
+        return !slots.isEmpty()
+                && slots.stream()
+                        .allMatch(slot ->
+                                slot.unchangedMillis() >= expiryMillis || seenLonger(slot, slots, expiryMillis));
+    }
+
+    /** An agent that is no witness may have begun to read the slot only lately. */
+    private static boolean seenLonger(LeaseObservation slot, List<LeaseObservation> all, int millis) {
+        return slot.runsLeftOut()
+                && all.stream()
+                        .anyMatch(other -> other.unchangedMillis() >= millis
+                                && other.datastore().equals(slot.datastore())
+                                && other.generation() == slot.generation()
+                                && other.sequence() == slot.sequence());
     }
 
     /** An older agent can't tell when it has read a slot, so it could never prove the expiry of a granted lease. */

@@ -186,9 +186,28 @@ public final class OldDatabase {
             return true;
         }
         return LeaseView.withRuns(turn, host).newest().stream()
-                .map(LeaseView.Seen::observation)
-                .anyMatch(slot -> slot.datastore().equals(datastore)
-                        && slot.vms().stream().noneMatch(vm -> neverGivenOut(turn, vm.vm(), vm.run(), false)));
+                        .map(LeaseView.Seen::observation)
+                        .anyMatch(slot -> slot.datastore().equals(datastore)
+                                && slot.vms().stream().noneMatch(vm -> neverGivenOut(turn, vm.vm(), vm.run(), false)))
+                || blank(turn, host, datastore);
+    }
+
+    /** All who read the slot find it unwritten or unreadable. Any other host would find the same. */
+    private static boolean blank(StepDraft turn, HostId host, DatastoreId datastore) {
+        boolean seen = false;
+        for (HostHealth observer : turn.health.values()) {
+            if (observer.report() instanceof Report report) {
+                for (LeaseObservation slot : report.observationsOf(host)) {
+                    if (slot.datastore().equals(datastore) && slot.observerHeld() && observer.renews(datastore)) {
+                        if (slot.generation() > 0) {
+                            return false;
+                        }
+                        seen = true;
+                    }
+                }
+            }
+        }
+        return seen;
     }
 
     private static List<DatastoreId> unexamined(StepDraft turn, HostId host, Report report) {
