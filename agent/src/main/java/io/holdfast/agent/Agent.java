@@ -306,7 +306,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         examiner = new DiskExaminer(leases, disks, () -> welcomes.last().getDatastoresList());
         mirrors = new DiskMirrors(
                 parts, new LibVirtMirrors(hypervisor), volumes::makeTarget, configuration.runDirectory());
-        slots = new SlotReports(welcomes::last);
+        slots = new SlotReports(welcomes::last, leases.choice()::suspected);
         space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), drivers, Workers.bounded("space", 64));
         stateDisk = new StateDisk(configuration.stateDirectory(), Workers.bounded("state-disk", 1));
         uploads = new Uploads(

@@ -42,6 +42,7 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
             LeaseTimes times,
             LeaseAreas areas,
             KeeperView keeper,
+            SlotChoice choice,
             Leases.Listener listener) {
         this.identity = identity;
         this.datastore = datastore;
@@ -51,7 +52,7 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
         LeaseArea observed = areas.open(datastore, times);
         forCommands = areas.open(datastore, times);
         observer = new LeaseObserver(
-                this, observed, LibC::bootNanos, letter -> listener.mail(this, letter), listener::changed);
+                this, observed, choice, LibC::bootNanos, letter -> listener.mail(this, letter), listener::changed);
         observing = new LeaseLoop("observe-" + identity.datastoreId(), observer::step, observed);
         strangers =
                 new StrangerWatch(this, (offset, length) -> use(area -> area.read(offset, length)), LibC::bootNanos);
@@ -70,6 +71,10 @@ public final class DatastoreLease implements OwnLease, AutoCloseable {
         observing.start();
         sweeping.start();
         comparing.start();
+    }
+
+    void lookNow() {
+        observing.hurry();
     }
 
     boolean reserved() {

@@ -24,6 +24,11 @@ public final class LeaseLoop implements AutoCloseable {
         thread.start();
     }
 
+    /** The next step does not wait. */
+    void hurry() {
+        LockSupport.unpark(thread);
+    }
+
     private void repeat(Supplier<Duration> step, @Nullable LeaseArea area) {
         while (!stopped) {
             long wait;

@@ -2,6 +2,7 @@ package io.holdfast.agent.lease;
 
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.agent.rule.ReadingRule;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -13,23 +14,33 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the slots of the other hosts of one datastore and this host's mailbox, every r/2 and once more exactly when a
- * slot has stood still for 2 r, and for E. While a failure may be decided, it reads more often. {@link #step} is called
- * by a thread of its own.
+ * Reads the {@linkplain SlotChoice chosen} slots of one datastore and this host's mailbox, every r/2 and once more
+ * exactly when a slot has stood still for 2 r, and for E. While a failure may be decided, it reads more often.
+ * {@link #step} is called by a thread of its own.
  */
 public final class LeaseObserver {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseObserver.class);
     /** Slots at most this far apart are read in one go. */
     private static final int GAP = 8;
+    /** Up to so many chosen slots are read without what lies between them. */
+    private static final int FEW = 16;
+
+    /** The first block has a slot's generation and sequence, and a letter's epoch and number. */
+    private static final int HEAD_BYTES = 512;
+    /** Storage with larger blocks refuses so short a read. It is not asked again for so long. */
+    private static final long NO_HEADS_NANOS = 600_000_000_000L;
 
     /** While a standstill is young, the manager's last look waits for the next read. */
     private static final long QUICK_NANOS = 100_000_000;
@@ -62,14 +73,20 @@ public final class LeaseObserver {
 
     private final OwnLease keeper;
     private final LeaseArea area;
+    private final SlotChoice choice;
     private final LongSupplier monotonicNanos;
     private final Consumer<MailboxRecord> mailbox;
     private final Runnable changed;
     private final Map<String, ObserverRule<ByteBuffer>> rules = new HashMap<>();
+    /** Hosts whose slots were left unread, until they {@linkplain ReadingRule#tells tell} something again. */
+    private final Set<String> unknown = new HashSet<>();
+
     private volatile List<Subject> subjects = List.of();
     private volatile List<Observation> observations = List.of();
     private volatile long lookedNanos;
     private ByteBuffer lastMailbox = ByteBuffer.allocate(0);
+    private boolean mailboxReadable;
+    private long noHeadsUntilNanos = Long.MIN_VALUE;
     private boolean failing;
 
     /**
@@ -79,11 +96,13 @@ public final class LeaseObserver {
     public LeaseObserver(
             OwnLease keeper,
             LeaseArea area,
+            SlotChoice choice,
             LongSupplier monotonicNanos,
             Consumer<MailboxRecord> mailbox,
             Runnable changed) {
         this.keeper = keeper;
         this.area = area;
+        this.choice = choice;
         this.monotonicNanos = monotonicNanos;
         this.mailbox = mailbox;
         this.changed = changed;
@@ -100,7 +119,7 @@ public final class LeaseObserver {
     public List<Observation> observations() {
         List<Observation> latest = observations;
         boolean fresh =
-                monotonicNanos.getAsLong() - lookedNanos <= 3 * keeper.times().renewNanos();
+                monotonicNanos.getAsLong() - lookedNanos <= keeper.times().freshNanos();
         return fresh ? latest : latest.stream().map(Observation::outdated).toList();
     }
 
@@ -147,7 +166,7 @@ public final class LeaseObserver {
 
     private boolean quick(List<Observation> seen) {
         long from = keeper.times().renewNanos() * 3 / 2;
-        return seen.size() < QUICK_HOSTS
+        return subjects.size() < QUICK_HOSTS
                 && seen.stream()
                         .anyMatch(each -> each.observerHeld()
                                 && each.slot().isPresent()
@@ -164,45 +183,82 @@ public final class LeaseObserver {
     }
 
     private void look() throws IOException {
-        List<Subject> hosts = subjects;
+        List<Subject> hosts = chosen();
+        int gap = choice.sparing() && hosts.size() <= FEW ? 1 : GAP;
         List<Observation> seen = new ArrayList<>();
         for (int from = 0; from < hosts.size(); ) {
             int to = from + 1;
-            while (to < hosts.size() && hosts.get(to).slot() - hosts.get(to - 1).slot() <= GAP) {
+            while (to < hosts.size() && hosts.get(to).slot() - hosts.get(to - 1).slot() <= gap) {
                 to++;
             }
             readGroup(hosts.subList(from, to), seen);
             from = to;
         }
-        rules.keySet().retainAll(hosts.stream().map(Subject::hostId).toList());
         boolean decisive = decisive(observations, seen) || quick(seen);
         lookedNanos = monotonicNanos.getAsLong();
         observations = List.copyOf(seen);
+        choice.looked(keeper.identity().datastoreId(), seen, keeper.times());
         if (decisive) {
             changed.run();
         }
         readMailbox();
     }
 
+    /** Forgets all others. A slot may move and be put back while it is unread, so no standstill spans that time. */
+    private List<Subject> chosen() {
+        ReadingRule rule = choice.rule();
+        List<Subject> chosen = new ArrayList<>();
+        for (Subject host : subjects) {
+            if (rule.reads(host.hostId())) {
+                chosen.add(host);
+            } else {
+                unknown.add(host.hostId());
+            }
+        }
+        rules.keySet().retainAll(chosen.stream().map(Subject::hostId).collect(Collectors.toSet()));
+        return chosen;
+    }
+
     private void readGroup(List<Subject> group, List<Observation> seen) throws IOException {
         int first = group.getFirst().slot();
         int count = group.getLast().slot() - first + 1;
         long start = monotonicNanos.getAsLong();
-        byte[] bytes = area.read(LeaseAreaLayout.slotOffset(first), count * LeaseAreaLayout.SECTOR_BYTES);
+        byte[] bytes = count == 1
+                ? readAlone(group.getFirst(), start)
+                : area.read(LeaseAreaLayout.slotOffset(first), count * LeaseAreaLayout.SECTOR_BYTES);
         long end = monotonicNanos.getAsLong();
         boolean held = keeper.storageHeld();
         for (Subject subject : group) {
             byte[] sector = new byte[LeaseAreaLayout.SECTOR_BYTES];
             System.arraycopy(bytes, (subject.slot() - first) * LeaseAreaLayout.SECTOR_BYTES, sector, 0, sector.length);
-            ObserverRule<ByteBuffer> rule = rules.getOrDefault(subject.hostId(), ObserverRule.unread())
-                    .read(ByteBuffer.wrap(sector), start, end);
+            ObserverRule<ByteBuffer> before = rules.getOrDefault(subject.hostId(), ObserverRule.unread());
+            ObserverRule<ByteBuffer> rule = before.read(ByteBuffer.wrap(sector), start, end);
             rules.put(subject.hostId(), rule);
+            if (unknown.contains(subject.hostId()) && !ReadingRule.tells(before, rule, keeper.times())) {
+                continue;
+            }
+            unknown.remove(subject.hostId());
             Optional<HostSlot> slot = HostSlot.decode(sector) instanceof Decoded.Present<HostSlot>(HostSlot present)
                             && present.hostId().equals(subject.hostId())
                     ? Optional.of(present)
                     : Optional.empty();
             seen.add(new Observation(subject, rule.unchangedNanos(), slot, held, start));
         }
+    }
+
+    /** Just after a renewal no other is due, and the head confirms that. A standstill is always read whole. */
+    private byte[] readAlone(Subject subject, long nowNanos) throws IOException {
+        long offset = LeaseAreaLayout.slotOffset(subject.slot());
+        ObserverRule<ByteBuffer> rule = rules.getOrDefault(subject.hostId(), ObserverRule.unread());
+        if (rule.value() instanceof ByteBuffer last
+                && nowNanos - rule.firstSeenNanos() < keeper.times().renewNanos() * 3 / 4) {
+            byte[] sector = new byte[LeaseAreaLayout.SECTOR_BYTES];
+            last.get(0, sector);
+            if (HostSlot.decode(sector) instanceof Decoded.Present && sameHead(offset, last)) {
+                return sector;
+            }
+        }
+        return area.read(offset, LeaseAreaLayout.SECTOR_BYTES);
     }
 
     private boolean decisive(List<Observation> before, List<Observation> after) {
@@ -224,15 +280,34 @@ public final class LeaseObserver {
         return observation.slot().map(HostSlot::mailboxAcknowledged).orElse(0L);
     }
 
+    /** {@code last} must be readable: a read that has met a write may have shown the new head already. */
+    private boolean sameHead(long offset, ByteBuffer last) throws IOException {
+        long now = monotonicNanos.getAsLong();
+        if (!choice.sparing() || now < noHeadsUntilNanos) {
+            return false;
+        }
+        try {
+            return ByteBuffer.wrap(area.read(offset, HEAD_BYTES)).equals(last.slice(0, HEAD_BYTES));
+        } catch (IOException e) {
+            noHeadsUntilNanos = now + NO_HEADS_NANOS;
+            throw e;
+        }
+    }
+
     private void readMailbox() throws IOException {
-        byte[] sector =
-                area.read(LeaseAreaLayout.mailboxOffset(keeper.identity().slot()), LeaseAreaLayout.SECTOR_BYTES);
+        long offset = LeaseAreaLayout.mailboxOffset(keeper.identity().slot());
+        if (mailboxReadable && sameHead(offset, lastMailbox)) {
+            return;
+        }
+        byte[] sector = area.read(offset, LeaseAreaLayout.SECTOR_BYTES);
         ByteBuffer content = ByteBuffer.wrap(sector);
         if (content.equals(lastMailbox)) {
             return;
         }
         lastMailbox = content;
-        switch (MailboxRecord.decode(sector)) {
+        Decoded<MailboxRecord> decoded = MailboxRecord.decode(sector);
+        mailboxReadable = !(decoded instanceof Decoded.Unreadable);
+        switch (decoded) {
             case Decoded.Empty<MailboxRecord> empty -> {}
             case Decoded.Unreadable<MailboxRecord>(String why) ->
                 LOG.warn("{}: the mailbox is unreadable: {}", keeper.identity().datastoreId(), why);

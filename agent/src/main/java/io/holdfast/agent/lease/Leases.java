@@ -1,6 +1,7 @@
 package io.holdfast.agent.lease;
 
 import io.holdfast.agent.rule.LeaseTimes;
+import io.holdfast.agent.system.LibC;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.KeeperStatus;
 import io.holdfast.protocol.agent.LeaseProfile;
@@ -54,6 +55,8 @@ public final class Leases implements AutoCloseable {
     private final long formerAgentNanos;
     private final Grants grants;
     private final Map<String, DatastoreLease> byDatastore = new ConcurrentHashMap<>();
+    private final SlotChoice choice =
+            new SlotChoice(LibC::bootNanos, () -> byDatastore.values().forEach(DatastoreLease::lookNow));
     private volatile List<LeaseObserver.Subject> peers = List.of();
 
     public Leases(String hostId, long machine, LeaseAreas areas, KeeperView keeper, Listener listener) {
@@ -76,6 +79,11 @@ public final class Leases implements AutoCloseable {
         return !reserved || storageHeld(datastoreId) || listener.vmsAlive(datastoreId);
     }
 
+    /** Whose slots are read. */
+    public SlotChoice choice() {
+        return choice;
+    }
+
     /** What the keeper guards beside the runs. */
     public GuardedTools tools() {
         return tools;
@@ -88,6 +96,7 @@ public final class Leases implements AutoCloseable {
 
     /** Follows a Welcome. A datastore that the manager names no more stays as long as a VM lives on it. */
     public synchronized void configure(Welcome welcome) {
+        choice.configure(welcome);
         Set<String> unwanted = new HashSet<>(byDatastore.keySet());
         for (Datastore datastore : welcome.getDatastoresList()) {
             unwanted.remove(datastore.getDatastoreId());
@@ -104,7 +113,10 @@ public final class Leases implements AutoCloseable {
                 .toList();
         byDatastore.values().forEach(lease -> lease.observer().watch(peers));
         Set<String> known = peers.stream().map(LeaseObserver.Subject::hostId).collect(Collectors.toSet());
-        byDatastore.values().forEach(lease -> lease.strangers().know(known));
+        LeaseTimes times = times(welcome.getLease());
+        var turn = StrangerWatch.Turn.of(
+                welcome, () -> grants.readAfter(times, LibC.bootNanos()).isPresent());
+        byDatastore.values().forEach(lease -> lease.strangers().know(known, turn));
     }
 
     private void open(Welcome welcome, Datastore datastore) {
@@ -117,7 +129,7 @@ public final class Leases implements AutoCloseable {
             return;
         }
         try {
-            DatastoreLease lease = new DatastoreLease(identity, datastore, times, areas, keeper, listener);
+            DatastoreLease lease = new DatastoreLease(identity, datastore, times, areas, keeper, choice, listener);
             byDatastore.put(id, lease);
             lease.start();
             if (present != null) {

@@ -1,6 +1,7 @@
 package io.holdfast.agent.lease;
 
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -15,7 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,30 @@ public final class StrangerWatch {
         byte[] read(long offset, int length) throws IOException;
     }
 
+    /**
+     * The hosts of a large cluster share the regular sweeps: this one takes one in {@code every}.
+     *
+     * @param led a leader is heard. Otherwise a host may join unannounced, so no sweep is left out.
+     */
+    record Turn(int rank, int every, BooleanSupplier led) {
+        static final Turn ALWAYS = new Turn(0, 1, () -> false);
+        /** So many hosts take each sweep. */
+        private static final int SWEEPERS = 6;
+
+        static Turn of(Welcome welcome, BooleanSupplier led) {
+            long rank = welcome.getPeersList().stream()
+                    .filter(peer -> peer.getLeaseSlot() < welcome.getLeaseSlot())
+                    .count();
+            return SlotChoice.sparing(welcome)
+                    ? new Turn((int) rank, Math.max(1, welcome.getPeersCount() / SWEEPERS), led)
+                    : ALWAYS;
+        }
+
+        private boolean takes(long round) {
+            return (round + rank) % every == 0 || !led.getAsBoolean();
+        }
+    }
+
     /** @param renewed this process has seen the slot change */
     private record Seen(HostSlot slot, ObserverRule<HostSlot> rule, boolean renewed, long readNanos) {}
 
@@ -47,7 +74,11 @@ public final class StrangerWatch {
     private final Map<Integer, Seen> strangers = new ConcurrentHashMap<>();
     private volatile @Nullable Set<String> peers;
     private volatile boolean sweepDue = true;
+    private volatile Turn turn = Turn.ALWAYS;
     private long sweptNanos;
+    private long roundNanos;
+    /** Rounds of 30 s since the peers have changed. */
+    private long round;
 
     /** After the peers have changed: so many more steps show the renewal of a stranger. */
     private volatile int stepsToGo;
@@ -59,7 +90,8 @@ public final class StrangerWatch {
     }
 
     /** The hosts that the manager names. */
-    void know(Set<String> hostIds) {
+    void know(Set<String> hostIds, Turn itsTurn) {
+        turn = itsTurn;
         if (!hostIds.equals(peers)) {
             peers = Set.copyOf(hostIds);
             sweepDue = true;
@@ -83,7 +115,7 @@ public final class StrangerWatch {
     Duration step() {
         try {
             if (peers != null && own.storageHeld()) {
-                look(SWEEP_NANOS);
+                look();
                 stepsToGo = Math.max(0, stepsToGo - 1);
             }
         } catch (IOException e) {
@@ -93,24 +125,45 @@ public final class StrangerWatch {
     }
 
     /** Reads now, for a decision that can't rest on an earlier look. */
-    public void refresh() throws IOException {
-        look(own.times().renewNanos());
+    public synchronized void refresh() throws IOException {
+        long begun = monotonicNanos.getAsLong();
+        if (sweepDue || begun - sweptNanos >= own.times().renewNanos()) {
+            sweep(begun);
+        } else {
+            readAgain(this::mayLive);
+        }
     }
 
-    private synchronized void look(long sweepAfterNanos) throws IOException {
+    private synchronized void look() throws IOException {
         long begun = monotonicNanos.getAsLong();
-        if (sweepDue || begun - sweptNanos >= sweepAfterNanos) {
-            Set<String> known = peers;
-            for (int first = 0; first < LeaseAreaLayout.SLOTS; first += SLOTS_AT_A_TIME) {
-                read(first, Math.min(SLOTS_AT_A_TIME, LeaseAreaLayout.SLOTS - first));
-            }
-            sweptNanos = begun;
-            stepsToGo = sweepDue && !strangers.isEmpty() ? 3 : stepsToGo;
-            sweepDue = !Objects.equals(known, peers);
-            return;
+        boolean nextRound = begun - roundNanos >= SWEEP_NANOS;
+        if (sweepDue || (nextRound && turn.takes(round))) {
+            sweep(begun);
+        } else if (nextRound) {
+            // A stranger may come back to its runs, and no ownership record would tell a start of that.
+            readAgain(seen -> mayLive(seen) || seen.slot().runs().stream().anyMatch(run -> !run.ended()));
+            roundNanos = begun;
+            round++;
+        } else {
+            readAgain(this::mayLive);
         }
+    }
+
+    private void sweep(long begun) throws IOException {
+        Set<String> known = peers;
+        for (int first = 0; first < LeaseAreaLayout.SLOTS; first += SLOTS_AT_A_TIME) {
+            read(first, Math.min(SLOTS_AT_A_TIME, LeaseAreaLayout.SLOTS - first));
+        }
+        sweptNanos = begun;
+        roundNanos = begun;
+        round = sweepDue ? 0 : round + 1;
+        stepsToGo = sweepDue && !strangers.isEmpty() ? 3 : stepsToGo;
+        sweepDue = !Objects.equals(known, peers);
+    }
+
+    private void readAgain(Predicate<Seen> wanted) throws IOException {
         for (var each : strangers.entrySet()) {
-            if (mayLive(each.getValue())) {
+            if (wanted.test(each.getValue())) {
                 read(each.getKey(), 1);
             }
         }

@@ -1,19 +1,26 @@
 package io.holdfast.agent.link;
 
 import io.holdfast.agent.lease.LeaseObserver.Observation;
+import io.holdfast.agent.lease.SlotChoice;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.agent.rule.WitnessRule.Detail;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.LeaseObservation;
+import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.HostSlot;
 import io.holdfast.protocol.lease.PlaneView;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Puts those lease slots of other hosts into a report that the {@link WitnessRule} chooses. */
 public final class SlotReports {
@@ -21,16 +28,22 @@ public final class SlotReports {
 
     private final WitnessRule rule = new WitnessRule();
     private final Supplier<Welcome> welcome;
+    private final Consumer<String> suspects;
 
-    /** @param welcome the leader's last one */
-    public SlotReports(Supplier<Welcome> welcome) {
+    /**
+     * @param welcome the leader's last one
+     * @param suspects is told each host that is probed
+     */
+    public SlotReports(Supplier<Welcome> welcome, Consumer<String> suspects) {
         this.welcome = welcome;
+        this.suspects = suspects;
     }
 
     /** Takes note of a manager's command: a host that is probed is suspect. */
     public void heard(Command command) {
         if (command.hasProbePeer()) {
             rule.suspected(command.getProbePeer().getHostId(), System.nanoTime());
+            suspects.accept(command.getProbePeer().getHostId());
         }
     }
 
@@ -42,6 +55,9 @@ public final class SlotReports {
         seen.values().stream()
                 .flatMap(List::stream)
                 .forEach(each -> bySlot.merge(each.subject().slot(), peer(each, renewNanos), WitnessRule.Peer::and));
+        if (SlotChoice.sparing(told)) {
+            markUnread(bySlot, told, seen.values());
+        }
         List<Integer> slots = List.copyOf(bySlot.keySet());
         List<Detail> details =
                 rule.choose(List.copyOf(bySlot.values()), told.getLeaseSlot(), told.getWitnesses(), System.nanoTime());
@@ -54,6 +70,23 @@ public final class SlotReports {
                 }
             }
         });
+    }
+
+    /** A host that is not known on every datastore yet is left out: it may renew just there. */
+    private static void markUnread(
+            Map<Integer, WitnessRule.Peer> bySlot, Welcome told, Collection<List<Observation>> datastores) {
+        Set<Integer> known = new HashSet<>(bySlot.keySet());
+        for (List<Observation> seen : datastores) {
+            if (seen.stream().anyMatch(Observation::observerHeld)) {
+                known.retainAll(seen.stream().map(each -> each.subject().slot()).collect(Collectors.toSet()));
+            }
+        }
+        for (Peer peer : told.getPeersList()) {
+            int slot = peer.getLeaseSlot();
+            if (slot != told.getLeaseSlot() && !known.contains(slot)) {
+                bySlot.put(slot, WitnessRule.Peer.unread(peer.getHostId(), slot));
+            }
+        }
     }
 
     /** Strangers are few, and have no witnesses. */

@@ -49,6 +49,11 @@ public record LeaseTimes(
         return 2 * renewNanos;
     }
 
+    /** A look at the slots that is older says nothing of now. */
+    public long freshNanos() {
+        return 3 * renewNanos;
+    }
+
     /** The least E for which {@code LeaseExpired} is a proof: (F + K + W + X) (1 + rho) / (1 - rho). */
     public double requiredExpiryNanos() {
         double sum = (double) lossNanos + killNanos + watchdogNanos + inFlightNanos;

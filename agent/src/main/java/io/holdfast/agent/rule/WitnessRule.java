@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which lease slots of other hosts an agent puts into a report (safety argument, section 4, Witnesses). Every agent
- * reads every slot. If every agent also reported every slot, the reports would grow with the square of the cluster.
+ * Which lease slots of other hosts an agent puts into a report (safety argument, section 4, Witnesses). If every agent
+ * reported every slot, the reports would grow with the square of the cluster.
  *
  * <p>Each host has a few witnesses, which always report its slots. So the manager needs no question before the last
- * look. All others report a host only when something is odd. The runs make up nine tenths of a slot, and only a few
- * agents send them: after a pause of the storage, all hosts are odd at once.
+ * look. Others who read a host ({@link ReadingRule}) report it only when something is odd. The runs make up nine tenths
+ * of a slot, and only a few agents send them: after a pause of the storage, all hosts are odd at once.
  *
  * <p>The choice is by host, never by datastore. A lease that stands still must not be reported without the lease that
  * the same host renews elsewhere. Instants are nanoseconds of one monotonic clock.
  */
 public final class WitnessRule {
     /** Three times the longest pause between two questions of a manager about a suspect. */
-    private static final long MEMORY_NANOS = 15_000_000_000L;
+    static final long MEMORY_NANOS = 15_000_000_000L;
     /** One report in so many shows one more host whole, in turn. So no slot stays unseen for ever. */
     private static final int TURN = 10;
 
@@ -35,11 +35,27 @@ public final class WitnessRule {
      * @param still see {@link WitnessRule#standsStill}
      * @param cutOff the host reaches no manager
      * @param endedRuns the slot lists a run as ended
+     * @param read false: this agent does not know its slots
      */
-    public record Peer(String hostId, int slot, boolean still, boolean cutOff, boolean endedRuns) {
+    public record Peer(String hostId, int slot, boolean still, boolean cutOff, boolean endedRuns, boolean read) {
+        public Peer(String hostId, int slot, boolean still, boolean cutOff, boolean endedRuns) {
+            this(hostId, slot, still, cutOff, endedRuns, true);
+        }
+
+        /** It only keeps its place in the ring. */
+        public static Peer unread(String hostId, int slot) {
+            return new Peer(hostId, slot, false, false, false, false);
+        }
+
         /** Both sights of one host together. */
         public Peer and(Peer other) {
-            return new Peer(hostId, slot, still || other.still, cutOff || other.cutOff, endedRuns || other.endedRuns);
+            return new Peer(
+                    hostId,
+                    slot,
+                    still || other.still,
+                    cutOff || other.cutOff,
+                    endedRuns || other.endedRuns,
+                    read && other.read);
         }
     }
 
@@ -50,6 +66,11 @@ public final class WitnessRule {
     /** A renewal is overdue by half its interval. That is earlier than any time by which the manager decides. */
     public static boolean standsStill(long unchangedNanos, long renewNanos) {
         return unchangedNanos >= renewNanos + renewNanos / 2;
+    }
+
+    /** Neighbours often share a rack, so the witnesses are spread around the ring of slots, so far apart. */
+    static int stride(int peers, int witnesses) {
+        return Math.ceilDiv(peers, witnesses);
     }
 
     /** A manager has asked this agent to probe a host, so that host is suspect. */
@@ -75,20 +96,25 @@ public final class WitnessRule {
         while (next < count && peers.get(next).slot() < ownSlot) {
             next++;
         }
-        long inTurn = ++reports % TURN == 0 ? reports / TURN % count : -1;
-        // Neighbours often share a rack, so the witnesses are spread around the ring of slots.
-        int stride = Math.ceilDiv(count, witnesses);
+        long inTurn = ++reports % TURN == 0 ? reports / TURN % Math.max(1, countRead(peers)) : -1;
+        int stride = stride(count, witnesses);
+        int read = 0;
         boolean livingTold = false;
         for (int distance = 0; distance < count; distance++) {
             int at = (next + distance) % count;
             Peer peer = peers.get(at);
+            if (!peer.read()) {
+                details[at] = Detail.NOTHING;
+                continue;
+            }
+            boolean itsTurn = read++ == inTurn;
             if (peer.still()) {
                 stillNanos.put(peer.hostId(), nowNanos);
             }
             // Also after it has moved again: the newer value must contradict a late report of the standstill.
             boolean odd = lately(stillNanos, peer, nowNanos) || peer.cutOff();
             boolean witness = distance % stride == 0;
-            if (lately(probedNanos, peer, nowNanos) || distance == inTurn || (witness && (odd || peer.endedRuns()))) {
+            if (lately(probedNanos, peer, nowNanos) || itsTurn || (witness && (odd || peer.endedRuns()))) {
                 details[at] = Detail.WHOLE;
             } else {
                 // The next living host is always reported, for all of its witnesses may be dead.
@@ -97,6 +123,14 @@ public final class WitnessRule {
             livingTold |= !odd && details[at] == Detail.WITHOUT_RUNS;
         }
         return Arrays.asList(details);
+    }
+
+    private static int countRead(List<Peer> peers) {
+        int read = 0;
+        for (Peer peer : peers) {
+            read += peer.read() ? 1 : 0;
+        }
+        return read;
     }
 
     private static boolean lately(Map<String, Long> instants, Peer peer, long nowNanos) {

@@ -7,6 +7,7 @@ import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.LeaseObserver;
 import io.holdfast.agent.lease.MemoryLeaseArea;
 import io.holdfast.agent.lease.OwnLease;
+import io.holdfast.agent.lease.SlotChoice;
 import io.holdfast.agent.rule.LeaseRule.Phase;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.state.LeaseMemory;
@@ -272,7 +273,13 @@ class LeaseRenewalTest {
         area.write(LeaseAreaLayout.slotOffset(4), peer.encode(), LeaseArea.Durability.FLUSHED);
         long first = now;
         List<Long> told = new ArrayList<>();
-        LeaseObserver observer = new LeaseObserver(keeper, area, () -> now, letter -> {}, () -> told.add(now - first));
+        LeaseObserver observer = new LeaseObserver(
+                keeper,
+                area,
+                new SlotChoice(() -> now, () -> {}),
+                () -> now,
+                letter -> {},
+                () -> told.add(now - first));
         observer.watch(List.of(new LeaseObserver.Subject("host-2", 4)));
         while (now - first < 6 * S) {
             keeper.step();
@@ -309,8 +316,13 @@ class LeaseRenewalTest {
         List<MailboxRecord> letters = new ArrayList<>();
         long first = now;
         List<Long> decisive = new ArrayList<>();
-        LeaseObserver observer =
-                new LeaseObserver(keeper, area, () -> now, letters::add, () -> decisive.add(now - first));
+        LeaseObserver observer = new LeaseObserver(
+                keeper,
+                area,
+                new SlotChoice(() -> now, () -> {}),
+                () -> now,
+                letters::add,
+                () -> decisive.add(now - first));
         observer.watch(List.of(new LeaseObserver.Subject("host-2", 4), new LeaseObserver.Subject("host-9", 200)));
         MailboxRecord letter = new MailboxRecord(1, 5, new MailboxCommand.Report());
         area.write(LeaseAreaLayout.mailboxOffset(3), letter.encode(), LeaseArea.Durability.FLUSHED);
@@ -338,7 +350,8 @@ class LeaseRenewalTest {
 
     @Test
     void whatWasSeenBeforeADatastoreDiedSoonCountsNoMore() throws IOException {
-        LeaseObserver observer = new LeaseObserver(held(), area, () -> now, letter -> {}, () -> {});
+        LeaseObserver observer =
+                new LeaseObserver(held(), area, new SlotChoice(() -> now, () -> {}), () -> now, letter -> {}, () -> {});
         observer.watch(List.of(new LeaseObserver.Subject("host-2", 4)));
         observer.step();
         area.cut(true);

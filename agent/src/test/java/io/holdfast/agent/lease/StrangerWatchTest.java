@@ -63,10 +63,10 @@ class StrangerWatchTest {
     @Test
     void hostThatThePeersLoseIsAStrangerUntilItsLeaseHasExpired() throws IOException {
         Map<String, Integer> all = Map.of("me", 0, "peer", 1, "late", 249);
-        watch.know(Set.of("peer", "late"));
+        watch.know(Set.of("peer", "late"), StrangerWatch.Turn.ALWAYS);
         pass(2, all);
         assertThat(watch.runs()).isEmpty();
-        watch.know(Set.of("peer"));
+        watch.know(Set.of("peer"), StrangerWatch.Turn.ALWAYS);
         pass(2, all);
         assertThat(watch.living()).extracting(seen -> seen.subject().hostId()).containsExactly("late");
         pass(7, Map.of());
@@ -77,16 +77,36 @@ class StrangerWatchTest {
     }
 
     @Test
+    void aNewStrangerIsFoundInTurnAndOneThatReturnsToItsRunsInEveryRound() throws IOException {
+        renew("back", 5);
+        watch.know(Set.of(), new StrangerWatch.Turn(1, 3, () -> true));
+        pass(10, Map.of());
+        assertThat(watch.runs()).isEmpty();
+        pass(22, Map.of("back", 5, "new", 6));
+        assertThat(watch.runs()).containsOnlyKeys("vm of back");
+        pass(60, Map.of("back", 5, "new", 6));
+        assertThat(watch.runs()).containsOnlyKeys("vm of back", "vm of new");
+    }
+
+    @Test
+    void aHostThatHearsNoLeaderLeavesNoSweepOut() throws IOException {
+        watch.know(Set.of(), new StrangerWatch.Turn(1, 3, () -> false));
+        pass(10, Map.of());
+        pass(22, Map.of("new", 6));
+        assertThat(watch.runs()).containsOnlyKeys("vm of new");
+    }
+
+    @Test
     void itSeeksUntilARenewalOfAStrangerHasShown() throws IOException {
         renew("late", 249);
-        watch.know(Set.of("peer"));
+        watch.know(Set.of("peer"), StrangerWatch.Turn.ALWAYS);
         while (watch.seeking()) {
             renew("late", 249);
             nanos += watch.step().toNanos();
         }
         assertThat(watch.living()).extracting(seen -> seen.subject().hostId()).containsExactly("late");
 
-        watch.know(Set.of("peer", "late"));
+        watch.know(Set.of("peer", "late"), StrangerWatch.Turn.ALWAYS);
         assertThat(watch.seeking()).isTrue();
         watch.step();
         assertThat(watch.seeking()).isFalse();
@@ -95,7 +115,7 @@ class StrangerWatchTest {
     @Test
     void slotThatADeadHostHasLeftIsNeverReportedAndCostsLittle() throws IOException {
         renew("removed", 5);
-        watch.know(Set.of());
+        watch.know(Set.of(), StrangerWatch.Turn.ALWAYS);
         pass(2, Map.of());
         assertThat(watch.living()).isEmpty();
         pass(8, Map.of());

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Host 0 of 250, each with 20 virtual machines. */
@@ -25,7 +26,7 @@ class SlotReportsTest {
     private final Welcome.Builder welcome = Welcome.newBuilder()
             .setWitnesses(3)
             .setLease(LeaseProfile.newBuilder().setRenewMillis(500));
-    private final SlotReports slots = new SlotReports(welcome::build);
+    private final SlotReports slots = new SlotReports(welcome::build, _ -> {});
 
     private static List<Observation> seen(IntPredicate still) {
         List<SlotRun> runs = IntStream.range(0, 20)
@@ -52,6 +53,25 @@ class SlotReportsTest {
                 .allMatch(each -> each.getRunsLeftOut() && each.getVmsCount() == 0)
                 .extracting(LeaseObservation::getHostId)
                 .containsExactly("h1", "h84", "h167");
+    }
+
+    @Test
+    void unreadHostsKeepTheirPlacesAndNoHostIsReportedByOneDatastoreAlone() {
+        welcome.setWitnessesSuffice(true);
+        IntStream.range(0, 250)
+                .forEach(slot -> welcome.addPeersBuilder().setHostId("h" + slot).setLeaseSlot(slot));
+        List<Observation> all = seen(slot -> slot == 9);
+        Map<String, List<Observation>> few = Map.of(
+                "a",
+                        Stream.of(1, 2, 3, 9, 84, 167)
+                                .map(slot -> all.get(slot - 1))
+                                .toList(),
+                "b", Stream.of(1, 2, 3, 84, 167).map(slot -> all.get(slot - 1)).toList());
+        assertThat(report(few)).extracting(LeaseObservation::getHostId).containsOnly("h1", "h84", "h167");
+        assertThat(Stream.generate(() -> report(few)).limit(50).flatMap(List::stream))
+                .filteredOn(each -> each.getVmsCount() > 0)
+                .extracting(LeaseObservation::getHostId)
+                .containsOnly("h1", "h2", "h3", "h84", "h167");
     }
 
     @Test

@@ -129,7 +129,7 @@ public final class AgentConfigurations {
                 circle.hosts(),
                 state.datastores().values())
                 .toBuilder();
-        welcome.setWitnesses(circle.witnesses()).setRemembersVms(true);
+        welcome.setWitnesses(circle.witnesses()).setWitnessesSuffice(true).setRemembersVms(true);
         welcome.setStartTimeoutMillis(state.cluster().settings().startTimeoutMillis());
         DatastoreSecrets.open(welcome, box);
         if (state.leading()) {

@@ -24,7 +24,7 @@ public final class VolumeGroups {
     private static final Path SYS = Path.of("/sys");
     private static final long PATHS_NANOS = 2_000_000_000L;
     private static final long REGISTER_NANOS = 1_000_000_000L;
-    private static final long TIDY_NANOS = 10_000_000_000L;
+    static final long TIDY_NANOS = 10_000_000_000L;
     private static final long BUSY = Long.MAX_VALUE;
 
     private interface Chore {
