@@ -99,6 +99,11 @@ final class AgentSabotages {
     /** The slot of a host that is left out of a report is taken for one that stands still. */
     static final class LeftOutStandsStill extends WitnessesTest.OneWitness {
         @Override
+        public boolean witnessesSuffice() {
+            return false;
+        }
+
+        @Override
         public @Nullable LeaseObservation reported(LeaseObservation seen, WitnessRule.Detail detail) {
             return detail == WitnessRule.Detail.NOTHING
                     ? CoreSabotages.observation(seen, seen.generation(), Integer.MAX_VALUE)

@@ -222,6 +222,7 @@ final class AgentCommands {
     }
 
     private void probe(SimManager manager, Command.ProbePeer probe) {
+        host.agent.reading.suspected(probe.target().value());
         host.agent.witness.suspected(probe.target().value(), host.agent.localNow());
         SimHost target = world.host(probe.target());
         boolean path = world.network.bothWays(host.index, target.index) && target.power && !target.frozen;

@@ -172,9 +172,25 @@ final class AgentReports {
                             held && seen.vms().stream().anyMatch(SlotVm::ended)),
                     WitnessRule.Peer::and);
         }
+        if (agent.reading.sparing()) {
+            for (SimHost other : world.hosts) {
+                WitnessRule.Peer peer = peers.remove(other.id);
+                if (other != agent.host) {
+                    boolean known = peer != null && agent.reading.knows(other.index);
+                    peers.put(other.id, known ? peer : WitnessRule.Peer.unread(other.id.value(), other.index));
+                }
+            }
+        }
         List<HostId> order = List.copyOf(peers.keySet());
         List<WitnessRule.Detail> details =
                 agent.witness.choose(List.copyOf(peers.values()), agent.host.index, witnesses, agent.localNow());
+        Map<HostId, ?> known = world.database.stored().hosts();
+        for (int at = 0; at < order.size(); at++) {
+            // Strangers have no witnesses.
+            if (!agent.host.oldAgent && !known.containsKey(order.get(at))) {
+                details.set(at, WitnessRule.Detail.WHOLE);
+            }
+        }
         return all.stream()
                 .map(seen -> world.rules.reported(seen, details.get(order.indexOf(seen.host()))))
                 .filter(Objects::nonNull)
@@ -187,7 +203,7 @@ final class AgentReports {
         // Host by host, as a report holds them.
         for (SimHost other : host.world.hosts) {
             for (SimStorage storage : host.world.storages) {
-                ObserverRule<SlotContent> seen = agent.seen(storage.index, other.index);
+                ObserverRule<SlotContent> seen = agent.reading.seen(storage.index, other.index);
                 SlotContent content = seen.value();
                 if (other == host || content == null) {
                     continue;

@@ -32,8 +32,7 @@ public final class DiskFindings {
             }
             Map<VmId, HostId> strangers = new TreeMap<>();
             for (SimHost other : world.hosts) {
-                SlotContent slot =
-                        reader.get().agent().seen(storage, other.index).value();
+                SlotContent slot = reader.get().agent().reading.swept(storage, other.index);
                 if (other != reader.get() && slot == null) {
                     return Optional.empty();
                 }

@@ -147,6 +147,11 @@ public class ProductRules {
         return LeaseView.witnesses(hosts);
     }
 
+    /** Whether agents may leave slots unread. An older manager does not let them. */
+    public boolean witnessesSuffice() {
+        return true;
+    }
+
     /** What a report holds of a slot; null: nothing. */
     public @Nullable LeaseObservation reported(LeaseObservation seen, WitnessRule.Detail detail) {
         return switch (detail) {

@@ -2,6 +2,7 @@ package io.holdfast.simulator.world;
 
 import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.agent.rule.ReadingRule;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.Event;
 import io.holdfast.core.Now;
@@ -34,13 +35,13 @@ public final class SimAgent extends Actor {
     final SimHost host;
     final AgentCommands commands;
     private final AgentMigrations migrations;
-    private final ObserverRule<SlotContent>[][] seen;
     private final boolean[] observerHeld;
     /** Start of the read behind the observations of each datastore. */
     final long[] readBegan;
 
     private boolean quick;
     final AgentReports reports;
+    AgentReading reading;
     WitnessRule witness = new WitnessRule();
 
     private int broken;
@@ -49,7 +50,6 @@ public final class SimAgent extends Actor {
     private long startedInBoot;
     private boolean reportDue;
 
-    @SuppressWarnings({"unchecked", "rawtypes"})
     SimAgent(World world, SimHost host) {
         super(world);
         this.host = host;
@@ -57,8 +57,7 @@ public final class SimAgent extends Actor {
         observerHeld = new boolean[stores];
         readBegan = new long[stores];
         grants = new AgentGrants(world, this);
-        seen = new ObserverRule[stores][world.settings().hosts()];
-        forgetObservations();
+        reading = new AgentReading(world, this, 0);
         AgentAcceptance acceptance = new AgentAcceptance(world, this);
         migrations = new AgentMigrations(world, this, acceptance);
         commands = new AgentCommands(world, this, acceptance, migrations);
@@ -76,13 +75,7 @@ public final class SimAgent extends Actor {
 
     private void forgetObservations() {
         Arrays.fill(readBegan, 0);
-        for (ObserverRule<SlotContent>[] row : seen) {
-            Arrays.fill(row, ObserverRule.<SlotContent>unread());
-        }
-    }
-
-    ObserverRule<SlotContent> seen(int storage, int other) {
-        return seen[storage][other];
+        reading = new AgentReading(world, this, localNow());
     }
 
     boolean observerHeld(int storage) {
@@ -277,8 +270,8 @@ public final class SimAgent extends Actor {
             return false;
         }
         long from = host.keeper.profile.renewMillis() * MILLI * 3 / 2;
-        for (int other = 0; other < seen[storage.index].length; other++) {
-            ObserverRule<SlotContent> slot = seen[storage.index][other];
+        for (int other = 0; other < world.hosts.size(); other++) {
+            ObserverRule<SlotContent> slot = reading.seen(storage.index, other);
             long still = slot.unchangedNanos();
             if (other != host.index
                     && still >= from
@@ -290,7 +283,8 @@ public final class SimAgent extends Actor {
         return false;
     }
 
-    private void look(SimStorage storage) {
+    void look(SimStorage storage) {
+        ReadingRule asked = reading.rule();
         long started = localNow();
         storage.read(
                 host.index,
@@ -298,10 +292,7 @@ public final class SimAgent extends Actor {
                     long ended = localNow();
                     readBegan[storage.index] = started;
                     observerHeld[storage.index] = world.rules.observerHeld(host.keeper.leases[storage.index], ended);
-                    for (int other = 0; other < slots.length; other++) {
-                        seen[storage.index][other] =
-                                world.rules.observed(seen[storage.index][other], slots[other], started, ended);
-                    }
+                    reading.read(storage.index, asked, slots, started, ended);
                     lookQuickly(storage);
                 }));
     }
