@@ -19,6 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /** A manager process: the shell around the real decider and the real leadership rule. */
 public final class SimManager extends Actor {
+    /** Where in its next transaction a manager dies, or stands still until it is let go on. */
+    public enum Crash {
+        NONE,
+        BEFORE_COMMIT,
+        AFTER_COMMIT,
+        STOP_BEFORE_COMMIT,
+        STOP_AFTER_COMMIT,
+        STOP_BEFORE_SENDING
+    }
+
     private static final long MILLI = 1_000_000;
     private static final long TICK = 100 * MILLI;
     /** The wall clock at the beginning of every history, so that no real date gets in. */
