@@ -1765,7 +1765,7 @@ paths:
       x-role: viewer
       x-scope: group
       summary: Everything that the caller sees and that matches a text, the best first
-      description: Case is ignored. A MAC address may have colons, dashes, dots or no separators.
+      description: Case is ignored. A MAC address may have colons, dashes, dots or no separators. A large manager that is behind with the hosts' reports answers 503.
       parameters:
         - {name: q, in: query, required: false, schema: {type: string, maxLength: 200}, description: 'Part of a name, display name, tag, address, MAC address or note. Without it nothing is found'}
         - {$ref: '#/components/parameters/InCluster'}

@@ -1,6 +1,5 @@
 package io.holdfast.manager.link;
 
-import io.holdfast.protocol.agent.Welcome;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -28,6 +27,7 @@ import io.holdfast.protocol.agent.Authorities;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.link.RepeatedVms;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

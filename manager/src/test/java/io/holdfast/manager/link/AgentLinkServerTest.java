@@ -246,7 +246,10 @@ class AgentLinkServerTest {
         Client client = new Client();
         open(authority.issueForHost("h1"), client).onNext(hello("h1"));
         assertThat(client.next()).isInstanceOf(ManagerMessage.class);
-        assertThat(client.next()).isEqualTo(ManagerMessage.newBuilder().setWelcome(Welcome.newBuilder().setEpoch(8)).build());
+        assertThat(client.next())
+                .isEqualTo(ManagerMessage.newBuilder()
+                        .setWelcome(Welcome.newBuilder().setEpoch(8))
+                        .build());
     }
 
     /** A year would be over some day, and the host could not connect any more. */
