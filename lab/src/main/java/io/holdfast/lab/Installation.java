@@ -52,7 +52,6 @@ final class Installation {
     private static final long LIMIT_MILLIS = 300_000;
     private static final long SETTLED_NANOS = 15_000_000_000L;
     private static final double MILLIS_OF_MINUTE = 60_000;
-    private static final Pattern SCRIPT = Pattern.compile("src=\"(/assets/[^\"]+\\.js)\"");
     /** A reader types in its place what {@code holdfast setup} has printed. */
     private static final String CODE = "CODE";
 
@@ -128,13 +127,14 @@ final class Installation {
             int commands = blocks.stream().mapToInt(ManualPage.Block::commands).sum();
             long began = Clock.bootNanos();
             blocks.forEach(block -> step(progress, title(block), () -> type(block)));
-            step(progress, "the console's page", this::console);
+            InstalledPages pages = new InstalledPages(servers.getFirst());
+            step(progress, "the console's page", pages::console);
             step(progress, "the virtual machine writes to its disk", () -> awaitWriting(0));
             double minutes = (Clock.bootNanos() - began) / 1e6 / MILLIS_OF_MINUTE;
             step(progress, "each agent speaks over the management network", this::linksOverManagement);
             leaveTheManager();
             upgrade.ifPresent(story -> upgrade(story, progress));
-            step(progress, "the manager serves its manual", this::manual);
+            step(progress, "the manager serves its manual", pages::manual);
             DebianServer victim = host();
             // The page says to pull the cord, so the BMC can prove nothing.
             victim.bmc().losePower();
@@ -382,24 +382,6 @@ final class Installation {
                 () -> "'" + wanted + "' is not seen on " + server.name() + ", but:\n" + last);
     }
 
-    /** As a browser on the first server: the page, and the program in it. */
-    private String console() {
-        String address = "https://127.0.0.1:" + ManagerNode.REST_PORT;
-        Matcher script = SCRIPT.matcher(fetch(address + "/"));
-        if (!script.find() || fetch(address + script.group(1)).startsWith("<")) {
-            throw new LabException("the console's page is blank: its script is not served");
-        }
-        return "with its script";
-    }
-
-    private String manual() {
-        String page = fetch("https://127.0.0.1:" + ManagerNode.REST_PORT + "/help/reference/alarms");
-        if (!page.contains("alarm-vm-down")) {
-            throw new LabException("the installed manager does not find its manual");
-        }
-        return "the page of alarms";
-    }
-
     private String linksOverManagement() {
         String links = "ss -Htn state established '( sport = :7443 )' src "
                 + servers.getFirst().address();
@@ -424,10 +406,6 @@ final class Installation {
                 1_000,
                 LIMIT_MILLIS,
                 () -> VM + " stays on the server that manages");
-    }
-
-    private String fetch(String address) {
-        return Shell.run(servers.getFirst().ofItsNetwork("curl", "-ksf", address));
     }
 
     private String awaitWriting(long sinceNanos) {

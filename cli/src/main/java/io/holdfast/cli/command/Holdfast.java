@@ -87,7 +87,7 @@ public final class Holdfast implements Runnable {
 
     public Holdfast(Terminal terminal, Environment environment) {
         this.terminal = terminal;
-        wallMillis = environment::wallMillis;
+        wallMillis = () -> environment.wallMillis();
         // A secret often comes from a file, by $(cat FILE), which leaves a byte order mark and a carriage return.
         this.environment = name -> SavedText.plain(environment.get(name)).replaceFirst("\n+\\z", "");
     }
