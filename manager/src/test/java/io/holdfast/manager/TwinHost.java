@@ -42,7 +42,7 @@ final class TwinHost {
     final TwinRuns runs;
     private final Set<String> leased = new HashSet<>();
     private final Set<String> blindTo = new HashSet<>();
-    private @Nullable Welcome welcome;
+    volatile @Nullable Welcome welcome;
     private boolean powered = true;
     private boolean uplinkDown;
     private final Set<AgentListener> connected = new HashSet<>();

@@ -1,8 +1,10 @@
 package io.holdfast.manager;
 
 import static io.holdfast.manager.OnTheClock.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,6 +12,12 @@ import org.junit.jupiter.api.Test;
 
 /** A host lives by the Welcome that it has heard last. */
 class WelcomeOrderTest extends InventoryRig {
+    @Test
+    void hostsAreToldThatTheyNeedNotReadEverySlot() {
+        assertThat(Objects.requireNonNull(cluster.host("host1").welcome).getWitnessesSuffice())
+                .isTrue();
+    }
+
     @Test
     void aSlowWorkersWelcomeTakesNoNewDatastoreFromTheHosts() {
         AtomicBoolean held = new AtomicBoolean();
