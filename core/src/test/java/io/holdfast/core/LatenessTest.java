@@ -149,7 +149,7 @@ class LatenessTest {
         world.run(10_000);
         for (int first = 1; first < HOSTS; first += 13) {
             unread(first, first + 12, false);
-            world.run(1500);
+            world.run(3500);
         }
         assertThat(world.sent(Command.ReadPower.class)).isEmpty();
         world.run(1200);

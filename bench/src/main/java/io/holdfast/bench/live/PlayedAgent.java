@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
 import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.agent.rule.LeaderClock;
@@ -161,6 +162,7 @@ final class PlayedAgent implements AutoCloseable {
                                 .build())
                 // As the real agent dials.
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1500)
+                .withOption(EpollChannelOption.TCP_USER_TIMEOUT, 3000)
                 .disableRetry()
                 .directExecutor()
                 .build();

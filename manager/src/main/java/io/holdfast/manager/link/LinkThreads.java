@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class LinkThreads implements AutoCloseable {
     private static final long WAIT_MILLIS = 20;
-    private static final int ACCEPTS_A_ROUND = 64;
+    private static final int ACCEPTS_A_ROUND = 128;
 
     private final int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(

@@ -24,8 +24,11 @@ public record Lateness(int late, int unheard, int many) {
     private static final long DIALLING_LIMIT_NANOS = 25_000_000_000L;
     /** The last few reports of a backlog are read within this time. */
     private static final long CALM_NANOS = 400_000_000L;
-    /** When no further agent has connected for so long, the rest will not come. */
-    private static final long ARRIVALS_NANOS = 2_000_000_000L;
+    /**
+     * When no further agent has connected for so long, the rest will not come. One that found no room dials again after
+     * 3.4 s at most.
+     */
+    private static final long ARRIVALS_NANOS = 4_000_000_000L;
 
     /** The VMs of a rack that lost its power run again within this time. */
     private static final long FAILOVER_NANOS = 10_000_000_000L;
@@ -104,7 +107,7 @@ public record Lateness(int late, int unheard, int many) {
         for (HostHealth host : turn.health.values()) {
             // A little longer than needed, so that not each arrival writes all others anew.
             if (host.graceUntilNanos() < turn.nanos() + ARRIVALS_NANOS && awaited(turn, host)) {
-                extend(turn, host, turn.nanos() + ARRIVALS_NANOS + ARRIVALS_NANOS / 10);
+                extend(turn, host, turn.nanos() + ARRIVALS_NANOS + ARRIVALS_NANOS / 20);
             }
         }
     }
