@@ -137,10 +137,11 @@ final class ManagerUnderLoad implements AutoCloseable {
         LongStream.Builder nanos = LongStream.builder();
         try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "stops-*.log")) {
             for (Path log : logs) {
+                nanos.add(0); // A small manager may not have collected yet.
                 STOP.matcher(Files.readString(log)).results().forEach(stop -> nanos.add(Long.parseLong(stop.group(1))));
             }
         }
-        return nanos.build().max().orElseThrow(() -> new IOException("the manager has logged no stop")) / 1e9;
+        return nanos.build().max().orElseThrow(() -> new IOException("the manager has made no log of its stops")) / 1e9;
     }
 
     /** Whether the present process has opened the agents' port. Cheap enough for each dial. */
