@@ -46,7 +46,7 @@ final class IdentitySabotages {
             ClusterSettings settings = stored.cluster().settings();
             LeaseProfile lease = settings.lease();
             LeaseProfile blind = new LeaseProfile(
-                    0,
+                    1,
                     lease.lossMillis(),
                     lease.killMillis(),
                     lease.watchdogMillis(),
@@ -89,6 +89,11 @@ final class IdentitySabotages {
                 StepDraft draft = new StepDraft(state, event.now());
                 draft.change(verified);
                 return draft.done();
+            }
+            if (event instanceof Event.HostReported(Now now, HostId host, Report report)) {
+                Report known =
+                        Reports.onlyObservations(report, slot -> state.hosts().containsKey(slot.host()));
+                return super.step(state, new Event.HostReported(now, host, known));
             }
             return super.step(state, event);
         }

@@ -11,6 +11,7 @@ import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.HostId;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.pcollections.TreePMap;
 
@@ -47,6 +48,14 @@ final class Reports {
                 report.leases(),
                 report.vms(),
                 report.observations().stream().map(change).toList());
+    }
+
+    static Report onlyObservations(Report report, Predicate<LeaseObservation> kept) {
+        return with(
+                report,
+                report.leases(),
+                report.vms(),
+                report.observations().stream().filter(kept).toList());
     }
 
     static Report withVms(Report report, List<VmStatus> vms) {
