@@ -229,7 +229,7 @@ public final class OldDatabase {
     private static boolean othersDial(StepDraft turn) {
         return turn.hosts().size() > Cluster.CROWD
                 && turn.health.values().stream()
-                        .anyMatch(other -> other.report() == null
+                        .anyMatch(other -> other.hello() == null
                                 && other.suspicion() == null
                                 && turn.nanos() < other.graceUntilNanos()
                                 && turn.facts().containsKey(other.host()));
