@@ -3383,7 +3383,7 @@ paths:
       operationId: getHa
       x-role: administrator
       summary: Whether this is a single node or one of a pair, and how far the last set-up is
-      description: Answered only to programs on the node itself, over its loopback, as are all paths below `/management/ha`. Every manager answers it, one that is being set up too; while it is restarted there is no answer for some seconds.
+      description: Answered only to programs on the node itself, over its loopback, as are all paths below `/management/ha`. Root's command line may also read it from another management node. Every manager answers it, one that is being set up too; while it is restarted there is no answer for some seconds.
       responses:
         '200': {description: State of the set-up, content: {application/json: {schema: {$ref: '#/components/schemas/HaStatus'}}}}
         default: {$ref: '#/components/responses/Problem'}

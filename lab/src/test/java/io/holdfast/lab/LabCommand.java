@@ -24,10 +24,10 @@ final class LabCommand {
             System.out.println(said);
             return said;
         } catch (LabException failed) {
-            // A summary shows how a failure begins, and the lab gives its reason last.
+            // A summary shows the first line of a failure, and the lab gives its reason last.
             List<String> lines = String.valueOf(failed.getMessage()).lines().toList();
             throw new LabException(
-                    String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())), failed);
+                    String.join(" | ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())), failed);
         }
     }
 }

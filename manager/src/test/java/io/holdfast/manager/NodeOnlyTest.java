@@ -54,6 +54,10 @@ class NodeOnlyTest {
             }
             assertThat(ask(process, ELSEWHERE, "GET", "/management/ha")).startsWith("403");
             assertThat(ask(process, "127.0.0.1", "GET", "/management/ha")).startsWith("200");
+            assertThat(signed(process, "GET", "/management/ha"))
+                    .as("holdfast upgrade, once the other node leads")
+                    .startsWith("200");
+            assertThat(signed(process, "POST", "/management/ha/upgrade")).contains("on-node-only");
             assertThat(ask(process, ELSEWHERE, "POST", "/hosts/h1/actions/replace", "-d", "{}"))
                     .startsWith("403");
             String enrolment = "/hosts/h1/enrolment";
@@ -83,13 +87,19 @@ class NodeOnlyTest {
         }
     }
 
+    private String signed(ManagerProcess process, String method, String path) throws Exception {
+        String key = Files.readString(directory.resolve("state/root.key")).strip();
+        String signature = SignInTest.signature(key, method, "/api/v1" + path, "", System.currentTimeMillis());
+        return ask(process, ELSEWHERE, method, path, "-H", "Authorization: " + signature);
+    }
+
     /** Status and body of the answer; empty while there is none. */
     private String ask(ManagerProcess process, String address, String method, String path, String... more)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("nsenter", "-t", Long.toString(process.pid()), "--net", "curl"));
         command.addAll(List.of("-s", "-m", "20", "-X", method, "-H", "Content-Type: application/json"));
         Path key = directory.resolve("state/root.key");
-        if (Files.exists(key)) {
+        if (Files.exists(key) && !String.join(" ", more).contains("Authorization")) {
             command.addAll(List.of(
                     "-H", "Authorization: Bearer " + Files.readString(key).strip()));
         }

@@ -120,12 +120,12 @@ class SignInTest {
         }
     }
 
-    private static String signature(String key, String method, String path, String body, long time) throws Exception {
+    static String signature(String key, String method, String path, String body, long time) throws Exception {
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
         String hash =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body.getBytes(UTF_8)));
-        String once = "a-text-used-once";
+        String once = "a-text-used-once-" + method;
         String signed = String.join("\n", method, path, hash, Long.toString(time), once);
         return "Holdfast-Root " + time + "." + once + "."
                 + Base64.getUrlEncoder().withoutPadding().encodeToString(mac.doFinal(signed.getBytes(UTF_8)));

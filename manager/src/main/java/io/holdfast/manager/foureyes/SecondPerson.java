@@ -49,7 +49,7 @@ public final class SecondPerson {
             return route;
         }
         return new Route(
-                route.method(), route.path(), context -> answer(context, operation, route), route.onNodeOnly());
+                route.method(), route.path(), context -> answer(context, operation, route), route.reach());
     }
 
     private void answer(Context context, String operation, Route route) throws Exception {

@@ -313,7 +313,13 @@ public final class Doorkeeper {
         return Optional.ofNullable(context.attribute(CALLER));
     }
 
-    /** The same, by name, for the timeline. */
+    static boolean signedByRoot(Context context) {
+        return context.header("Authorization") instanceof String header
+                && header.startsWith(SIGNED)
+                && caller(context).filter(Caller.ROOT::equals).isPresent();
+    }
+
+    /** The caller by name, for the timeline. */
     public static String name(Context context) {
         return caller(context).map(Caller::name).orElse("nobody");
     }

@@ -28,8 +28,7 @@ public final class Gate {
 
     /** The route's handler behind the gate. */
     Handler behind(Route route) {
-        Handler led = ledOnly(route);
-        return behind(route.method() + " " + route.path(), route.onNodeOnly() ? onNodeOnly(led) : led);
+        return behind(route.method() + " " + route.path(), within(route.reach(), ledOnly(route)));
     }
 
     /** A handler that only asks for a role. */
@@ -37,9 +36,14 @@ public final class Gate {
         return doorkeeper.before(operation, handler);
     }
 
-    private static Handler onNodeOnly(Handler led) {
+    private static Handler within(Route.Reach reach, Handler led) {
         return context -> {
-            if (!SameMachine.asks(context)) {
+            boolean reached = switch (reach) {
+                case ANYWHERE -> true;
+                case NODE_OR_ROOT -> SameMachine.asks(context) || Doorkeeper.signedByRoot(context);
+                case NODE -> SameMachine.asks(context);
+            };
+            if (!reached) {
                 throw ProblemException.of(
                         ProblemText.ON_NODE_ONLY, context.method().toString(), context.path());
             }

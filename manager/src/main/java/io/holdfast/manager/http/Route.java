@@ -7,16 +7,27 @@ import io.javalin.http.HandlerType;
  * One operation of openapi.yaml.
  *
  * @param path below {@code /api/v1}, with parameters in braces, as in the document
- * @param onNodeOnly answered only to programs of the management node itself
+ * @param reach from where it may be asked
  */
-public record Route(HandlerType method, String path, Handler handler, boolean onNodeOnly) {
+public record Route(HandlerType method, String path, Handler handler, Reach reach) {
+
+    public enum Reach {
+        ANYWHERE,
+        NODE_OR_ROOT,
+        NODE
+    }
     private Route(HandlerType method, String path, Handler handler) {
-        this(method, path, handler, false);
+        this(method, path, handler, Reach.ANYWHERE);
     }
 
     /** The same for programs of the management node alone: the answer holds a key, or the node itself is changed. */
     public Route onNode() {
-        return new Route(method, path, handler, true);
+        return new Route(method, path, handler, Reach.NODE);
+    }
+
+    /** The same, and for root's command line on another management node, which signs its requests. */
+    public Route onNodeOrForRoot() {
+        return new Route(method, path, handler, Reach.NODE_OR_ROOT);
     }
 
     public static Route get(String path, Handler handler) {

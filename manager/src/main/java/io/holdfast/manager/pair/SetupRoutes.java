@@ -62,8 +62,9 @@ public final class SetupRoutes {
     /** Its operations. */
     public List<Route> routes() {
         return List.of(
+                // The command that follows an upgrade turns to the new leader halfway, also that of 0.2.0.
                 Route.get("/management/ha", context -> Answers.json(context, status()))
-                        .onNode(),
+                        .onNodeOrForRoot(),
                 Route.post("/management/ha", this::enable).onNode(),
                 Route.post("/management/ha/disable", this::disable).onNode(),
                 Route.post("/management/ha/upgrade", this::upgrade).onNode());
