@@ -3780,6 +3780,7 @@ components:
       required: [id, kind, repository, vm, queuedAt, stage, percent, failure]
       properties:
         id: {type: string}
+        backupId: {type: string, description: 'Of the backup that it makes. That is the id of the job, unless a new leader has repeated it'}
         kind: {type: string, enum: [backup, prune, cleanup, test, site, drill, recovery, open, check, pin]}
         repository: {type: string}
         vm: {type: string, description: 'Name, or empty'}

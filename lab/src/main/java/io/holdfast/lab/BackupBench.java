@@ -51,13 +51,15 @@ final class BackupBench implements Callable<Integer> {
         Terminal terminal = Terminal.standard();
         Session session = Session.begin(new LabOptions(2, 1, true, LabOptions.DEFAULT_PROFILE), terminal);
         BackupTrials bench = new BackupTrials(session);
-        List<Fault> faults =
-                List.of(Fault.POWER_CUT, Fault.AGENT_KILL, Fault.POWER_CUT, Fault.MANAGER_KILL, Fault.POWER_CUT);
+        List<Fault> faults = List.of(Fault.POWER_CUT, Fault.AGENT_KILL);
         for (int trial = 1; trial <= trials; trial++) {
             if (trial % 4 == 2) {
                 terminal.line(bench.breakOff(faults.get(trial / 4 % faults.size())));
             } else if (trial == 3) {
                 terminal.line(bench.loseRepository());
+            }
+            if (trial == trials) {
+                terminal.line(bench.killManager());
             }
             terminal.line("backup " + trial + " of " + trials + ": " + bench.backUpJournal());
         }

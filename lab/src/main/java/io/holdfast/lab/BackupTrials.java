@@ -65,20 +65,40 @@ final class BackupTrials {
         return "between records " + before + " and " + taken.getLast().after();
     }
 
-    /** Begins a backup, does the fault while QEMU holds the backup's instant, and waits until nothing is left of it. */
-    String breakOff(Fault fault) {
-        LabHost host = host(VM);
-        Path scratch = host.folder().resolve("libvirt/lib/holdfast-scratch");
-        List<String> files = repositoryFiles();
-        begin(VM);
+    /** Gives the job of a backup whose instant QEMU holds. */
+    private String underWay(Path scratch) {
+        String job = begin(VM);
         Waiting.until(
                 () -> entries(scratch).stream()
                         .anyMatch(vm -> !entries(scratch.resolve(vm)).isEmpty()),
                 10,
                 LIMIT_MILLIS,
                 () -> "the backup does not begin");
-        lab.apply(new Fault.Call(
-                fault, Optional.of(host.name()).filter(name -> fault != Fault.MANAGER_KILL), Optional.empty()));
+        return job;
+    }
+
+    private static Path scratch(LabHost host) {
+        return host.folder().resolve("libvirt/lib/holdfast-scratch");
+    }
+
+    /** The next manager makes the backup unasked. It is restored with all others. */
+    String killManager() {
+        int before = records();
+        String job = underWay(scratch(host(VM)));
+        lab.apply(new Fault.Call(Fault.MANAGER_KILL, Optional.empty(), Optional.empty()));
+        mend();
+        String backup = api.get("/backup-jobs/" + done(job)).path("backupId").asText();
+        taken.add(new Taken(backup, before, records()));
+        return "manager killed in the middle of job " + job + ": the next one has made backup " + backup;
+    }
+
+    /** Does the fault in the middle of a backup, and waits until nothing is left of that. */
+    String breakOff(Fault fault) {
+        LabHost host = host(VM);
+        Path scratch = scratch(host);
+        List<String> files = repositoryFiles();
+        underWay(scratch);
+        lab.apply(new Fault.Call(fault, Optional.of(host.name()), Optional.empty()));
         if (fault == Fault.POWER_CUT) {
             until(() -> !session.cluster().vmsOn(host.name()).contains(VM) && runs(VM), "no failover");
         }

@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class QualifyRoutesTest {
     private static final Duration LONG = Duration.ofSeconds(90);
@@ -151,8 +153,10 @@ class QualifyRoutesTest {
         return step.toString();
     }
 
-    @Test
-    void theNextLeaderSwitchesTheHostOnAgain() {
+    /** In time it goes on, and the step fails: this host has run on without power. */
+    @ParameterizedTest
+    @CsvSource({"0, failed", "3, interrupted"})
+    void theNextLeaderSwitchesTheHostOnAgain(int hoursLater, String result) {
         try (TwinAgents agents = new TwinAgents()) {
             try (TestManager manager = TestManager.start(directory, agents, panel)) {
                 SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 0);
@@ -164,11 +168,14 @@ class QualifyRoutesTest {
                 await().atMost(LONG).until(() -> panel.read(BMC).state() == PowerState.OFF);
             }
             agents.detach();
+            agents.advance(Duration.ofHours(hoursLater));
             try (TestManager manager = TestManager.start(directory, agents, panel)) {
                 assertThat(panel.read(BMC).state()).isEqualTo(PowerState.OFF);
                 assertThat(refusal(manager, MAINTENANCE, "{\"enabled\": false}"))
                         .contains("being qualified");
-                assertThat(ended(manager).path("result").asText()).isEqualTo("interrupted");
+                JsonNode report = ended(manager);
+                assertThat(report.path("result").asText()).isEqualTo(result);
+                assertThat(report.path("steps").findValuesAsText("kind")).doesNotHaveDuplicates();
                 assertThat(panel.read(BMC).state()).isEqualTo(PowerState.ON);
             }
         }

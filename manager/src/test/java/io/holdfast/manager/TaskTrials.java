@@ -101,8 +101,9 @@ final class TaskTrials {
             case MOVE -> move(variant == 0);
             case SNAPSHOT -> snapshot(variant == 0);
             case SUSPEND -> suspend(world.runningVm());
-            case SNAPSHOT_DELETION -> ofSnapshot("DELETE", "", 0);
-            case REVERT -> variant == 0 ? ofSnapshot("POST", "/actions/revert", 1) : revertWithRestart();
+            case SNAPSHOT_DELETION -> ofSnapshot(variant == 0 ? world.runningVm() : world.stoppedVm(), "DELETE", "", 0);
+            case REVERT ->
+                variant == 0 ? ofSnapshot(world.stoppedVm(), "POST", "/actions/revert", 1) : revertWithRestart();
             case COPY -> copy(variant == 0 ? world.stoppedVm() : world.runningVm());
             case FETCH -> fetch();
             case UPLOAD -> upload();
@@ -118,11 +119,8 @@ final class TaskTrials {
             case DISK_EXPORT -> diskExport(world.runningVm());
             case BACKUP -> backup();
             case RESTORE -> newVm(world.backUp(world.stoppedVm()) + "/actions/restore", "{'name': '%s'}");
-            case RESTORE_TEST ->
-                post(world.backUp(world.stoppedVm()) + "/actions/test", "{}").orInterrupted();
-            case OPEN_BACKUP ->
-                post(world.backUp(world.stoppedVm()) + "/disks/disk0/actions/open", "")
-                        .orInterrupted();
+            case RESTORE_TEST -> post(world.backUp(world.stoppedVm()) + "/actions/test", "{}");
+            case OPEN_BACKUP -> post(world.backUp(world.stoppedVm()) + "/disks/disk0/actions/open", "");
             case PRUNE -> prune();
             case CHECK -> ofRepository("/actions/check");
             case SITE_BACKUP -> ofRepository("/site-backups");
@@ -155,6 +153,7 @@ final class TaskTrials {
                                 TaskKind.CREATE,
                                 TaskKind.MOVE,
                                 TaskKind.SNAPSHOT,
+                                TaskKind.SNAPSHOT_DELETION,
                                 TaskKind.DISK_MOVE,
                                 TaskKind.REVERT,
                                 TaskKind.COPY)
@@ -227,21 +226,19 @@ final class TaskTrials {
 
     private Trial snapshot(boolean live) {
         String path = "/vms/" + (live ? world.runningVm() : world.stoppedVm()) + "/snapshots";
-        Trial trial = post(path, "{'name': 'before'}")
+        return post(path, "{'name': 'before'}")
                 .then(() ->
                         assertThat(world.get(path).findValuesAsText("stage")).containsExactly("ready"));
-        return live ? trial.orInterrupted() : trial;
     }
 
     private Trial suspend(String vm) {
         return post("/vms/" + vm + "/actions/suspend", "")
                 .then(() -> assertThat(world.get("/vms/" + vm).path("suspended").asBoolean())
-                        .isTrue())
-                .orInterrupted();
+                        .isTrue());
     }
 
-    private Trial ofSnapshot(String method, String action, int left) {
-        String path = "/vms/" + world.stoppedVm() + "/snapshots";
+    private Trial ofSnapshot(String vm, String method, String action, int left) {
+        String path = "/vms/" + vm + "/snapshots";
         world.finish("POST", path, "{'name': 'before'}");
         return request(method, path + "/before" + action, "")
                 .then(() -> assertThat(world.get(path).findValuesAsText("stage"))
@@ -388,8 +385,7 @@ final class TaskTrials {
         world.finish("POST", "/hosts/host2/actions/maintenance", "{'enabled': true}");
         return post("/hosts/host2/qualify", "{}")
                 .then(() -> assertThat(world.get("/hosts/host2").at("/qualification/leaseWrites"))
-                        .isNotEmpty())
-                .orInterrupted();
+                        .isNotEmpty());
     }
 
     private Trial diskExport(String vm) {
@@ -406,8 +402,7 @@ final class TaskTrials {
                         "{'name': '%s', 'cpuCores': 1, 'memoryBytes': 134217728, 'disks': [{'datastore': 'shared', 'volume': '"
                                 + volume + "'}]}")
                 .with(_ -> Optional.ofNullable(world.agents.transfers.conversions.poll())
-                        .ifPresent(each -> each.answer().accept(Outcome.DONE)))
-                .orInterrupted();
+                        .ifPresent(each -> each.answer().accept(Outcome.DONE)));
     }
 
     private Trial backup() {
@@ -415,16 +410,14 @@ final class TaskTrials {
         String vm = world.stoppedVm();
         return post("/vms/" + vm + "/backups", "{'repository': 'nas'}")
                 .then(() -> assertThat(world.get(NAS + "/backups?vm=" + vm).path("items"))
-                        .hasSize(1))
-                .orInterrupted();
+                        .hasSize(1));
     }
 
     private Trial prune() {
         String vm = world.stoppedVm();
         return post(world.backUp(vm) + "/actions/delete", "")
                 .then(() -> assertThat(world.get(NAS + "/backups?vm=" + vm).path("items"))
-                        .isEmpty())
-                .orInterrupted();
+                        .isEmpty());
     }
 
     private Trial ofRepository(String action) {
@@ -433,7 +426,7 @@ final class TaskTrials {
                 "PUT",
                 NAS,
                 "{'location': '/mnt/nas', 'password': '" + TwinRepository.PASSWORD + "', 'readBackDays': 1}");
-        return post(NAS + action, "").orInterrupted();
+        return post(NAS + action, "");
     }
 
     private Trial plan(boolean real) {
@@ -441,12 +434,11 @@ final class TaskTrials {
         world.backUp(vm);
         world.must("PUT", "/recovery-plans/" + vm, "{'repository': 'nas', 'groups': [{'vms': ['" + vm + "']}]}");
         if (!real) {
-            return post("/recovery-plans/" + vm + "/actions/drill", "{}").orInterrupted();
+            return post("/recovery-plans/" + vm + "/actions/drill", "{}");
         }
         world.must("DELETE", "/vms/" + vm, "");
         return post("/recovery-plans/" + vm + "/actions/recover", "{'confirm': '" + vm + "'}")
-                .then(() -> assertThat(world.state(vm)).isEqualTo("running"))
-                .orInterrupted();
+                .then(() -> assertThat(world.state(vm)).isEqualTo("running"));
     }
 
     /** The test plays the supervisor's program: it writes one step, and ends when the task shows that step. */

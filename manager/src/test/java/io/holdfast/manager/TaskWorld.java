@@ -139,11 +139,16 @@ final class TaskWorld implements AutoCloseable {
     }
 
     void replaceLeader() {
+        replaceLeader(() -> {});
+        until("the hosts", () -> get("/status").at("/hosts/connected").asInt() == 2);
+    }
+
+    void replaceLeader(Runnable meanwhile) {
         manager.close();
         agents.detach();
+        meanwhile.run();
         mortal = new Mortal();
         manager = start();
-        until("the hosts", () -> get("/status").at("/hosts/connected").asInt() == 2);
     }
 
     String name() {

@@ -170,8 +170,10 @@ class VmBackupRoutesTest extends BackupRoutesRig {
         until(() -> agents.repository.underWay.containsKey(job));
         manager.close();
         agents.detach();
+        agents.repository.slow = false;
         manager = TestManager.start(directory, agents, panel);
-        until(() -> text("/backup-jobs").matches(".*\"cleanup\".*\"done\".*"));
+        ended(job, "done");
+        until(() -> text("/backup-jobs").matches(".*\"cleanup\"[^}]*\"done\".*"));
         assertThat(agents.repository.cleanedUp)
                 .containsOnly(manager.get("/vms/web").body().path("id").asText());
     }

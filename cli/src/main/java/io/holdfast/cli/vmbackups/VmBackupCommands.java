@@ -337,7 +337,10 @@ public final class VmBackupCommands implements Runnable {
     static int follow(Session session, String begun) {
         Api.BackupJob job = Json.parse(begun, Api.BackupJob::new);
         return awaitDone(session, job)
-                .map(done -> session.done(done.toString(), "vmBackup." + job.kind() + ".done", job.id()))
+                .map(done -> session.done(
+                        done.toString(),
+                        "vmBackup." + job.kind() + ".done",
+                        done.hasBackupId() ? done.backupId() : job.id()))
                 .orElse(ExitCode.FAILED);
     }
 
@@ -349,6 +352,7 @@ public final class VmBackupCommands implements Runnable {
             Api.BackupJob job = isOver(begun)
                     ? begun
                     : Waiting.endless()
+                            .patiently()
                             .afterPause()
                             .until(
                                     () -> session.api().read(path, Api.BackupJob::new),

@@ -7,6 +7,7 @@ import io.holdfast.core.StepView;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** Snapshots need their disks, and copies need their snapshots. */
 public final class SnapshotHolds {
     private SnapshotHolds() {}
+
+    /** A former leader had a host take or delete it, and nobody waits for that host's answer. */
+    public static boolean orphaned(Snapshot snapshot) {
+        return snapshot.problem().equals(Message.WHY_LEADER_CHANGED.asArgument());
+    }
 
     /** A disk stays with the VM whose snapshots it holds. Only a revert detaches it. */
     public static @Nullable Rejected keeps(StepView turn, Vm changed) {

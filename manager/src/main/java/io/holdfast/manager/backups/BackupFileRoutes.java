@@ -28,7 +28,7 @@ public record BackupFileRoutes(BackupRoutes backups, FileBrowser browser) {
     private FileBrowser.BackupDisk disk(Context context) {
         return new FileBrowser.BackupDisk(
                 backups.repository(context),
-                BackupRoutes.backupId(context),
+                backups.backupId(context),
                 BackupSettingsRoutes.formed("disk", context.pathParam("disk"), "[\\w.-]{1,63}", "disk0"));
     }
 
@@ -44,7 +44,7 @@ public record BackupFileRoutes(BackupRoutes backups, FileBrowser browser) {
         FileBrowser.BackupDisk disk = disk(context);
         Fields.of(context.body()).end();
         BackupJob job = new BackupJob(JobKind.OPEN, disk.repository(), null);
-        backups.begin(context, job, () -> browser.open(job, disk));
+        backups.begin(context, job, disk.backup(), disk.disk());
     }
 
     private void list(Context context) {

@@ -15,6 +15,7 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskStatus;
 import io.holdfast.manager.tasks.TaskText;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -31,8 +32,20 @@ public final class BackupJob implements Follower {
         FAILED
     }
 
-    /** Also the id of its task, of the backup, and the name of its bitmaps. So it is never used twice. */
-    final String id = UUID.randomUUID().toString();
+    /** Where the stored references hold what only the jobs of people have. */
+    private static final int BACKUP_ID = 3;
+
+    private static final int WARNING = 4;
+    private static final int ARGUMENTS = 5;
+
+    /** Also the id of its task. */
+    final String id;
+
+    /** Of the backup that it makes, and the name of its bitmaps. So no second try has the same. */
+    volatile String backupId;
+
+    /** What {@link AskedJobs} needs beside kind, repository and subject; null: Holdfast has begun it. */
+    private volatile @Nullable List<String> arguments;
 
     final JobKind kind;
     final Repository repository;
@@ -64,10 +77,41 @@ public final class BackupJob implements Follower {
     }
 
     BackupJob(JobKind kind, Repository repository, @Nullable Vm vm, Task.Subject subject) {
+        this(UUID.randomUUID().toString(), kind, repository, vm, subject);
+    }
+
+    private BackupJob(String id, JobKind kind, Repository repository, @Nullable Vm vm, Task.Subject subject) {
+        this.id = id;
+        backupId = id;
         this.kind = kind;
         this.repository = repository;
         this.vm = vm;
         this.subject = subject;
+    }
+
+    /** Whether a person has asked for this job, and its task says enough to repeat it. */
+    static boolean isAsked(Task task) {
+        return isOne(task) && task.references().size() >= ARGUMENTS;
+    }
+
+    /** The job of such a task. */
+    static BackupJob resumed(Task task, BackupRecords records, @Nullable Vm vm) {
+        List<String> said = task.references();
+        JobKind kind = JobKind.valueOf(said.get(0).toUpperCase(Locale.ROOT));
+        BackupJob job = new BackupJob(task.id(), kind, records.repository(said.get(1)), vm, task.subject());
+        job.backupId = said.get(BACKUP_ID);
+        job.warning = said.get(WARNING).isEmpty() ? null : Words.ofArgument(said.get(WARNING));
+        job.queuedMillis = task.startedMillis();
+        return job.askedWith(said.subList(ARGUMENTS, said.size()));
+    }
+
+    BackupJob askedWith(List<String> given) {
+        arguments = List.copyOf(given);
+        return this;
+    }
+
+    List<String> arguments() {
+        return Objects.requireNonNull(arguments, "a person has asked for it");
     }
 
     /** Null: it takes but a moment. The references are what {@link #view} needs when the job itself is gone. */
@@ -90,8 +134,19 @@ public final class BackupJob implements Follower {
                         .runBy(id, this, start);
     }
 
-    private List<String> references() {
-        return List.of(Texts.code(kind), repository.name(), vm == null ? "" : vm.name());
+    List<String> references() {
+        List<String> all = new ArrayList<>(List.of(Texts.code(kind), repository.name(), vm == null ? "" : vm.name()));
+        if (arguments != null) {
+            all.add(backupId);
+            all.add(warning instanceof Words said ? said.asArgument() : "");
+            all.addAll(arguments());
+        }
+        return all;
+    }
+
+    /** The id of the backup that the job with this id and these references makes. */
+    static String backupId(String id, List<String> references) {
+        return references.size() > BACKUP_ID ? references.get(BACKUP_ID) : id;
     }
 
     static boolean isOne(Task task) {
@@ -173,6 +228,7 @@ public final class BackupJob implements Follower {
         String note = progress.note() == null ? "" : progress.note().in(language);
         return new Api.BackupJob()
                 .id(id)
+                .backupId(references.get(0).equals(Texts.code(JobKind.BACKUP)) ? backupId(id, references) : null)
                 .kind(references.get(0))
                 .repository(references.get(1))
                 .vm(references.get(2))

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,11 +81,23 @@ public final class BackupQueue {
 
     /** The task of a job that a person asks for. Once it is stored, the job enters the queue. */
     @Nullable
-    NewTask asked(BackupJob job, Work work) {
+    NewTask asked(BackupJob job, Work work, long epoch) {
         return job.task(() -> workers.once("backup-job", () -> {
             enter(job);
-            carryOut(job, work, _ -> {});
+            carryOut(job, work, _ -> {}, () -> !tasks.leadsIn(epoch));
         }));
+    }
+
+    /** Carries out the job of a former leader, and waits for its end. */
+    void resume(BackupJob job, Work work, long epoch) {
+        tasks.adopt(job.id, job);
+        enter(job);
+        carryOut(job, work, _ -> {}, () -> !tasks.leadsIn(epoch));
+    }
+
+    /** Stores what the next leader must know of this job. */
+    void keep(BackupJob job) {
+        task(job.id).ifPresent(now -> tasks.advance(now.task(), job.references(), "BackupJob", _ -> List.of()));
     }
 
     /**
@@ -100,18 +113,21 @@ public final class BackupQueue {
             }
             work.run();
         };
-        workers.once("backup-job", () -> carryOut(job, shown, failed));
+        workers.once("backup-job", () -> carryOut(job, shown, failed, () -> false));
     }
 
     private synchronized void enter(BackupJob job) {
-        job.queuedMillis = workers.wallMillis();
+        if (job.queuedMillis == 0) {
+            job.queuedMillis = workers.wallMillis();
+        }
         jobs.put(job.id, job);
         if (job.alone()) {
             waitingAlone.put(job, turn(job));
         }
     }
 
-    private void carryOut(BackupJob job, Work work, Consumer<String> failed) {
+    /** @param passesOn a job that has failed just now is left to the next leader */
+    private void carryOut(BackupJob job, Work work, Consumer<String> failed, BooleanSupplier passesOn) {
         BackupJob.Stage end = BackupJob.Stage.FAILED;
         try {
             admit(job);
@@ -127,9 +143,21 @@ public final class BackupQueue {
                 LOG.warn("That can't be stored: {}", unstored.getMessage());
             }
         } finally {
-            end(job, end);
-            boolean _ = tasks.end(job.id, job.progress(end));
+            if (end == BackupJob.Stage.FAILED && passesOn.getAsBoolean()) {
+                forget(job);
+                tasks.leave(job.id);
+            } else {
+                end(job, end);
+                boolean _ = tasks.end(job.id, job.progress(end));
+            }
         }
+    }
+
+    private synchronized void forget(BackupJob job) {
+        jobs.remove(job.id);
+        running.remove(job);
+        waitingAlone.remove(job);
+        notifyAll();
     }
 
     private synchronized void admit(BackupJob job) throws IOException, InterruptedException {

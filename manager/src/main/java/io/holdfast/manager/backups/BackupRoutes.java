@@ -54,7 +54,7 @@ import java.util.stream.Stream;
 
 /** Makes, lists, restores, tests and deletes backups of VMs. */
 public record BackupRoutes(
-        Directory directory, Writes writes, AdmissionControl admission, BackupTasks tasks, RestoreTests tests) {
+        Directory directory, Writes writes, AdmissionControl admission, BackupTasks tasks, AskedJobs asked) {
     private static final String BACKUP = "/backup-repositories/{repository}/backups/{backup}";
 
     /** Its operations. */
@@ -76,9 +76,14 @@ public record BackupRoutes(
         return tasks.records().repository(context.pathParam("repository"));
     }
 
-    static String backupId(Context context) {
-        return BackupSettingsRoutes.formed(
+    /** A program may name a backup by its job, whose id is the backup's unless a new leader has repeated it. */
+    String backupId(Context context) {
+        String id = BackupSettingsRoutes.formed(
                 "backup", context.pathParam("backup"), "[0-9a-f-]{24,36}", "6f9619ff-8b86-4d01-b42d-00c04fc964ff");
+        return tasks.queue()
+                .task(id)
+                .map(job -> BackupJob.backupId(id, job.task().references()))
+                .orElse(id);
     }
 
     private void jobs(Context context) {
@@ -110,12 +115,13 @@ public record BackupRoutes(
     }
 
     /** The job begins when its task is stored, together with the answer and the entry of the audit. */
-    void begin(Context context, BackupJob job, BackupQueue.Work work) {
+    void begin(Context context, BackupJob job, Object... arguments) {
+        BackupJob _ = job.askedWith(Stream.of(arguments).map(String::valueOf).toList());
         Answer answer = new Answer(202, job.view(Locale.ENGLISH).toString());
         submit(
                 context,
                 WriteRequest.of("BackupJob", _ -> List.of(), _ -> answer)
-                        .begins(_ -> tasks.queue().asked(job, work)));
+                        .begins(state -> tasks.queue().asked(job, () -> asked.run(job), state.epoch())));
     }
 
     private void submit(Context context, WriteRequest write) {
@@ -129,7 +135,7 @@ public record BackupRoutes(
         boolean full = fields.flag("full", false);
         fields.end();
         BackupJob job = new BackupJob(JobKind.BACKUP, repository, found.thing());
-        begin(context, job, () -> tasks.backUp(job, found.loop(), null, full));
+        begin(context, job, found.loop().cluster().value(), full);
     }
 
     private void cancel(Context context) {
@@ -194,7 +200,7 @@ public record BackupRoutes(
 
     private void prune(Context context) {
         BackupJob job = new BackupJob(JobKind.PRUNE, deletable(context), null);
-        begin(context, job, () -> tasks.prune(job));
+        begin(context, job);
     }
 
     private void check(Context context) {
@@ -202,7 +208,7 @@ public record BackupRoutes(
         Fields fields = Fields.of(context.body());
         boolean repair = fields.flag("repair", true);
         fields.end();
-        begin(context, job, () -> new RepositoryChecks(tasks).run(job, RepositoryChecks.Scope.ALL, repair));
+        begin(context, job, repair);
     }
 
     private void delete(Context context) {
@@ -211,16 +217,13 @@ public record BackupRoutes(
         }
         Repository repository = deletable(context);
         String id = backupId(context);
-        String volume = tasks.restores(repository).get(id);
-        if (volume != null) {
-            throw ProblemException.of(ProblemText.BACKUP_IN_USE, id, volume);
-        }
+        tasks.requireNotRestored(repository, id);
         if (tasks.client().list(repository).stream()
                 .noneMatch(backup -> backup.getBackupId().equals(id))) {
             throw ProblemException.of(ProblemText.NOT_FOUND, "backup", id);
         }
         BackupJob job = new BackupJob(JobKind.PRUNE, repository, null);
-        begin(context, job, () -> tasks.delete(job, List.of(id)));
+        begin(context, job, id);
     }
 
     private void test(Context context) {
@@ -229,7 +232,7 @@ public record BackupRoutes(
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = cluster(fields);
         fields.end();
-        begin(context, job, () -> tests.run(job, loop, id));
+        begin(context, job, loop.cluster().value(), id);
     }
 
     private void restore(Context context) {

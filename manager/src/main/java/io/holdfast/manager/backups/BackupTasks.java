@@ -19,6 +19,8 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.BackupWork;
@@ -83,7 +85,7 @@ public record BackupTasks(
             throw BackupText.NO_HOST_FOR_VM.failure();
         }
         TakeBackup.Builder take = TakeBackup.newBuilder()
-                .setBackup(backup.setBackupId(job.id)
+                .setBackup(backup.setBackupId(job.backupId)
                         .setVmId(vm.id().value())
                         .setVmName(vm.name())
                         .setPolicy(policy == null ? "" : policy.name()))
@@ -215,8 +217,16 @@ public record BackupTasks(
 
     /** Deletes these backups, and frees their space. A VM that loses its last backup is due again. */
     public void delete(BackupJob job, List<String> ids) throws IOException, InterruptedException {
+        // A restore may have begun while the job waited for its turn, or for a new leader.
+        ids.forEach(id -> requireNotRestored(job.repository, id));
         if (!deleteUnlessPinned(job, ids).isEmpty()) {
             throw BackupText.PINNED.failure();
+        }
+    }
+
+    void requireNotRestored(Repository repository, String backup) {
+        if (restores(repository).get(backup) instanceof String volume) {
+            throw ProblemException.of(ProblemText.BACKUP_IN_USE, backup, volume);
         }
     }
 

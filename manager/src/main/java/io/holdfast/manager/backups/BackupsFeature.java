@@ -31,13 +31,16 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
         readiness.judgeBackupsBy(scheduler::readiness);
         scheduler.start(frame.workers());
         frame.alarms().add(scheduler::alarms);
+        FileBrowser browser = new FileBrowser(tasks);
+        AskedJobs asked =
+                new AskedJobs(tasks, tests, site, new SiteRecovery(tasks, tests.steps()), browser, frame.tasks());
+        asked.start();
         BackupRoutes routes =
-                new BackupRoutes(frame.directory(), frame.writes(), new AdmissionControl(readiness), tasks, tests);
+                new BackupRoutes(frame.directory(), frame.writes(), new AdmissionControl(readiness), tasks, asked);
         BackupSettingsRoutes settings = new BackupSettingsRoutes(tasks, scheduler, frame.box());
         frame.serve(routes.routes());
-        frame.serve(new BackupFileRoutes(routes, new FileBrowser(tasks)).routes());
-        frame.serve(
-                new SecondSiteRoutes(routes, site, new SiteRecovery(tasks, tests.steps()), scheduler.plans()).routes());
+        frame.serve(new BackupFileRoutes(routes, browser).routes());
+        frame.serve(new SecondSiteRoutes(routes, site, scheduler.plans()).routes());
         frame.serve(settings.routes());
         return new BackupsFeature(settings, queue);
     }

@@ -78,6 +78,12 @@ public record RestoreTests(BackupTasks tasks, RestoreSteps steps) {
         }
     }
 
+    /** Whether VMs or volumes of this job are yet to be removed. */
+    boolean hasLeft(String job) {
+        return tasks.records().current().all(BackupRecords.TEST).keySet().stream()
+                .anyMatch(key -> key.startsWith(job));
+    }
+
     /** Takes the next step in removing what ended tests have left. */
     void cleanUp() throws IOException, InterruptedException {
         for (Map.Entry<String, Remains> test :

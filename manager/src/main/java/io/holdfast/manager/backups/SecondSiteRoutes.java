@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Site backups and recovery plans. */
-public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecovery recovery, PlanWatch watch) {
+public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch watch) {
     private static final String SITE = "/backup-repositories/{repository}/site-backups";
     private static final String PLAN = "/recovery-plans/{plan}";
 
@@ -55,11 +55,11 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecov
     private void create(Context context) {
         BackupJob job = new BackupJob(JobKind.SITE, backups.repository(context), null);
         Fields.of(context.body()).end();
-        backups.begin(context, job, () -> site.store(job));
+        backups.begin(context, job);
     }
 
     private StoredBackup stored(Context context) {
-        String id = BackupRoutes.backupId(context);
+        String id = backups.backupId(context);
         return site.list(backups.repository(context)).stream()
                 .filter(backup -> backup.getBackupId().equals(id))
                 .findFirst()
@@ -137,7 +137,7 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecov
         fields.end();
         BackupJob job = new BackupJob(
                 kind, records().repository(plan.repository()), null, Task.Subject.named("plan", plan.name()));
-        backups.begin(context, job, () -> recovery.run(job, loop, plan));
+        backups.begin(context, job, loop.cluster().value(), AskedJobs.argument(plan));
     }
 
     private Api.SiteBackup view(StoredBackup backup) {
@@ -171,11 +171,12 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, SiteRecov
     private Api.RecoveryPlan.LastRun view(Context context, SiteRecovery.LastRun last) {
         BackupJob job = backups.tasks().queue().find(last.job()).orElse(null);
         if (job == null) {
+            boolean resumes = backups.asked().all().resumes(last.job());
             return new Api.RecoveryPlan.LastRun()
                     .kind(last.drill() ? "drill" : "recovery")
                     .queuedAt(Texts.instant(last.atMillis()))
-                    .stage(last.failure().isEmpty() ? "done" : "failed")
-                    .failure(BackupText.shown(context, last.failure()));
+                    .stage(resumes ? "waiting" : last.failure().isEmpty() ? "done" : "failed")
+                    .failure(resumes ? "" : BackupText.shown(context, last.failure()));
         }
         Api.BackupJob shown = job.view(BackupText.language(context));
         return new Api.RecoveryPlan.LastRun()

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
     private static final int LONGEST_NAME = 63;
 
-    /** Stored when a run begins, so that it stays if the manager dies. */
+    /** Stored when a run begins, so that it stays if no leader goes on with it. */
     private static final String INTERRUPTED = BackupText.RUN_INTERRUPTED.of().asArgument();
 
     /**
@@ -64,6 +64,9 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             List<Words> failures = new ArrayList<>();
             Map<String, VmId> vms =
                     drill(job) ? addCopies(job, loop, plan, failures) : addVms(job, loop, plan, failures);
+            if (job.warning != null) {
+                tasks.queue().keep(job);
+            }
             int group = 0;
             for (List<VmId> made : rules(plan).startOrder(vms)) {
                 job.step = BackupText.GROUP.of(++group, plan.groups().size());

@@ -48,8 +48,7 @@ public final class SecondPerson {
         if (Permissions.eyes(operation) == Permissions.Eyes.ONE) {
             return route;
         }
-        return new Route(
-                route.method(), route.path(), context -> answer(context, operation, route), route.reach());
+        return new Route(route.method(), route.path(), context -> answer(context, operation, route), route.reach());
     }
 
     private void answer(Context context, String operation, Route route) throws Exception {

@@ -16,6 +16,7 @@ public record Route(HandlerType method, String path, Handler handler, Reach reac
         NODE_OR_ROOT,
         NODE
     }
+
     private Route(HandlerType method, String path, Handler handler) {
         this(method, path, handler, Reach.ANYWHERE);
     }

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -186,13 +187,23 @@ public final class HostCalls {
 
     /** Waits until a new datastore can be used, so that the next request finds a host. Gives up after the limit. */
     public void awaitLease(Supplier<State> now, Datastore datastore, Duration limit) {
+        boolean _ = awaitThat(() -> reaching(now.get(), datastore) != null, limit);
+    }
+
+    /** Waits for what follows from a host's answer or report. False: the limit came first. */
+    public boolean awaitThat(BooleanSupplier holds, Duration limit) {
         long begun = nanos();
         try {
-            while (reaching(now.get(), datastore) == null && nanos() - begun < limit.toNanos()) {
+            while (!holds.getAsBoolean()) {
+                if (nanos() - begun >= limit.toNanos()) {
+                    return false;
+                }
                 clock.sleep(LOOK);
             }
+            return true;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

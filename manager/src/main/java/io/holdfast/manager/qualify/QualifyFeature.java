@@ -21,6 +21,7 @@ import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.records.Records;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Resumption;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
@@ -38,12 +39,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Qualifies one host of the site at a time. Only the process that was asked takes steps. Another leader just switches
- * the host on, and ends the task as interrupted. While the task is open, the host stays in maintenance.
+ * Qualifies one host of the site at a time. A new leader goes on with the step that was under way. While the task is
+ * open, the host stays in maintenance.
  */
 public final class QualifyFeature {
     private static final Logger LOG = LoggerFactory.getLogger(QualifyFeature.class);
     private static final RecordKind<QualifyReport> REPORT = new RecordKind<>("qualify-report", QualifyReport.class);
+
+    /** Both resets may take over an hour. Later, somebody may have begun to work on the server. */
+    private static final Duration RESUMED_WITHIN = Duration.ofHours(2);
 
     private final Frame frame;
     private final QualifyGuard guard;
@@ -62,6 +66,11 @@ public final class QualifyFeature {
     public static void add(Frame frame, ReadinessDesk readiness, ArbiterPlacer arbiter, CephWatch ceph) {
         QualifyFeature feature = new QualifyFeature(frame, new QualifyGuard(frame, readiness, arbiter, ceph));
         frame.tasks().follow(TaskKind.QUALIFY, (task, _) -> feature.progress(task));
+        frame.tasks()
+                .resume(
+                        TaskKind.QUALIFY,
+                        new Resumption(
+                                RESUMED_WITHIN, (task, _) -> !task.references().isEmpty(), feature::resume));
         frame.workers().every("qualify", Duration.ofSeconds(1), feature::windUpOrphans);
         frame.serve(List.of(
                 Route.get("/hosts/{host}/qualify", feature::show),
@@ -119,16 +128,8 @@ public final class QualifyFeature {
         if (powerOff) {
             var _ = guard.requireOwnBmc(before, host);
         }
-        QualifyReport first = new QualifyReport(
-                Writes.id(context),
-                host.id(),
-                host.name(),
-                Doorkeeper.name(context),
-                frame.wallMillis(),
-                0,
-                Result.RUNNING,
-                List.of(),
-                false);
+        QualifyReport first = QualifyReport.begun(
+                Writes.id(context), Task.Subject.of(host), Doorkeeper.name(context), frame.wallMillis());
         WriteRequest write = WriteRequest.of(
                 "Qualify",
                 state -> {
@@ -145,7 +146,8 @@ public final class QualifyFeature {
                 .submit(
                         context,
                         found.loop(),
-                        write.begins(state -> NewTask.of(TaskKind.QUALIFY, Task.Subject.of(host), "")
+                        write.begins(state -> NewTask.of(
+                                        TaskKind.QUALIFY, Task.Subject.of(host), "", watchdog, powerOff)
                                 .runBy(
                                         first.id(),
                                         (task, _) -> progress(task),
@@ -171,8 +173,22 @@ public final class QualifyFeature {
                     carryOut(loop, epoch, first, steps);
                 } finally {
                     own.remove(first.host());
+                    frame.tasks().leave(first.id());
                 }
             });
+        }
+    }
+
+    private synchronized void resume(Task task, long epoch) {
+        QualifyReport report = records.current()
+                .find(REPORT, task.subject().id())
+                .filter(stored -> stored.id().equals(task.id()))
+                .orElseGet(() -> QualifyReport.begun(task.id(), task.subject(), task.actor(), task.startedMillis()));
+        if (report.result() == Result.RUNNING && own.isEmpty()) {
+            boolean watchdog = Boolean.parseBoolean(task.references().get(0));
+            boolean powerOff = Boolean.parseBoolean(task.references().get(1));
+            frame.tasks().adopt(task.id(), (now, _) -> progress(now));
+            start(frame.tasks().loop(task), epoch, report, run -> run.resume(watchdog, powerOff));
         }
     }
 
@@ -205,7 +221,9 @@ public final class QualifyFeature {
                     .findFirst()
                     .orElseGet(() -> frame.clusters().all().iterator().next());
             windingUp.begin(seen.host(), () -> {
-                if (!own.containsKey(seen.host()) && unfinished().anyMatch(seen::equals)) {
+                if (!frame.tasks().resumes(seen.id())
+                        && !own.containsKey(seen.host())
+                        && unfinished().anyMatch(seen::equals)) {
                     carryOut(loop, loop.state().epoch(), seen, QualifyRun::windUp);
                 }
             });

@@ -5,6 +5,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskText;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,19 @@ public record QualifyReport(
     }
 
     public record Step(String kind, Words title, Result result, Words finding) {}
+
+    static QualifyReport begun(String id, Task.Subject host, String actor, long wallMillis) {
+        return new QualifyReport(
+                id, new HostId(host.id()), host.name(), actor, wallMillis, 0, Result.RUNNING, List.of(), false);
+    }
+
+    boolean hasFinished(Words title) {
+        return steps.stream().anyMatch(step -> step.title().equals(title) && step.result() != Result.RUNNING);
+    }
+
+    boolean isAt(QualifyText kind) {
+        return steps.stream().anyMatch(step -> step.kind().equals(Texts.code(kind)) && step.result() == Result.RUNNING);
+    }
 
     /** It takes the place of a step that is under way. */
     QualifyReport with(Step step) {

@@ -102,7 +102,26 @@ final class QualifyRun {
         keep(report.ended(candidate.frame().wallMillis()));
     }
 
-    /** Ends the run of a former leader. A starved watchdog and a preempted key need nobody: the host mends both. */
+    /** Goes on with the run of a former leader. The step that was under way is repeated, once the host is back. */
+    void resume(boolean watchdog, boolean powerOff) {
+        if (report.powerOwed()) {
+            restorePower();
+            keep(report.owingPower(false));
+        }
+        if (watchdog && report.isAt(QualifyText.WATCHDOG) && candidate.health().report() instanceof Report last) {
+            // The watchdog may be starving. The keeper feeds it again after three times its time and 10 s.
+            candidate.pause(SILENCE.plusMillis(3L * last.watchdog().timeoutMillis()));
+        }
+        wasReset = report.isAt(QualifyText.WATCHDOG) || report.hasFinished(QualifyText.WATCHDOG.of(""));
+        // Where it does not come, each step says so.
+        boolean _ = candidate.await(
+                wasReset ? BOOT : LEASES,
+                () -> QualifyRules.againstMeasuring(candidate.state(), candidate.host())
+                        .isEmpty());
+        run(watchdog, powerOff);
+    }
+
+    /** Ends a run that is not resumed. A starved watchdog and a preempted key need nobody: the host mends both. */
     void windUp() {
         if (report.powerOwed()) {
             restorePower();
@@ -130,6 +149,9 @@ final class QualifyRun {
     }
 
     private void step(QualifyText kind, String subject, Supplier<Finding> work) {
+        if (report.hasFinished(kind.of(subject))) {
+            return;
+        }
         keep(report.with(new QualifyReport.Step(
                 Texts.code(kind), kind.of(subject), Result.RUNNING, QualifyText.MEASURING.of())));
         try {

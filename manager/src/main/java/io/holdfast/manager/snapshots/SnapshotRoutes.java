@@ -203,7 +203,9 @@ public final class SnapshotRoutes {
             try {
                 rest.accept((cause, request) -> Commits.store(loop, actor, cause, List.of(request)));
             } catch (ProblemException failed) {
-                boolean _ = tasks.end(task, Progress.failed(Words.of(failed)));
+                if (!Commits.undecided(failed)) {
+                    boolean _ = tasks.end(task, Progress.failed(Words.of(failed)));
+                }
             }
         });
     }

@@ -2,19 +2,25 @@ package io.holdfast.manager.snapshots;
 
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
+import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Follower;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Resumption;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.tasks.Tasks;
+import io.holdfast.manager.volumes.SnapshotWorks;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -22,6 +28,28 @@ import java.util.function.BooleanSupplier;
 final class SnapshotTask implements Follower {
     /** A further reference, by which older versions mark a revert that ends with their process. */
     private static final String OF_ONE_PROCESS = "restart";
+
+    /** Later, a snapshot would not be of the time that was meant, and a suspend would come as a surprise. */
+    private static final Duration RESUMED_WITHIN = Duration.ofMinutes(15);
+
+    /** For work on a VM that runs. The core itself goes on where the VM is off. */
+    static Resumption resumption(Tasks tasks, SnapshotWorks works) {
+        return new Resumption(
+                RESUMED_WITHIN,
+                (task, state) ->
+                        state.snapshots().get(snapshot(task)) instanceof Snapshot now && SnapshotHolds.orphaned(now),
+                (task, _) -> {
+                    ClusterLoop loop = tasks.loop(task);
+                    works.resume(
+                            loop,
+                            (cause, request) -> Commits.store(loop, task.actor(), cause, List.of(request)),
+                            snapshot(task));
+                });
+    }
+
+    private static SnapshotId snapshot(Task task) {
+        return new SnapshotId(task.references().getFirst());
+    }
 
     static NewTask of(TaskKind kind, VmId vm, State state, SnapshotId snapshot, String name) {
         return NewTask.of(kind, Task.Subject.of(state, vm), name, snapshot.value());
@@ -51,7 +79,7 @@ final class SnapshotTask implements Follower {
         if (RevertRun.Order.of(task) instanceof RevertRun.Order order) {
             return order.progress();
         }
-        return progress(state, task.kind(), new SnapshotId(task.references().getFirst()), task.detail());
+        return progress(state, task.kind(), snapshot(task), task.detail());
     }
 
     static Progress progress(State state, TaskKind kind, SnapshotId id, String name) {
@@ -72,8 +100,6 @@ final class SnapshotTask implements Follower {
         }
         String vm = Task.Subject.of(state, snapshot.vm()).name();
         Words why = Words.of(Message.SNAPSHOT_BROKE_OFF, List.of(vm, snapshot.name(), snapshot.problem()));
-        return snapshot.problem().equals(Message.WHY_LEADER_CHANGED.asArgument())
-                ? Progress.interrupted(why)
-                : Progress.failed(why);
+        return SnapshotHolds.orphaned(snapshot) ? Progress.interrupted(why) : Progress.failed(why);
     }
 }

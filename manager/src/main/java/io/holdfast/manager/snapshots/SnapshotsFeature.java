@@ -14,6 +14,9 @@ public final class SnapshotsFeature {
         SnapshotTimer.start(frame.clusters(), volumes.snapshots(), frame.workers(), frame.tasks());
         List.of(TaskKind.SNAPSHOT, TaskKind.SUSPEND, TaskKind.SNAPSHOT_DELETION, TaskKind.REVERT)
                 .forEach(kind -> frame.tasks().follow(kind, new SnapshotTask()));
+        List.of(TaskKind.SNAPSHOT, TaskKind.SUSPEND, TaskKind.SNAPSHOT_DELETION)
+                .forEach(kind ->
+                        frame.tasks().resume(kind, SnapshotTask.resumption(frame.tasks(), volumes.snapshots())));
         frame.serve(new AllSnapshots(frame, volumes.usage()).routes());
         RevertRun.start(frame, admission);
         frame.serve(new SnapshotRoutes(

@@ -34,7 +34,7 @@ public record NewTask(
         return new NewTask(kind, subject, detail, references, fixed, own, start);
     }
 
-    /** Work that ends with this process. The next leader finds the task interrupted. */
+    /** Work that lives in this process. Without a {@link Resumption}, the next leader finds the task interrupted. */
     public NewTask runBy(String fixed, Follower follower, Runnable begin) {
         return new NewTask(kind, subject, detail, references, fixed, follower, begin);
     }

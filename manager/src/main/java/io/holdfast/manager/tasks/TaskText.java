@@ -34,6 +34,8 @@ public enum TaskText {
     INTERRUPTED(
             "The manager that did this work has stopped, or leads no more. Begin it again.",
             "执行此任务的管理节点已停止或不再是主节点。请重新发起。"),
+    AWAITS_HOSTS("The new leader waits for the hosts", "新的主节点正在等待各主机"),
+    RESUMED("The new leader goes on with it", "新的主节点正在继续执行"),
     IMPORT_INTERRUPTED(
             "The manager that did this import has stopped. Delete the volumes {0}, and import again.",
             "执行此导入的管理节点已停止。请删除卷 {0}，然后重新导入。"),

@@ -56,6 +56,7 @@ public final class Tasks {
     private final Map<String, Follower> own = new ConcurrentHashMap<>();
 
     private final List<Runnable> finders = new CopyOnWriteArrayList<>();
+    private final Succession succession;
     private long looks;
     /** Until all followers are known, a task without one must not count as interrupted. */
     private volatile boolean started;
@@ -65,11 +66,47 @@ public final class Tasks {
         this.leadership = leadership;
         this.clusters = clusters;
         this.workers = workers;
+        succession = new Succession(clusters, workers);
     }
 
     /** Tasks of a kind without a follower end as interrupted when their process does. */
     public void follow(TaskKind kind, Follower follower) {
         followers.put(kind, follower);
+    }
+
+    /** Has a new leader go on with the tasks of this kind. */
+    public void resume(TaskKind kind, Resumption how) {
+        succession.add(kind, how);
+    }
+
+    /** The resumed work of this task now lives in this process. A cancellation that came before reaches it too. */
+    public void adopt(String id, Follower follower) {
+        own.put(id, follower);
+        if (records.get(id) instanceof TaskStatus known
+                && !known.task().cancelledBy().isEmpty()) {
+            follower.cancel(known.task().cancelledBy());
+        }
+    }
+
+    /** Leaves a task to the next leader, which may be this process again. */
+    public void leave(String id) {
+        // While this process stops, a look would find the task lost.
+        if (!workers.closed()) {
+            own.remove(id);
+        }
+    }
+
+    /** False: a failure of work from this epoch is no verdict on it. */
+    public boolean leadsIn(long epoch) {
+        return leadership.mayAct(epoch) && leadership.epoch() == epoch && !workers.closed();
+    }
+
+    /** Whether this task of a former leader is being resumed, or may yet be. May wait. */
+    public boolean resumes(String id) {
+        load();
+        return records.get(id) instanceof TaskStatus known
+                && !known.over()
+                && succession.holds(known.task(), loop(known.task()).state());
     }
 
     /** Runs before each look, to {@link #note} work that has begun without a request. */
@@ -311,7 +348,19 @@ public final class Tasks {
     }
 
     private Follower follower(Task task) {
-        return own.getOrDefault(task.id(), followers.getOrDefault(task.kind(), LOST));
+        // In this order: resumed work is adopted before the succession lets go of it.
+        Follower other = succession.holds(task, loop(task).state())
+                ? succession::look
+                : followers.getOrDefault(task.kind(), LOST);
+        return own.getOrDefault(task.id(), other);
+    }
+
+    private void resumeIfDue(String id) {
+        if (!own.containsKey(id) && records.get(id) instanceof TaskStatus open && !open.over()) {
+            succession.consider(open.task(), loop(open.task()).state(), why -> {
+                boolean _ = end(id, Progress.failed(why));
+            });
+        }
     }
 
     /** The task is read before the state, so the state is never older than the commit that began it. */
@@ -322,9 +371,11 @@ public final class Tasks {
             return before;
         }
         Task task = before.task();
+        long epoch = loop(task).state().epoch();
+        Follower follower = follower(task);
         State state = loop(task).state();
-        Progress now = state.leading() && state.epoch() == leadership.epoch()
-                ? follower(task).look(task, state)
+        Progress now = state.leading() && state.epoch() == epoch && epoch == leadership.epoch()
+                ? follower.look(task, state)
                 : null;
         if (now == null || now.equals(before.progress())) {
             return before;
@@ -344,6 +395,7 @@ public final class Tasks {
         }
         load();
         try {
+            Step.each(records.open(), this::resumeIfDue);
             finders.forEach(Runnable::run);
             Step.each(records.open(), this::refresh);
         } finally {

@@ -8,6 +8,8 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.SnapshotHolds;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.manager.commit.Commits;
@@ -26,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,13 +45,18 @@ public final class SnapshotWorks {
      */
     private static final Duration LIMIT = Duration.ofSeconds(110);
 
+    private static final Duration REPORT = Duration.ofSeconds(5);
     private static final String OF_CLONE = "clone-";
 
     private final HostCalls hosts;
     /** Being taken, or removed as a leftover. One excludes the other, or an acknowledged snapshot could be removed. */
     private final Set<SnapshotId> claimed = ConcurrentHashMap.newKeySet();
 
-    public SnapshotWorks(HostCalls hosts) {
+    private final Predicate<SnapshotId> resumed;
+
+    /** @param resumed this leader goes on with the task that takes this snapshot */
+    public SnapshotWorks(HostCalls hosts, Predicate<SnapshotId> resumed) {
+        this.resumed = resumed;
         this.hosts = hosts;
     }
 
@@ -97,13 +105,11 @@ public final class SnapshotWorks {
     /** The same for a caller that can't wait for ever. False also when its host is still at it. */
     public boolean take(ClusterLoop loop, Store store, Request.AddSnapshot add, @Nullable Later later) {
         SnapshotId id = add.id();
-        if (!claimed.add(id)) {
-            throw ProblemException.of(ProblemText.BUSY);
-        }
+        claim(id);
         boolean handedOver = false;
         try {
             boolean firstTry = !loop.state().snapshots().containsKey(id);
-            if (firstTry) {
+            if (firstTry || orphan(loop, id, Snapshot.Stage.CREATING) != null) {
                 store.carryOut("AddSnapshot", add);
             }
             Snapshot snapshot = loop.state().snapshots().get(id);
@@ -137,6 +143,46 @@ public final class SnapshotWorks {
         }
     }
 
+    /** A client's repetition and the new leader's own may meet. The later one finds the work done. */
+    private void claim(SnapshotId id) {
+        if (!hosts.awaitThat(() -> claimed.add(id), LIMIT)) {
+            throw ProblemException.of(ProblemText.BUSY);
+        }
+    }
+
+    private static @Nullable Snapshot orphan(ClusterLoop loop, SnapshotId id, Snapshot.Stage stage) {
+        return loop.state().snapshots().get(id) instanceof Snapshot now
+                        && now.stage() == stage
+                        && SnapshotHolds.orphaned(now)
+                ? now
+                : null;
+    }
+
+    /** Goes on with the taking or the deletion that a former leader has left, and waits for its end. */
+    public void resume(ClusterLoop loop, Store store, SnapshotId id) {
+        claim(id);
+        try {
+            if (orphan(loop, id, Snapshot.Stage.CREATING) instanceof Snapshot begun) {
+                Memory.Wish saving = begun.suspends() ? Memory.Wish.SUSPEND : Memory.Wish.SAVE;
+                Memory.Wish memory = begun.memory() == null ? Memory.Wish.NONE : saving;
+                store.carryOut("AddSnapshot", new Request.AddSnapshot(id, begun.vm(), begun.name(), "", "", memory));
+                finishTaking(loop, store, begun, ask(loop, begun, begun.vm()), false);
+            } else if (orphan(loop, id, Snapshot.Stage.DELETING) != null) {
+                delete(loop, store, id);
+            }
+        } catch (ProblemException failed) {
+            if (!suspended(loop, id)) {
+                throw failed;
+            }
+        } finally {
+            claimed.remove(id);
+        }
+    }
+
+    private static boolean suspended(ClusterLoop loop, SnapshotId id) {
+        return loop.state().snapshots().get(id) instanceof Snapshot now && now.due();
+    }
+
     private void finishTaking(
             ClusterLoop loop, Store store, Snapshot snapshot, @Nullable LongCall call, boolean firstTry) {
         HostCalls.Work work = outcome(call);
@@ -144,7 +190,9 @@ public final class SnapshotWorks {
         try {
             frozen = frozen(loop.state(), snapshot, work);
         } catch (ProblemException failed) {
-            if (loop.state().snapshots().get(snapshot.id()) instanceof Snapshot now && now.due()) {
+            // A former try may have ended the run just now. Then the refusal comes before the report.
+            Duration report = snapshot.suspends() && !firstTry ? REPORT : Duration.ZERO;
+            if (hosts.awaitThat(() -> suspended(loop, snapshot.id()), report)) {
                 return; // The answer was lost, but the host has reported the suspend.
             }
             boolean untouched = firstTry && work instanceof HostCalls.Work.Failed refusal && refusal.refused();
@@ -186,7 +234,7 @@ public final class SnapshotWorks {
 
     /** Deletes a snapshot, unless a repeated request takes it or has taken it meanwhile. */
     void deleteBrokenOff(ClusterLoop loop, Store store, SnapshotId id) {
-        if (!claimed.add(id)) {
+        if (resumed.test(id) || !claimed.add(id)) {
             return;
         }
         try {

@@ -24,7 +24,7 @@ public record VolumesFeature(
                 frame.alarms().standing(),
                 workers);
         VolumeWorks works = new VolumeWorks(frame.writes(), calls, maker.reception(), maker, workers);
-        SnapshotWorks snapshots = new SnapshotWorks(calls);
+        SnapshotWorks snapshots = new SnapshotWorks(calls, id -> frame.tasks().resumes(id.value()));
         RunChanges runs = new RunChanges(frame.writes(), calls, frame.folders());
         new DefinitionsKeeper(calls, frame.alarms().standing(), workers).start(clusters::states);
         LeftoverTimer.start(clusters, snapshots, works::removeFile, workers);

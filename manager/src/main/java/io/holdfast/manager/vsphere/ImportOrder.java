@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an import is to make. That of a VM in vSphere is stored, so that the next leader can go on.
+ * What an import is to make. It is stored, so that the next leader can go on.
  *
  * @param id also that of its task
  * @param volumes one for each disk of the source, in their order

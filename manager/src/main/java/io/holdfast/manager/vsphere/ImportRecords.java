@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The imports from vSphere that are under way, and the waves. */
+/** The imports that are under way, and the waves. */
 public final class ImportRecords {
     private static final Logger LOG = LoggerFactory.getLogger(ImportRecords.class);
     private static final RecordKind<ImportOrder> ORDER = new RecordKind<>("vsphere-import", ImportOrder.class);
@@ -67,7 +67,7 @@ public final class ImportRecords {
     /** Gives a new login to all imports, and to all waves under way, that have the former account. */
     synchronized void replace(StoredLogin former, StoredLogin next) {
         for (ImportOrder order : List.copyOf(orders())) {
-            if (order.source().login().sameAccount(former)) {
+            if (order.original() != null && order.source().login().sameAccount(former)) {
                 change(order.id(), now -> now.with(next));
             }
         }

@@ -298,6 +298,7 @@ final class ImportRoutes {
         fields.end();
         ImportRecords records = plans.parts().records();
         ImportOrder order = records.order(found.task().id())
+                .filter(each -> each.original() != null)
                 .orElseThrow(() ->
                         VsphereText.NOT_WATCHED.refusal(found.task().subject().name()));
         Original proven = login == null ? order.source() : proven(login, order.source(), vouched);

@@ -13,6 +13,7 @@ import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.tasks.Follower;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Resumption;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskStatus;
@@ -21,6 +22,7 @@ import io.holdfast.manager.volumes.GuestConverter;
 import io.holdfast.manager.volumes.VolumeMaker;
 import io.holdfast.manager.volumes.VolumeWorks;
 import io.holdfast.manager.work.StandingAlarms;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class Imports implements Follower {
     /** Of those whose bytes cross this manager, or that convert. */
     private static final int MOST_RUNNING = 8;
-    /** The detail of a task whose order is stored. */
+    /** The detail of a task that reads from vSphere. */
     private static final String STORED = "vSphere";
 
     record Parts(
@@ -105,12 +107,10 @@ final class Imports implements Follower {
         AtomicBoolean started = new AtomicBoolean();
         jobs.put(order.id(), job);
         try {
-            if (order.original() != null) {
-                AuditedRequest.firstStep(() -> {
-                    parts.records().put(order.id(), order);
-                    return true;
-                });
-            }
+            AuditedRequest.firstStep(() -> {
+                parts.records().put(order.id(), order);
+                return true;
+            });
             store.accept(task(job, started), job.progress());
         } finally {
             // Without a task, the next look forgets the order.
@@ -137,7 +137,7 @@ final class Imports implements Follower {
         try {
             boolean _ = frame.tasks().end(job.order().id(), job.run());
         } catch (Perseverance.Deposed deposed) {
-            // The next leader goes on.
+            frame.tasks().leave(job.order().id());
         } finally {
             jobs.remove(job.order().id());
         }
@@ -156,7 +156,7 @@ final class Imports implements Follower {
                     frame.tasks().get(order.id()).filter(found -> !found.over()).orElse(null);
             if (loop == null || (task == null && !needed(loop.state(), order))) {
                 parts.records().put(order.id(), null);
-            } else {
+            } else if (order.original() != null) {
                 VmImport job = new VmImport(parts, loop, order, true);
                 if (task != null && !task.task().cancelledBy().isEmpty()) {
                     job.cancel(task.task().cancelledBy());
@@ -165,6 +165,19 @@ final class Imports implements Follower {
             }
         }
         lookedEpoch = epoch;
+    }
+
+    /** The conversion of uploaded disks begins again. It needs a host at once, unlike an import from vSphere. */
+    Resumption ofFiles() {
+        return new Resumption(Duration.ofDays(7), (task, _) -> !task.detail().equals(STORED), (task, _) -> {
+            if (parts.records().order(task.id()).orElse(null) instanceof ImportOrder order
+                    && loop(order.cluster()) instanceof ClusterLoop loop) {
+                VmImport job = new VmImport(parts, loop, order, true);
+                jobs.put(order.id(), job);
+                frame.tasks().adopt(order.id(), job);
+                run(job);
+            }
+        });
     }
 
     /** A VM still reads from its original. */

@@ -24,6 +24,7 @@ public final class ImportsFeature {
         Imports imports = new Imports(parts);
         ImportPlans plans = new ImportPlans(parts, readiness);
         frame.tasks().follow(TaskKind.IMPORT, imports);
+        frame.tasks().resume(TaskKind.IMPORT, imports.ofFiles());
         frame.tasks().find(imports::resume);
         frame.serve(new ImportRoutes(imports, plans).routes());
         WaveRun.start(parts, imports);

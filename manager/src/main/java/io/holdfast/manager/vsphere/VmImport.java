@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes one VM of disks that lie in vSphere or were uploaded, and has drivers put into it if that is wanted. What it
  * makes counts as unfinished until one commit adds the VM. So a manager that dies leaves nothing that could start. Each
- * step of an import from vSphere can be repeated, and the next leader does so.
+ * step can be repeated, and the next leader does so.
  */
 final class VmImport implements Follower {
     private static final Logger LOG = LoggerFactory.getLogger(VmImport.class);

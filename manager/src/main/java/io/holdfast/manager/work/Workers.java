@@ -28,6 +28,8 @@ public final class Workers implements AutoCloseable {
     private volatile BooleanSupplier urgent = () -> false;
 
     /** @param told hears of each alarm that begins (true) or ends; must not wait */
+    private volatile boolean closed;
+
     public Workers(ManagerClock clock, BiConsumer<Alarm, Boolean> told) {
         this.clock = clock;
         failures = new Failures(clock, told);
@@ -118,9 +120,15 @@ public final class Workers implements AutoCloseable {
         return failures.alarms();
     }
 
+    /** The manager is being stopped. */
+    public boolean closed() {
+        return closed;
+    }
+
     /** Interrupts the workers, and waits a moment for them. Jobs that are under way end by themselves. */
     @Override
     public void close() {
+        closed = true;
         workers.forEach(Worker::stop);
         long end = System.nanoTime() + END_LIMIT.toNanos();
         try {

@@ -161,11 +161,11 @@ public final class DiskWork {
         turn.tell(Message.SNAPSHOT_BROKE_OFF, About.of(snapshot.vm()), turn.name(snapshot.vm()), snapshot.name(), why);
     }
 
-    /** The manager that had a host take or delete a snapshot leads no more: nobody waits for the host's answer. */
+    /** The manager that had a host take or delete a snapshot leads no more: its task asks anew, or tells of the end. */
     public static void resume(StepDraft turn) {
         for (Snapshot snapshot : turn.snapshots().values()) {
             if (snapshot.busy()) {
-                breakOff(turn, snapshot, Message.WHY_LEADER_CHANGED);
+                turn.change(new Change.PutSnapshot(snapshot.brokenOff(Message.WHY_LEADER_CHANGED.asArgument())));
             }
         }
     }

@@ -57,6 +57,12 @@ final class SnapshotRequests {
         if (wrong != null) {
             return wrong;
         }
+        if (turn.snapshots().get(add.id()) instanceof Snapshot begun
+                && SnapshotHolds.orphaned(begun)
+                && begun.stage() == Snapshot.Stage.CREATING
+                && begun.vm().equals(vm.id())) {
+            return again(turn, vm, begun);
+        }
         int count = 0;
         for (Snapshot other : turn.snapshots().values()) {
             if (other.id().equals(add.id())
@@ -84,6 +90,17 @@ final class SnapshotRequests {
             taken = taken.with(new Memory("", Slots.of(vm).all(), add.memory() == Memory.Wish.SUSPEND, 0));
         }
         begin(turn, vm, taken.withSettingsOf(vm).after(turn.snapshots().values()), Snapshot.Stage.CREATING);
+        return null;
+    }
+
+    /** A former leader has begun it. Its record must still describe the VM, for the host may take it only now. */
+    private static @Nullable Rejected again(StepDraft turn, Vm vm, Snapshot begun) {
+        if (turn.live(vm.id()) == null
+                || !begun.disks().equals(written(vm))
+                || !begun.withSettingsOf(vm).equals(begun)) {
+            return reject(Rejected.Code.NOT_NOW, "snapshot", Refusal.REJECT_SNAPSHOT_BROKEN, begun.name(), vm.name());
+        }
+        begin(turn, vm, begun, Snapshot.Stage.CREATING);
         return null;
     }
 
