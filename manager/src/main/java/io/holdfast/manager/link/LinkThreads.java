@@ -1,20 +1,25 @@
 package io.holdfast.manager.link;
 
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelException;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.unix.IntegerUnixChannelOption;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The threads that read the agents' connections, and how far they have got. Each works in rounds: it reads every
@@ -25,8 +30,13 @@ import java.util.concurrent.TimeUnit;
  * s.
  */
 final class LinkThreads implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LinkThreads.class);
     private static final long WAIT_MILLIS = 20;
     private static final int ACCEPTS_A_ROUND = 128;
+    /** An agent may send so much that is not read. The size is fixed, which also saves the pings that would tune it. */
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private static final ChannelOption<Integer> SO_RCVBUFFORCE = new IntegerUnixChannelOption("SO_RCVBUFFORCE", 1, 33);
 
     private final int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
@@ -47,7 +57,25 @@ final class LinkThreads implements AutoCloseable {
                 .withOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
                         new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_A_ROUND))
-                .channelType(Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
+                .flowControlWindow(WINDOW_BYTES)
+                .channelFactory(LinkThreads::listener);
+    }
+
+    /**
+     * The kernel must take the whole window: an agent gives a connection up that takes nothing for 3 s, and its new
+     * handshake would put the manager further behind. Only unread bytes take memory.
+     */
+    private static ServerChannel listener() {
+        if (!Epoll.isAvailable()) {
+            return new NioServerSocketChannel();
+        }
+        ServerChannel channel = new EpollServerSocketChannel();
+        try {
+            boolean _ = channel.config().setOption(SO_RCVBUFFORCE, 2 * WINDOW_BYTES);
+        } catch (ChannelException unprivileged) {
+            LOG.info("Without CAP_NET_ADMIN, agents lose their connections sooner while this manager is behind");
+        }
+        return channel;
     }
 
     /** Runs tasks at the end of the round of the calling thread, which must be one of these. */

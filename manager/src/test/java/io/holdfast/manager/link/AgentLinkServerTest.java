@@ -2,11 +2,13 @@ package io.holdfast.manager.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
 import io.grpc.stub.StreamObserver;
 import io.holdfast.manager.pki.AuthorityChange;
 import io.holdfast.manager.pki.CertificateAuthority;
@@ -46,6 +48,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Over real TLS on loopback. */
 class AgentLinkServerTest {
+    /** As an agent has it. */
+    private static final int DEAD_PEER_MILLIS = 3000;
+
     @TempDir
     Path directory;
 
@@ -169,6 +174,7 @@ class AgentLinkServerTest {
             credentials.keyManager(pem(certificate.certificate()), pem(certificate.key()));
         }
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port(), credentials.build())
+                .withOption(EpollChannelOption.TCP_USER_TIMEOUT, DEAD_PEER_MILLIS)
                 .build();
         channels.add(channel);
         return AgentLinkGrpc.newStub(channel).open(client);
@@ -204,6 +210,35 @@ class AgentLinkServerTest {
         agent.onCompleted();
         assertThat(List.of(String.valueOf(nextHeard()), String.valueOf(nextHeard()), String.valueOf(nextHeard())))
                 .containsExactly("connected h1", "report 1", "disconnected h1");
+    }
+
+    @Test
+    void anAgentKeepsItsConnectionWhileItsReportsLieUnread() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root may enlarge a socket's buffer");
+        Client client = new Client();
+        var agent = open(authority.issueForHost("h1"), client);
+        agent.onNext(hello("h1"));
+        assertThat(client.next()).isInstanceOf(ManagerMessage.class);
+        hold = new CompletableFuture<>();
+        agent.onNext(AgentMessage.newBuilder()
+                .setResult(CommandResult.newBuilder().setOperationId("slow"))
+                .build());
+        assertThat(nextHeard()).isEqualTo("connected h1");
+        assertThat(nextHeard()).isEqualTo("result slow");
+
+        // More than the flow control lets through, in reports as large as after the loss of a rack.
+        for (int sequence = 1; sequence <= 200; sequence++) {
+            agent.onNext(AgentMessage.newBuilder()
+                    .setReport(Report.newBuilder().setSequence(sequence).setAuthorities("x".repeat(8000)))
+                    .build());
+        }
+
+        assertThat(client.got.poll(DEAD_PEER_MILLIS + 1500, TimeUnit.MILLISECONDS))
+                .isNull();
+        hold.complete(true);
+        for (String next = nextHeard(); !"report 200".equals(next); next = nextHeard()) {
+            assertThat(next).startsWith("report");
+        }
     }
 
     @Test
