@@ -2,15 +2,16 @@ package io.holdfast.agent.backup;
 
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.RemoteDisk;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -107,12 +108,9 @@ final class RemoteServer {
             listener.bind(UnixDomainSocketAddress.of(arguments[1]));
             var _ = Executors.newSingleThreadScheduledExecutor()
                     .scheduleWithFixedDelay(blocks::sweep, 1, 1, TimeUnit.SECONDS);
-            Files.move(
-                    Files.writeString(
-                            folder.resolve("pid.new"),
-                            String.valueOf(ProcessHandle.current().pid())),
+            DurableFile.replaceInMemory(
                     folder.resolve(DiskServer.PID_FILE),
-                    StandardCopyOption.ATOMIC_MOVE);
+                    String.valueOf(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII));
             while (true) {
                 NbdSource client = new NbdSource(listener.accept(), sizeBytes, server::read);
                 Thread.ofPlatform().name("nbd-client").start(() -> client.serve(readers));

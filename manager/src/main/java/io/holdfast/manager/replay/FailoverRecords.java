@@ -1,10 +1,6 @@
 package io.holdfast.manager.replay;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import io.holdfast.protocol.file.DurableFile;
 import io.holdfast.replay.Header;
 import io.holdfast.replay.RecordFile;
 import io.holdfast.replay.Recording;
@@ -15,7 +11,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.spec.EdECPrivateKeySpec;
@@ -107,8 +102,7 @@ public final class FailoverRecords {
         String name = began.truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "") + "-"
                 + HexFormat.of().formatHex(content, content.length - 8, content.length - 4);
         Path beside = folder.resolve("unfinished");
-        Files.write(beside, content, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
-        Files.move(beside, folder.resolve(name + RecordFile.SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.publish(Files.write(beside, content), folder.resolve(name + RecordFile.SUFFIX));
         Set<Path> kept = Set.copyOf(newest(MOST_BYTES));
         for (Path file : files()) {
             if (!kept.contains(file)) {

@@ -1,10 +1,9 @@
 package io.holdfast.manager.store;
 
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -39,9 +38,7 @@ final class MigrationCopy {
             } else {
                 Backup.copyEmbedded(from, unfinished);
             }
-            flush(unfinished);
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-            flush(folder);
+            DurableFile.publish(unfinished, file);
             return file;
         } finally {
             remove(unfinished);
@@ -96,12 +93,6 @@ final class MigrationCopy {
                 }
                 insert.execute();
             }
-        }
-    }
-
-    private static void flush(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
         }
     }
 

@@ -18,7 +18,7 @@ public final class DurableFile {
 
     /** When this returns, the new content survives a power loss. */
     public static void replace(Path file, byte[] content) throws IOException {
-        publish(written(file, content, true), file);
+        rename(written(file, content, true), file);
     }
 
     /** The same for a secret: only the owner can read the file, from its first byte on. */
@@ -33,7 +33,15 @@ public final class DurableFile {
         replacePrivate(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void publish(Path fresh, Path file) throws IOException {
+    /** As {@link #replace}, for content that lies ready in {@code fresh}, in the same folder. */
+    public static void publish(Path fresh, Path file) throws IOException {
+        try (FileChannel content = FileChannel.open(fresh)) {
+            content.force(true);
+        }
+        rename(fresh, file);
+    }
+
+    private static void rename(Path fresh, Path file) throws IOException {
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         try (FileChannel directory = FileChannel.open(parent(file))) {
             directory.force(true);

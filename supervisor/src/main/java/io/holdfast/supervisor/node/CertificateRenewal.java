@@ -1,10 +1,9 @@
 package io.holdfast.supervisor.node;
 
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -104,14 +103,6 @@ public final class CertificateRenewal implements Runnable {
     }
 
     private static void publish(Path file) throws IOException {
-        flush(beside(file));
-        Files.move(beside(file), file, StandardCopyOption.ATOMIC_MOVE);
-        flush(file.resolveSibling("."));
-    }
-
-    private static void flush(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
+        DurableFile.publish(beside(file), file);
     }
 }

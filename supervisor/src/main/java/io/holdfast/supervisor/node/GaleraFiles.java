@@ -1,15 +1,11 @@
 package io.holdfast.supervisor.node;
 
+import io.holdfast.protocol.file.DurableFile;
 import io.holdfast.supervisor.rule.Position;
 import io.holdfast.supervisor.rule.StartMode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
@@ -119,17 +115,13 @@ public final class GaleraFiles {
         Path fresh = directory.resolve("grastate.dat.new");
         String text = "# GALERA saved state\nversion: 2.1\nuuid:    %s\nseqno:   %d\nsafe_to_bootstrap: 1\n"
                 .formatted(position.history(), position.sequence());
-        try (FileChannel channel = FileChannel.open(
-                fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
-            channel.force(true);
-        }
+        Files.writeString(fresh, text);
         PosixFileAttributes owner = Files.getFileAttributeView(directory, PosixFileAttributeView.class)
                 .readAttributes();
         PosixFileAttributeView view = Files.getFileAttributeView(fresh, PosixFileAttributeView.class);
         view.setOwner(owner.owner());
         view.setGroup(owner.group());
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.publish(fresh, file);
     }
 
     /** Flushes the file system that holds the directory. */

@@ -1,5 +1,6 @@
 package io.holdfast.supervisor.setup;
 
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -71,16 +72,13 @@ final class NodeJournal {
         Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
         Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8)));
-            channel.force(true);
-        }
+        Files.writeString(fresh, content);
         if (what == SetupFile.DATABASE_KEYS) {
             Files.setOwner(
                     fresh, fresh.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("mysql"));
         }
         Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(what.permissions()));
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.publish(fresh, file);
     }
 
     private void keep(SetupFile what, Path file) throws IOException {
@@ -111,7 +109,7 @@ final class NodeJournal {
         if (known.contains("KEPT " + what)) {
             Path beside = file.resolveSibling("." + file.getFileName() + ".former");
             Files.copy(former(what), beside, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFile.publish(beside, file);
         } else if (known.contains("NEW " + what)) {
             Files.deleteIfExists(file);
         }

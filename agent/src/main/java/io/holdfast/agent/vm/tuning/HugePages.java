@@ -1,11 +1,11 @@
 package io.holdfast.agent.vm.tuning;
 
 import io.holdfast.agent.system.HostFacts;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -107,9 +107,7 @@ public final class HugePages {
     private boolean raise(long wanted, long missing) throws IOException {
         long has = pool.read("nr_hugepages");
         if (!raised()) {
-            Path whole = note.resolveSibling(note.getFileName() + ".new");
-            Files.writeString(whole, String.valueOf(fixedPages()));
-            Files.move(whole, note, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.replaceInMemory(note, String.valueOf(fixedPages()).getBytes(StandardCharsets.US_ASCII));
         }
         long deadline = System.nanoTime() + PATIENCE_NANOS + missing * PATIENCE_NANOS_PER_PAGE;
         while (has < wanted) {
