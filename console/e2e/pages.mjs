@@ -66,11 +66,15 @@ function countRequests() {
 async function* partsOfFrame(page) {
   await page.evaluate(() => window.__TSR_ROUTER__.navigate({ to: "/cluster" }));
   await page.getByTestId("tasks").click();
+  // Playwright scrolls the page to reach the dock.
+  await page.evaluate(() => scrollTo(0, 0));
   await page.locator('[data-tree="vm mail"]').click({ button: "right" });
   await page.waitForSelector(".action-menu");
   yield "tree-and-tasks";
   await page.keyboard.press("Escape");
   await page.getByTestId("tasks").click();
+  // Else the pointer rests on whatever the tasks have covered, and opens its tooltip.
+  await page.getByTestId("search").hover();
   await page.getByTestId("search").fill("a");
   await page.waitForSelector('.found[data-fresh="true"]');
   yield "search";
