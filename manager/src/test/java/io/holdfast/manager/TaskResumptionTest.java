@@ -37,7 +37,7 @@ class TaskResumptionTest {
     void aSuspendGoesOnUnaskedWithoutAHostThatDiedWithTheLeader() {
         try (TaskWorld world = new TaskWorld(directory)) {
             String vm = world.runningVm();
-            TwinHost other = world.cluster.host(world.hostOf(vm).equals("host1") ? "host2" : "host1");
+            TwinHost other = hostWithout(world, vm);
             String task = orphanedSuspend(world, vm);
             world.replaceLeader(other::powerOff);
 
@@ -45,6 +45,44 @@ class TaskResumptionTest {
             assertThat(world.get("/tasks/" + task).path("state").asText()).isEqualTo("waiting");
             assertThat(world.ended(task).path("state").asText()).isEqualTo("done");
             assertThat(world.get("/vms/" + vm).path("suspended").asBoolean()).isTrue();
+        }
+    }
+
+    private static TwinHost hostWithout(TaskWorld world, String vm) {
+        return world.cluster.host(world.hostOf(vm).equals("host1") ? "host2" : "host1");
+    }
+
+    @Test
+    void aSuspendFailsIfItsVmHasGainedADiskMeanwhile() {
+        try (TaskWorld world = new TaskWorld(directory)) {
+            String vm = world.runningVm();
+            TwinHost other = hostWithout(world, vm);
+            String task = orphanedSuspend(world, vm);
+            world.replaceLeader(other::powerOff);
+            world.agents.advance(Duration.ofSeconds(5));
+
+            world.must("POST", "/vms/" + vm + "/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
+
+            assertThat(world.ended(task).path("state").asText()).isEqualTo("failed");
+            assertThat(world.state(vm)).isEqualTo("running");
+        }
+    }
+
+    @Test
+    void aBackupStaysIfItsRestoreHasBegunMeanwhile() {
+        try (TaskWorld world = new TaskWorld(directory)) {
+            String backup = world.backUp(world.stoppedVm());
+            world.killAt(TaskKind.PRUNE, 1);
+            world.send("POST", backup + "/actions/delete", "");
+            String task = Objects.requireNonNull(world.task());
+            world.replaceLeader(world.cluster.host("host2")::powerOff);
+            world.agents.advance(Duration.ofSeconds(5));
+            world.agents.repository.slowCopy = true;
+
+            world.must("POST", backup + "/actions/restore", "{'name': 'back', 'startAtOnce': true}");
+
+            assertThat(world.ended(task).at("/failure/code").asText()).isEqualTo("backup-in-use");
+            assertThat(world.agents.repository.backups).hasSize(1);
         }
     }
 

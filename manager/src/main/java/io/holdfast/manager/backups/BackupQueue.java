@@ -155,6 +155,7 @@ public final class BackupQueue {
 
     private synchronized void forget(BackupJob job) {
         jobs.remove(job.id);
+        job.stage = BackupJob.Stage.FAILED;
         running.remove(job);
         waitingAlone.remove(job);
         notifyAll();

@@ -109,8 +109,10 @@ public final class SnapshotWorks {
         boolean handedOver = false;
         try {
             boolean firstTry = !loop.state().snapshots().containsKey(id);
-            if (firstTry || orphan(loop, id, Snapshot.Stage.CREATING) != null) {
+            if (firstTry) {
                 store.carryOut("AddSnapshot", add);
+            } else if (orphan(loop, id, Snapshot.Stage.CREATING) != null) {
+                addAgain(loop, store, add);
             }
             Snapshot snapshot = loop.state().snapshots().get(id);
             if (snapshot == null || snapshot.inRun()) {
@@ -165,17 +167,35 @@ public final class SnapshotWorks {
             if (orphan(loop, id, Snapshot.Stage.CREATING) instanceof Snapshot begun) {
                 Memory.Wish saving = begun.suspends() ? Memory.Wish.SUSPEND : Memory.Wish.SAVE;
                 Memory.Wish memory = begun.memory() == null ? Memory.Wish.NONE : saving;
-                store.carryOut("AddSnapshot", new Request.AddSnapshot(id, begun.vm(), begun.name(), "", "", memory));
+                addAgain(loop, store, new Request.AddSnapshot(id, begun.vm(), begun.name(), "", "", memory));
                 finishTaking(loop, store, begun, ask(loop, begun, begun.vm()), false);
             } else if (orphan(loop, id, Snapshot.Stage.DELETING) != null) {
-                delete(loop, store, id);
-            }
-        } catch (ProblemException failed) {
-            if (!suspended(loop, id)) {
-                throw failed;
+                deleteAgain(loop, store, id);
             }
         } finally {
             claimed.remove(id);
+        }
+    }
+
+    private static void addAgain(ClusterLoop loop, Store store, Request.AddSnapshot add) {
+        try {
+            store.carryOut("AddSnapshot", add);
+        } catch (ProblemException refused) {
+            // The host may just have reported that the former try has succeeded.
+            if (!suspended(loop, add.id())) {
+                throw refused;
+            }
+        }
+    }
+
+    private void deleteAgain(ClusterLoop loop, Store store, SnapshotId id) {
+        try {
+            delete(loop, store, id);
+        } catch (ProblemException refused) {
+            // A client's repetition may have been quicker.
+            if (loop.state().snapshots().containsKey(id)) {
+                throw refused;
+            }
         }
     }
 
