@@ -87,6 +87,30 @@ class TaskResumptionTest {
     }
 
     @Test
+    void aRecoveryGoesOnInTheMiddleOfADiskThoughTheHostsComeLate() {
+        try (TaskWorld world = new TaskWorld(directory)) {
+            String vm = world.stoppedVm();
+            world.backUp(vm);
+            world.must("PUT", "/recovery-plans/all", "{'repository': 'nas', 'groups': [{'vms': ['" + vm + "']}]}");
+            world.must("DELETE", "/vms/" + vm, "");
+            world.agents.repository.slow = true;
+            String task = world.must("POST", "/recovery-plans/all/actions/recover", "{'confirm': 'all'}")
+                    .path("taskId")
+                    .asText();
+            world.until("the VM", () -> world.get("/vms/" + vm).has("disks"));
+            List<TwinHost> hosts = List.of(world.cluster.host("host1"), world.cluster.host("host2"));
+            world.replaceLeader(() -> hosts.forEach(host -> host.reportsLate = true));
+            world.agents.repository.slow = false;
+
+            world.agents.advance(Duration.ofSeconds(2));
+            hosts.forEach(host -> host.reportsLate = false);
+
+            assertThat(world.ended(task).path("state").asText()).isEqualTo("done");
+            assertThat(world.state(vm)).isEqualTo("running");
+        }
+    }
+
+    @Test
     void aManagerThatWasOffForAnHourSuspendsNoGuest() {
         try (TaskWorld world = new TaskWorld(directory)) {
             String vm = world.runningVm();

@@ -106,8 +106,8 @@ enum BackupText {
     VM_GONE("a VM of the plan was deleted, or was recovered in another cluster", "计划中的某台虚拟机已被删除，或已恢复到其他集群"),
 
     AWAITS_GUEST("It waits for the guest agent", "正在等待客户机代理"),
-    GROUP("Group {0} of {1} is restored and started", "正在恢复并启动第 {0} 组（共 {1} 组）"),
-    REPAIRING("The repository is repaired", "正在修复备份仓库");
+    GROUP("Restoring and starting group {0} of {1}", "正在恢复并启动第 {0} 组（共 {1} 组）"),
+    REPAIRING("Repairing the repository", "正在修复备份仓库");
 
     private final String english;
     private final String chinese;

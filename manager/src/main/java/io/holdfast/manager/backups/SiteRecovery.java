@@ -75,6 +75,8 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
                 forEach(job, started, failures, id -> awaitGuest(job, loop, plan, id, begun));
             }
             if (!failures.isEmpty()) {
+                // A repetition keeps the VMs, and would not tell what they lack.
+                Optional.ofNullable(job.warning).ifPresent(failures::add);
                 throw new BackupFailure(Words.joined(failures));
             }
             note(job, plan, "", Map.of());

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.DatastoreSpace;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Space;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -56,6 +57,9 @@ public final class VolumeMaker {
     /** A copy of the largest disk over a slow network. */
     private static final Duration LONGEST = Duration.ofDays(7);
 
+    /** After a change of leader. */
+    private static final Duration FOR_HOSTS = Duration.ofMinutes(3);
+
     private final Clusters clusters;
     private final HostSessions sessions;
     private final Map<VolumeId, Work> works = new ConcurrentHashMap<>();
@@ -66,6 +70,8 @@ public final class VolumeMaker {
     private final MirrorDriver mirrors;
     private final StandingAlarms alarms;
     private final Workers workers;
+    private long ledEpoch;
+    private long ledSinceNanos;
 
     /** Has a host make a volume of a backup, and throws {@link ProblemException} when that fails. */
     public interface Restorer {
@@ -149,12 +155,18 @@ public final class VolumeMaker {
         Set<VolumeId> wanted = new HashSet<>();
         for (ClusterLoop loop : clusters.all()) {
             State state = loop.state();
+            if (state.leading() && state.epoch() > ledEpoch) {
+                ledEpoch = state.epoch();
+                ledSinceNanos = workers.nanos();
+            }
             for (Volume volume : state.leading() ? state.volumes().values() : List.<Volume>of()) {
                 if (volume.source() instanceof Volume.Source.Mirror) {
                     mirrors.look(loop, volume);
                 } else if (volume.stage() == Volume.Stage.CREATING && volume.source() != null) {
                     wanted.add(volume.id());
-                    begin(loop, volume);
+                    if (!awaitsHosts(state, volume)) {
+                        begin(loop, volume);
+                    }
                 }
             }
         }
@@ -164,6 +176,15 @@ public final class VolumeMaker {
                 giveUp(work);
             }
         });
+    }
+
+    /** A try before the first reports would fail, raise an alarm, and end the recovery that waits for this volume. */
+    private boolean awaitsHosts(State state, Volume volume) {
+        return workers.nanos() - ledSinceNanos < FOR_HOSTS.toNanos()
+                && HostCalls.reaching(state, datastore(state, volume.datastore())) == null
+                && state.hosts().keySet().stream()
+                        .anyMatch(host ->
+                                !(state.health().get(host) instanceof HostHealth heard) || heard.report() == null);
     }
 
     private boolean ready(VolumeId id) {
