@@ -27,18 +27,14 @@ final class Failures {
 
     int wrongUsage(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
-        err.line("holdfast: " + wrong.getMessage());
-        if (advisesReset(wrong) || !CommandLine.UnmatchedArgumentException.printSuggestions(wrong, err.out())) {
+        err.line("holdfast: " + UsageAdvice.message(wrong));
+        if (UsageAdvice.synonym(wrong).orElse(null) instanceof String meant) {
+            err.line("Did you mean: " + meant + "?");
+        } else if (UsageAdvice.misleads(wrong)
+                || !CommandLine.UnmatchedArgumentException.printSuggestions(wrong, err.out())) {
             err.line("See: " + command.getCommandSpec().qualifiedName() + " --help");
         }
         return ExitCode.USAGE;
-    }
-
-    /** Whoever has mistyped a reboot must not be sent to the reset button, which loses a guest's unsaved data. */
-    private static boolean advisesReset(ParameterException wrong) {
-        return wrong instanceof CommandLine.UnmatchedArgumentException unknown
-                && unknown.getSuggestions().contains("reset")
-                && !unknown.getUnmatched().getFirst().startsWith("rese");
     }
 
     int failed(Exception failure) {

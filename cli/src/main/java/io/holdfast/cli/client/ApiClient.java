@@ -373,7 +373,9 @@ public final class ApiClient implements AutoCloseable {
             }
             return answer;
         } catch (IOException unreachable) {
-            throw ApiException.unreachable(server, unreachable);
+            throw method.equals("GET")
+                    ? ApiException.unreachable(server, unreachable)
+                    : ApiException.changeUnanswered(server, unreachable);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw ApiException.unreachable(server, interrupted);

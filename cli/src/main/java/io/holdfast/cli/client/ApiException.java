@@ -1,5 +1,7 @@
 package io.holdfast.cli.client;
 
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 
 /** The server could not be reached, or it answered with a problem. */
@@ -35,11 +37,21 @@ public final class ApiException extends RuntimeException {
     }
 
     static ApiException unreachable(URI server, Exception cause) {
+        return unreachable(server, cause, "");
+    }
+
+    /** The same for a request that changes something. Only a refused connection shows that it has not arrived. */
+    static ApiException changeUnanswered(URI server, IOException cause) {
+        String doubt = " The request may have been accepted: see \"holdfast task list\" before you repeat it.";
+        return unreachable(server, cause, cause instanceof ConnectException ? "" : doubt);
+    }
+
+    private static ApiException unreachable(URI server, Exception cause, String more) {
         String reason = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         Problem problem = new Problem(
                 0,
                 "no manager answers at " + server,
-                "The connection failed: " + reason + ".",
+                "The connection failed: " + reason + "." + more,
                 "",
                 "Check that the manager runs there, or name another address with --server URL or HOLDFAST_SERVER.",
                 "unreachable");

@@ -110,6 +110,7 @@ public final class RuleCommands implements Runnable {
             @Option(
                             names = "--on",
                             required = true,
+                            split = ",",
                             paramLabel = "HOST[=PRIORITY]",
                             description = "May be repeated; the highest priority that can take a VM is preferred (0)")
                     List<String> hosts,

@@ -162,7 +162,9 @@ public final class Holdfast implements Runnable {
 
     /** A mistake on the command line: exit code 2, with the usage line of the command. */
     public ParameterException wrong(String message) {
-        return new ParameterException(commandLine(), message);
+        CommandLine.ParseResult typed = commandLine().getParseResult();
+        return new ParameterException(
+                typed == null ? commandLine() : typed.asCommandLineList().getLast(), message);
     }
 
     /** Says on standard error what a person should know. Programs expect only JSON there. */

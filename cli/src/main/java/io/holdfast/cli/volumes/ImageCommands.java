@@ -27,7 +27,7 @@ public final class ImageCommands implements Runnable {
 
     @Command(name = "list", description = "All images, and which VMs have them in their drives")
     int list(@Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster) {
-        return work.list(cluster, true, new ListFormat());
+        return work.list(cluster, "", true, new ListFormat());
     }
 
     @Command(

@@ -36,8 +36,9 @@ public final class VolumeCommands implements Runnable {
     @Command(name = "list", description = "All disks and ISOs that Holdfast has made, and which VMs have them")
     int list(
             @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "") String cluster,
+            @Option(names = "--datastore", paramLabel = "NAME", defaultValue = "") String datastore,
             @Mixin ListFormat format) {
-        return work.list(cluster, false, format);
+        return work.list(cluster, datastore, false, format);
     }
 
     @Command(

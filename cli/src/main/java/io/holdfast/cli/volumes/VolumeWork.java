@@ -30,10 +30,12 @@ import java.util.function.LongConsumer;
 /** What {@code holdfast volume} and {@code holdfast image} have in common. */
 public record VolumeWork(Holdfast root) {
     /** @param images only those */
-    int list(String cluster, boolean images, ListFormat output) {
+    int list(String cluster, String datastore, boolean images, ListFormat output) {
         Session session = output.session(root);
         return session.show(
-                session.api().get(ApiClient.query("/volumes", Map.of("cluster", cluster, "usage", "true"))),
+                session.api()
+                        .get(ApiClient.query(
+                                "/volumes", Map.of("cluster", cluster, "datastore", datastore, "usage", "true"))),
                 Api.ListVolumesAnswer::new,
                 answer -> {
                     Table table = session.table("name", "datastore", ">size", "format", "stage", "vms", ">onDatastore");
