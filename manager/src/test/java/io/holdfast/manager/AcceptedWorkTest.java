@@ -3,6 +3,8 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the routes of backup jobs and imports promise about work that they have accepted. */
@@ -10,8 +12,10 @@ class AcceptedWorkTest extends BackupRoutesRig {
     private static final String[] KEY = {"Idempotency-Key", "once"};
     private static final String[] CHINESE = {"Accept-Language", "zh"};
 
+    /** The next manager hears no host, so it waits for three minutes, and then gives the work up. */
     private void restart() {
         manager.close();
+        List.of("host1", "host2").forEach(host -> cluster.host(host).powerOff());
         agents.detach();
         manager = TestManager.start(directory, agents, panel);
     }
@@ -26,6 +30,8 @@ class AcceptedWorkTest extends BackupRoutesRig {
         restart();
 
         assertThat(manager.post("/vms/web/backups", body, KEY).body()).isEqualTo(accepted);
+        assertThat(text("/backup-jobs/" + job)).contains("\"waiting\"");
+        agents.advance(Duration.ofSeconds(190));
         assertThat(send(200, "GET", "/backup-jobs/" + job, "").toString())
                 .contains("\"failed\"", "\"web\"", "\"nas\"", "Begin it again");
         assertThat(text("/backup-jobs")).contains(job);
@@ -48,6 +54,8 @@ class AcceptedWorkTest extends BackupRoutesRig {
         assertThat(manager.post("/imports", "{}", KEY).code()).isEqualTo("key-reused");
         restart();
         assertThat(manager.post("/imports/uploaded", body, KEY).body()).isEqualTo(first.body());
+        assertThat(text("/imports/shop")).contains("\"running\"");
+        agents.advance(Duration.ofSeconds(190));
         assertThat(text("/imports/shop")).contains("\"failed\"", "sent-0, shop-v2v0");
     }
 

@@ -376,8 +376,12 @@ final class ImportRoutes {
     }
 
     private static Api.Import view(Task.Subject vm, Progress progress) {
-        Progress.Stage stage =
-                progress.stage() == Progress.Stage.INTERRUPTED ? Progress.Stage.FAILED : progress.stage();
+        // An import has fewer states than its task, and its clients wait only while it runs.
+        Progress.Stage stage = switch (progress.stage()) {
+            case WAITING -> Progress.Stage.RUNNING;
+            case INTERRUPTED -> Progress.Stage.FAILED;
+            case RUNNING, DONE, FAILED, CANCELLED -> progress.stage();
+        };
         Api.Import result = new Api.Import()
                 .name(vm.name())
                 .vmId(vm.id())

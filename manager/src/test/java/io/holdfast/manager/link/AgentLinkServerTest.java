@@ -2,7 +2,6 @@ package io.holdfast.manager.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -212,9 +211,9 @@ class AgentLinkServerTest {
                 .containsExactly("connected h1", "report 1", "disconnected h1");
     }
 
+    /** Needs root, who may enlarge a socket's buffer. */
     @Test
     void anAgentKeepsItsConnectionWhileItsReportsLieUnread() throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root may enlarge a socket's buffer");
         Client client = new Client();
         var agent = open(authority.issueForHost("h1"), client);
         agent.onNext(hello("h1"));
