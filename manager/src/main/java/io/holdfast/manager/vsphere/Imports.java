@@ -37,7 +37,7 @@ final class Imports implements Follower {
     /** Of those whose bytes cross this manager, or that convert. */
     private static final int MOST_RUNNING = 8;
     /** The detail of a task that reads from vSphere. */
-    private static final String STORED = "vSphere";
+    private static final String VSPHERE = "vSphere";
 
     record Parts(
             Frame frame,
@@ -125,7 +125,8 @@ final class Imports implements Follower {
         Object[] volumes = Stream.concat(order.volumes().stream(), order.converted().stream())
                 .map(volume -> volume.id().value())
                 .toArray();
-        return NewTask.of(TaskKind.IMPORT, Task.Subject.of(order.vm()), order.original() == null ? "" : STORED, volumes)
+        return NewTask.of(
+                        TaskKind.IMPORT, Task.Subject.of(order.vm()), order.original() == null ? "" : VSPHERE, volumes)
                 .runBy(order.id(), job, () -> {
                     started.set(true);
                     jobs.put(order.id(), job);
@@ -169,7 +170,7 @@ final class Imports implements Follower {
 
     /** The conversion of uploaded disks begins again. It needs a host at once, unlike an import from vSphere. */
     Resumption ofFiles() {
-        return new Resumption(Duration.ofDays(7), (task, _) -> !task.detail().equals(STORED), (task, _) -> {
+        return new Resumption(Duration.ofDays(7), (task, _) -> !task.detail().equals(VSPHERE), (task, _) -> {
             if (parts.records().order(task.id()).orElse(null) instanceof ImportOrder order
                     && loop(order.cluster()) instanceof ClusterLoop loop) {
                 VmImport job = new VmImport(parts, loop, order, true);
@@ -201,7 +202,7 @@ final class Imports implements Follower {
      */
     @Override
     public @Nullable Progress look(Task task, State state) {
-        if (task.detail().equals(STORED)
+        if (task.detail().equals(VSPHERE)
                 && (lookedEpoch != state.epoch() || parts.records().holds(task.id()))) {
             return null;
         }
