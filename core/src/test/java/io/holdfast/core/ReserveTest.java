@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.ReserveCheck;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
@@ -99,6 +101,25 @@ class ReserveTest {
         assertThat(details())
                 .contains("vm1, vm2 would stay down", "make the rule spread a soft rule")
                 .doesNotContain("GiB of memory");
+    }
+
+    @Test
+    void aStrictAffinityWithAVmThatIsNeverRestartedIsNotGreen() {
+        on(1, 1, 1);
+        List<VmId> both = List.of(World.vm(1), World.vm(2));
+        ask(new Request.ChangeVm(world.state
+                .vms()
+                .get(World.vm(2))
+                .but()
+                .priority(RestartPriority.NEVER)
+                .build()));
+        ask(new Request.PutRule(new Rule.Together(new RuleId("near"), false, both)));
+        assertThat(line().mark()).isEqualTo(Mark.OK);
+
+        ask(new Request.PutRule(new Rule.Together(new RuleId("near"), true, both)));
+
+        assertThat(line().finding()).isEqualTo(Finding.RESERVE_TIED);
+        assertThat(line().arguments()).containsExactly("vm2");
     }
 
     @Test

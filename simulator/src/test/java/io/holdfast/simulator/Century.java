@@ -123,6 +123,10 @@ final class Century {
         long wait = broken(FailureKind.STORAGE_PATH).isEmpty()
                 ? 0
                 : cluster.state().cluster().settings().storageWaitMillis();
+        // So it does for a host that has fallen silent.
+        wait += broken(FailureKind.HOST).isEmpty()
+                ? 0
+                : cluster.state().cluster().settings().patienceMillis();
         while (passed < millis && passed - changed < (down == 0 && Quiet.is(world) ? 1000 : CALM_MILLIS + wait)) {
             world.runUntil(world.now() + STEP_MILLIS * 1_000_000);
             passed += STEP_MILLIS;

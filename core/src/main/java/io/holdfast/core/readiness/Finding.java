@@ -22,6 +22,9 @@ public enum Finding {
     RESERVE_TIGHT(
             "The room for the failure of {0} is tight: the order of the restarts matters. Make more room.",
             "应对{0}故障的余量紧张，能否全部恢复取决于重启顺序。请腾出更多资源。"),
+    RESERVE_TIED(
+            "HA leaves {0} on a silent host, and a strict affinity rule keeps other VMs there too. Make the rule soft, or set a restart priority other than never.",
+            "主机失联时，高可用会把 {0} 留在原主机，严格亲和规则会使其他虚拟机也无法恢复。请改为非严格规则，或将重启优先级设为 never 以外的值。"),
     RESERVE_UNFINISHED(
             "The room for the failure of {0} is not proven: {1} cases hold, and the rest would take too long. Make more room.",
             "未能证明集群可承受{0}故障：已有 {1} 种情形通过，其余情形计算量过大。请腾出更多资源。"),

@@ -14,11 +14,13 @@ import java.util.SortedMap;
  * @param complete these were all; else the search has found enough gaps, or has reached its limit
  * @param gaps some failures that the cluster might not bear, the certain ones first
  * @param remedies each of them alone is proven to close all gaps
+ * @param anchors unprotected VMs that would keep their partners in a strict affinity rule on a silent host
  */
-public record Reserve(int checked, boolean complete, List<Gap> gaps, List<Remedy> remedies) {
+public record Reserve(int checked, boolean complete, List<Gap> gaps, List<Remedy> remedies, List<VmId> anchors) {
     public Reserve {
         gaps = List.copyOf(gaps);
         remedies = List.copyOf(remedies);
+        anchors = List.copyOf(anchors);
     }
 
     /**
@@ -45,10 +47,10 @@ public record Reserve(int checked, boolean complete, List<Gap> gaps, List<Remedy
         record AddHosts(int count, HostId like) implements Remedy {}
     }
 
-    /** OK only when every failure was checked, and none is a gap. */
+    /** OK only when every failure was checked, none is a gap, and no VM is tied down. */
     public Mark mark() {
         if (gaps.isEmpty()) {
-            return complete ? Mark.OK : Mark.UNKNOWN;
+            return !complete ? Mark.UNKNOWN : anchors.isEmpty() ? Mark.OK : Mark.WARNING;
         }
         return gaps.getFirst().certain() ? Mark.PROBLEM : Mark.WARNING;
     }

@@ -229,7 +229,7 @@ public enum Message implements Wording {
             ERROR,
             "Host {0} runs {1} run {2}, which is not placed there; it is stopped.",
             "主机 {0} 上运行着不应在此的 {1}（第 {2} 次运行），正在停止。"),
-    DEPENDENCY_GIVEN_UP(Severity.WARNING, "{0} starts without {1} after ten minutes.", "{0} 已等待十分钟，不再等待 {1}，现在启动。"),
+    DEPENDENCY_GIVEN_UP(Severity.WARNING, "{0} starts without {1}, which is not back.", "{1} 仍未恢复，{0} 不再等待，现在启动。"),
     SOFT_RULE_GIVEN_UP(WARNING, "Soft rule {0} is given up to bring {1} back.", "为恢复 {1}，暂不遵守宽松规则 {0}。"),
     MOVE_BEGUN("{0} is to be migrated live from host {1} to host {2}.", "准备将 {0} 从主机 {1} 热迁移到主机 {2}。"),
     MOVE_DONE("{0} has migrated to {1}; the last step took {2} ms.", "{0} 现已在主机 {1} 上运行；最后一步用时 {2} 毫秒。"),

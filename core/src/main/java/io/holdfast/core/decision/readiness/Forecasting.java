@@ -152,7 +152,7 @@ public final class Forecasting {
 
     private void listFailures() {
         Map<VmId, Protection> protection = ReadinessCheck.of(
-                        state, now, facts, unneeded -> new Reserve(0, false, List.of(), List.of()))
+                        state, now, facts, unneeded -> new Reserve(0, false, List.of(), List.of(), List.of()))
                 .vms();
         for (HostId host : hosts) {
             boolean exposed = state.liveOn(host).stream()

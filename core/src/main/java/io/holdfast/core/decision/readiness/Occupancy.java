@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.VmGroups;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.DatastoreId;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,6 +37,7 @@ import java.util.TreeMap;
  * @param avoided wishes for {@link RestartPlanning#planAvoiding}
  * @param writable the datastores for which each VM needs a proof
  * @param racks the rack of each host that takes or has VMs
+ * @param anchors VMs that HA leaves on a silent host, and to which a strict rule ties one that it should restart
  * @param unplaced VMs that are to run, and have no place even now
  */
 public record Occupancy(
@@ -43,6 +46,7 @@ public record Occupancy(
         Map<VmId, List<DatastoreId>> writable,
         SortedMap<HostId, String> racks,
         SortedMap<VmId, Waiting> unplaced,
+        List<VmId> anchors,
         ClusterSettings settings) {
 
     static Occupancy of(StepDraft turn) {
@@ -81,7 +85,17 @@ public record Occupancy(
                 writable,
                 racks,
                 starts.refused(),
+                anchors(turn, homes.keySet(), writable.keySet()),
                 turn.settings());
+    }
+
+    private static List<VmId> anchors(StepDraft turn, Set<VmId> running, Set<VmId> restarted) {
+        return turn.rules().values().stream()
+                .flatMap(rule -> rule.vms().stream())
+                .distinct()
+                .filter(vm -> running.contains(vm) && turn.vm(vm).priority() == RestartPriority.NEVER)
+                .filter(vm -> VmGroups.boundTogether(turn, vm).stream().anyMatch(restarted::contains))
+                .toList();
     }
 
     /** The hosts after these VMs have come to their places ({@code sign} 1), or have left them (-1). */
@@ -114,6 +128,7 @@ public record Occupancy(
                 writable,
                 all,
                 unplaced,
+                anchors,
                 settings);
     }
 }

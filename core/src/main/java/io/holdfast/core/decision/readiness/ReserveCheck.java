@@ -129,6 +129,12 @@ public final class ReserveCheck {
                 .filter(vm -> exposed(requireNonNull(vms.get(vm))))
                 .map(turn::name)
                 .toList();
+        if (exposed.isEmpty() && !reserve.anchors().isEmpty()) {
+            return line(
+                    Mark.WARNING,
+                    Finding.RESERVE_TIED,
+                    names(reserve.anchors().stream().map(turn::name)));
+        }
         return exposed.isEmpty()
                 ? line(Mark.OK, Finding.RESERVE_HOLDS, goal(turn), Integer.toString(reserve.checked()))
                 : line(Mark.PROBLEM, Finding.RESERVE_UNUSABLE, names(exposed.stream()));

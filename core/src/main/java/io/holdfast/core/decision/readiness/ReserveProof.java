@@ -46,13 +46,11 @@ public final class ReserveProof {
     /** The reserve with its gaps, and what would close them. */
     public static Reserve of(Occupancy occupancy) {
         Reserve found = new ReserveProof(occupancy, MOST_WORK, MOST_GAPS).run();
-        return found.gaps().isEmpty() || !occupancy.unplaced().isEmpty()
-                ? found
-                : new Reserve(
-                        found.checked(),
-                        found.complete(),
-                        found.gaps(),
-                        new ReserveRemedies(occupancy, found.gaps().getFirst()).all());
+        List<Reserve.Remedy> remedies =
+                found.gaps().isEmpty() || !occupancy.unplaced().isEmpty()
+                        ? List.of()
+                        : new ReserveRemedies(occupancy, found.gaps().getFirst()).all();
+        return new Reserve(found.checked(), found.complete(), found.gaps(), remedies, occupancy.anchors());
     }
 
     long work() {
@@ -82,6 +80,7 @@ public final class ReserveProof {
                 Stream.concat(certain.stream(), possible.stream())
                         .limit(mostGaps)
                         .toList(),
+                List.of(),
                 List.of());
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
@@ -29,6 +30,12 @@ final class WaitLimits {
      */
     static boolean dependencyGivenUp(StepDraft turn, Recovery waiting, VmId on) {
         Recovery other = turn.recoveries.get(on);
+        // HA leaves that one on its silent host, so no wait would bring it.
+        boolean left =
+                other != null && other.stage() == Stage.ISOLATING && turn.vm(on).priority() == RestartPriority.NEVER;
+        if (waiting.failover() != null && left) {
+            return true;
+        }
         return waiting.failover() != null
                 && turn.wall() - waiting.sinceWallMillis() > DEPENDENCY_MILLIS
                 && other != null
