@@ -187,8 +187,9 @@ public final class QualifyFeature {
         if (report.result() == Result.RUNNING && own.isEmpty()) {
             boolean watchdog = Boolean.parseBoolean(task.references().get(0));
             boolean powerOff = Boolean.parseBoolean(task.references().get(1));
-            frame.tasks().adopt(task.id(), (now, _) -> progress(now));
             start(frame.tasks().loop(task), epoch, report, run -> run.resume(watchdog, powerOff));
+            // Only now: before the start there may be no report, and the task would count as interrupted.
+            frame.tasks().adopt(task.id(), (now, _) -> progress(now));
         }
     }
 
