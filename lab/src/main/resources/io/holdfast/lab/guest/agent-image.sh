@@ -19,7 +19,7 @@ for program in agent/usr/sbin/qemu-ga "$(command -v mke2fs)"; do
   cp "$program" root/
   ldd "$program" | grep -o '/[^ ]*' | xargs cp --parents -t root
 done
-modules="virtio virtio_ring virtio_pci_legacy_dev virtio_pci_modern_dev virtio_pci virtio_blk virtio_console"
+modules="virtio_ring virtio virtio_pci_legacy_dev virtio_pci_modern_dev virtio_pci virtio_blk virtio_console"
 for module in $modules; do
   find kernel -name "$module.ko*" -exec cp {} root/ \; -printf '%f\n'
 done >root/order

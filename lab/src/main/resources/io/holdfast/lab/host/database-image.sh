@@ -13,7 +13,7 @@ cd "$work"
 dpkg-deb -x "$1" kernel
 mkdir -p start/{bin,dev,root}
 cp /bin/busybox start/bin/
-for module in virtio virtio_ring virtio_pci_{legacy_dev,modern_dev} virtio_{pci,blk,console} failover net_failover virtio_net; do
+for module in virtio_ring virtio virtio_pci_{legacy_dev,modern_dev} virtio_{pci,blk,console} failover net_failover virtio_net; do
   find kernel -name "$module.ko*" -exec cp {} start/ \; -printf '%f\n'
 done >start/order
 install /dev/fd/0 start/init <<'X'
