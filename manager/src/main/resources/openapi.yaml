@@ -3135,7 +3135,8 @@ paths:
     delete:
       operationId: deleteRecoveryPlan
       x-role: administrator
-      summary: Remove a recovery plan. Its virtual machines stay.
+      summary: Remove a recovery plan. Its virtual machines stay, and so do their replicas, which never start.
+      parameters: [{name: force, in: query, description: 'Of a plan with a site: without the consent of that site, which is lost for good', schema: {type: boolean}}]
       responses:
         '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
@@ -3170,6 +3171,99 @@ paths:
             example: {confirm: shop}
       responses:
         '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/BackupJob'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/test-failover:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: testReplicas
+      x-role: operator
+      summary: At the standby site, start isolated copies of the replicas, wait for their guest agents, and remove them. Replication goes on.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReplicaDrill'}
+            example: {keepSeconds: 600}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/switch-over:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: switchOverPlan
+      x-role: administrator
+      summary: Shut the virtual machines down, and start them at the other site without loss. Either site takes the order. It also serves as the failback.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [confirm], properties: {confirm: {type: string, description: The name of the plan}}}
+            example: {confirm: shop}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/failover:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: failOverPlan
+      x-role: administrator
+      summary: At the standby site, start the replicas although the primary site is lost. Its latest writes are lost.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SiteFailover'}
+            example: {confirm: shop, withoutProof: true}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/confirm-home:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: confirmPlanHome
+      x-role: administrator
+      summary: At a primary site that was down and does not reach its peer, say that the peer has not taken the plan over
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [confirm], properties: {confirm: {type: string, description: The name of the plan}}}
+            example: {confirm: shop}
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /peer-sites:
+    get:
+      operationId: listPeerSites
+      x-role: viewer
+      summary: The other installations of Holdfast with which this one replicates
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/PeerSite'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /peer-sites/{site}:
+    parameters: [{name: site, in: path, required: true, schema: {type: string}}]
+    put:
+      operationId: putPeerSite
+      x-role: administrator
+      summary: Add a peer site, or change it. The first of the two sites gets a code, which the second one needs.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PeerSiteChange'}
+            example: {address: 'https://127.0.0.1:1', bytesPerSecond: 10000000}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/PeerSite'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deletePeerSite
+      x-role: administrator
+      summary: Forget a peer site that no recovery plan names
+      responses:
+        '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
   /backup-repositories/{repository}/backups/{backup}/disks/{disk}/actions/open:
     parameters: [{name: repository, in: path, required: true, schema: {type: string}}, {name: backup, in: path, required: true, schema: {type: string}}, {name: disk, in: path, required: true, schema: {type: string}}]
@@ -3836,10 +3930,100 @@ components:
         takenAt: {type: [string, 'null'], format: date-time}
         sizeBytes: {type: integer, format: int64}
         thisSite: {type: boolean}
+    PeerSiteChange:
+      type: object
+      description: What is left out stays
+      properties:
+        address: {type: string, description: 'Of its console, such as https://10.2.0.10:7480. A new site needs it'}
+        code: {type: string, description: 'What the other site has given. Without it, a site that is not paired gets a new code'}
+        cluster: {type: string, description: 'Takes the replicas of new plans here. Default: the only one'}
+        subnet: {type: string, description: 'In which the hosts here receive, such as 10.9.0.0/24. Empty: the management network'}
+        bytesPerSecond: {type: integer, format: int64, description: 'For all that this site sends there. 0: no limit'}
+    PeerSite:
+      type: object
+      required: [name, address, cluster, subnet, bytesPerSecond, state, version, heardAt, problem]
+      properties:
+        name: {type: string}
+        address: {type: string}
+        cluster: {type: string}
+        subnet: {type: string}
+        bytesPerSecond: {type: integer, format: int64}
+        state: {type: string, enum: [pairing, connected, unreachable]}
+        version: {type: string, description: 'Of its Holdfast. Empty: not known'}
+        heardAt: {type: [string, 'null'], format: date-time}
+        problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
+        code: {type: string, description: 'Only in the answer that has made it. It is valid for a day'}
+    ReplicaDrill:
+      type: object
+      properties:
+        before: {type: string, format: date-time, description: 'Each VM takes its last point up to this instant. Default: the newest'}
+        keepSeconds: {type: integer, description: 'The copies stay so long, or until the task is cancelled; 0 to 86400. Default 0'}
+    SiteFailover:
+      type: object
+      required: [confirm]
+      properties:
+        confirm: {type: string, description: The name of the plan}
+        before: {type: string, format: date-time, description: 'Each VM takes its last point up to this instant. Default: the newest'}
+        withoutProof: {type: boolean, description: 'The person has made sure that the VMs at the primary site are off. Needed while failoverProof is none'}
+    PlanReplication:
+      type: object
+      required: [role, home, homeProof, failoverProof, startsHeld, rpoMet, ageMillis, problems, vms, runs]
+      properties:
+        role: {type: string, enum: [primary, standby], description: Of this site}
+        home: {type: integer, format: int64, description: Grows with each switch-over and failover}
+        homeProof: {type: string, description: 'By which this site has become the primary; empty at a standby', examples: [first, given-away, witness, person]}
+        failoverProof: {type: string, description: 'Which proof a failover could have that the primary site has stopped', examples: [witness, none]}
+        startsHeld: {type: boolean, description: 'This primary site starts nothing until its peer or a person confirms its home'}
+        rpoMet: {type: boolean}
+        ageMillis: {type: [integer, 'null'], format: int64, description: 'The highest of its VMs; null: one has no point'}
+        problems: {type: array, items: {$ref: '#/components/schemas/Text'}}
+        vms: {type: array, items: {$ref: '#/components/schemas/ReplicatedVm'}}
+        runs: {type: array, description: 'The latest ten, the newest first', items: {$ref: '#/components/schemas/PlanRun'}}
+    ReplicatedVm:
+      type: object
+      required: [name, id, stage, percent, pointAt, ageMillis, backlogBytes, sentBytes, comparedBytes, points, problem]
+      properties:
+        name: {type: string}
+        id: {type: string, description: 'At this site. Empty: its replica is not made yet'}
+        stage: {type: string, examples: [waiting, comparing, catching-up, steady]}
+        percent: {type: integer, description: Of comparing and catching-up}
+        pointAt: {type: [string, 'null'], format: date-time, description: Of the newest point}
+        ageMillis: {type: [integer, 'null'], format: int64, description: 'What a failover would lose now; null: there is no point'}
+        backlogBytes: {type: integer, format: int64}
+        sentBytes: {type: integer, format: int64, description: 'By its present host, since the start of that agent'}
+        comparedBytes: {type: integer, format: int64, description: Likewise}
+        points: {type: array, description: 'The hourly ones, the oldest first. Only the standby site tells them', items: {type: string, format: date-time}}
+        problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
+    PlanRun:
+      type: object
+      required: [kind, task, state, startedAt, proof, lostMillis, rtoMillis, failure, vms]
+      properties:
+        kind: {type: string, examples: [drill, switch-over, failover]}
+        task: {type: string}
+        state: {type: string, examples: [running, done, failed, cancelled]}
+        startedAt: {type: string, format: date-time}
+        proof: {type: string, description: 'As homeProof. Empty: a drill, or the home has not moved'}
+        lostMillis: {type: [integer, 'null'], format: int64, description: 'The highest of its VMs'}
+        rtoMillis: {type: [integer, 'null'], format: int64, description: 'From the order until the last VM has answered; null: one has not'}
+        failure: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
+        vms:
+          type: array
+          items:
+            type: object
+            required: [name, pointAt, lostMillis, startedMillis, answeredMillis]
+            properties:
+              name: {type: string}
+              pointAt: {type: [string, 'null'], format: date-time}
+              lostMillis: {type: [integer, 'null'], format: int64, description: 'From its point until the primary site was last heard'}
+              startedMillis: {type: [integer, 'null'], format: int64, description: From the order}
+              answeredMillis: {type: [integer, 'null'], format: int64, description: 'From the order until its services, or else its guest agent, have answered'}
     RecoveryPlanChange:
       type: object
-      required: [repository, groups]
+      required: [groups]
       properties:
+        site: {type: string, description: 'The peer site to which the VMs are replicated, in place of a repository'}
+        rpoSeconds: {type: integer, description: 'With a site: an older point raises an alarm; 15 to 86400. Default 60'}
+        witness: {type: boolean, description: 'With a site: the guests run only under a site lease, which gives a failover its proof'}
         repository: {type: string}
         groups: {type: array, description: 'In the order of their start', items: {type: object, required: [vms], properties: {vms: {type: array, items: {type: string}}}}}
         datastore: {type: string, description: 'Empty: the datastores of the former names'}
@@ -3862,6 +4046,10 @@ components:
         drillNetwork: {type: string, description: 'Empty: no interfaces in a drill'}
         waitSeconds: {type: integer, description: 'For the guest agents of a group; 10 to 3600. Default 300'}
         maxAgeHours: {type: integer, description: 'A drill fails with an older backup. 0: any age. Default 48'}
+        site: {type: string, description: 'The peer site to which the VMs are replicated, in place of a repository'}
+        rpoSeconds: {type: integer, description: 'With a site: an older point raises an alarm; 15 to 86400. Default 60'}
+        witness: {type: boolean, description: 'With a site: the guests run only under a site lease, which gives a failover its proof'}
+        replication: {$ref: '#/components/schemas/PlanReplication'}
         lineages: {type: array, description: 'NAME=LINEAGE: which virtual machine each name means', items: {type: string}}
         check:
           type: object

@@ -517,6 +517,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                     COPY_VOLUME,
                     CONVERT_GUEST,
                     BACKUP_WORK,
+                    REPLICATE,
+                    RECEIVE_REPLICA,
                     KIND_NOT_SET -> new Work(Runnable::run, Results::unknownCommand);
         };
     }
