@@ -325,7 +325,9 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::changed);
         leaderWord = new LeaderWord(welcomes, arbiter, leases, this::tellKeeper);
         desk = new CommandDesk(
-                epochs, command -> switches.behindFilters(work(command)).after(tuning.weights()::take));
+                epochs,
+                command -> switches.behindFilters(work(command).within(localRuns.turns()))
+                        .after(tuning.weights()::take));
     }
 
     private LeaseMemory memory(String datastoreId) {

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.holdfast.agent.rule.Heartbeat;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.FirmwareVolume;
 import io.holdfast.agent.vm.Hypervisor;
@@ -98,7 +99,10 @@ final class BackupWriter {
     private void readRunning(List<Disk> disks, Catalogue before)
             throws IOException, InterruptedException, Hypervisor.Failure {
         try {
-            List<LiveDisk> all = hold(disks, before);
+            List<LiveDisk> all;
+            try (DiskTurns.Turn _ = host.vms().localRuns().turns().take(backup.getVmId())) {
+                all = hold(disks, before);
+            }
             readFirmware();
             for (LiveDisk disk : all) {
                 read(disk, host.pulls().socket(uuid));

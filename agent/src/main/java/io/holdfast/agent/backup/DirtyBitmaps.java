@@ -15,56 +15,159 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The dirty bitmaps of one running VM for one repository.
+ * The dirty bitmaps of one running VM for one reader: a repository, another backup product, or replication.
  *
  * <p>A bitmap bears the id of a backup, and begins to record before the instant of that backup. It stops after the
  * instant of the next one. So it holds at least every change between the two.
  *
- * <p>Bitmaps live in QEMU's memory only. After a crash, a stop, a revert, a live move or a replugged disk there is
- * none, and the disk is read in full. The bitmap of a failed backup names no backup in the repository, with the same
- * result.
+ * <p>Bitmaps live in QEMU's memory. {@code ChangeTracking} carries them over a live move and an ordered shutdown. After
+ * a crash, a revert or a replugged disk there is none, and the disk is read in full. The bitmap of a failed backup
+ * names no backup in the repository, with the same result.
  */
-final class DirtyBitmaps {
+public final class DirtyBitmaps {
+    /** Begins the name of each bitmap that outlives its run. */
+    public static final String OURS = "holdfast-";
+
+    /** The granularity of replication, in bytes. No bitmap is finer. */
+    public static final int FINE_BYTES = 4096;
+
+    private static final String REPLICA = OURS + "replica-";
+    private static final String LIBVIRT_NODE = "libvirt-";
+
     private final Hypervisor hypervisor;
     private final String uuid;
     private final String prefix;
 
-    /** A disk in QEMU, with this repository's bitmaps and whether each of them still records. */
-    record Node(String name, Map<String, Boolean> bitmaps) {}
+    /**
+     * A disk in QEMU, below all filters.
+     *
+     * @param bitmaps this reader's by their ids, and whether each of them still records
+     */
+    public record Node(String name, long sizeBytes, Map<String, Boolean> bitmaps, List<Bitmap> all) {}
+
+    /** @param busy a job or an export uses it */
+    public record Bitmap(String name, int granularity, long dirtyBytes, boolean recording, boolean busy) {}
 
     DirtyBitmaps(Hypervisor hypervisor, String uuid, String location) {
+        this(OURS + UUID.nameUUIDFromBytes(location.getBytes(StandardCharsets.UTF_8)) + "-", hypervisor, uuid);
+    }
+
+    private DirtyBitmaps(String prefix, Hypervisor hypervisor, String uuid) {
         this.hypervisor = hypervisor;
         this.uuid = uuid;
-        prefix = "holdfast-" + UUID.nameUUIDFromBytes(location.getBytes(StandardCharsets.UTF_8)) + "-";
+        this.prefix = prefix;
+    }
+
+    public static DirtyBitmaps ofReplication(Hypervisor hypervisor, String uuid) {
+        return new DirtyBitmaps(REPLICA, hypervisor, uuid);
+    }
+
+    public static DirtyBitmaps ofAllReaders(Hypervisor hypervisor, String uuid) {
+        return new DirtyBitmaps(OURS, hypervisor, uuid);
+    }
+
+    /** The name of the bitmap with the changes since a point of replication. */
+    public static String fine(String point) {
+        return REPLICA + point;
+    }
+
+    /** The actions that begin to track a disk's changes since a point. */
+    public static List<Map<String, Object>> beginPoint(String node, String point) {
+        return List.of(adding(node, fine(point), FINE_BYTES));
+    }
+
+    public static Map<String, Object> adding(String node, String name, int granularity) {
+        return action("block-dirty-bitmap-add", Map.of("node", node, "name", name, "granularity", granularity));
+    }
+
+    public static Map<String, Object> action(String type, Map<String, Object> data) {
+        return Map.of("type", type, "data", data);
+    }
+
+    /** All actions or none, between two writes of the guest. */
+    public void transaction(List<Map<String, Object>> actions) throws IOException {
+        ask("transaction", Map.of("actions", actions));
     }
 
     /** @param alias libvirt's name of the device */
-    Node node(String alias) throws IOException {
-        for (JsonElement each : ask("query-block", Map.of()).getAsJsonArray()) {
-            JsonObject device = each.getAsJsonObject();
-            // QEMU names a virtio-blk disk by a path, and the others by the alias alone.
-            if (device.has("qdev") && ("/" + device.get("qdev").getAsString() + "/").contains("/" + alias + "/")) {
-                JsonObject inserted = device.getAsJsonObject("inserted");
-                Map<String, Boolean> bitmaps = new HashMap<>();
-                for (JsonElement one :
-                        Objects.requireNonNullElse(inserted.getAsJsonArray("dirty-bitmaps"), new JsonArray())) {
-                    JsonObject bitmap = one.getAsJsonObject();
-                    String name = bitmap.has("name") ? bitmap.get("name").getAsString() : "";
-                    if (name.startsWith(prefix)) {
-                        bitmaps.put(
-                                name.substring(prefix.length()),
-                                bitmap.get("recording").getAsBoolean()
-                                        && !bitmap.get("persistent").getAsBoolean());
-                    }
-                }
-                return new Node(inserted.get("node-name").getAsString(), bitmaps);
-            }
+    public Node node(String alias) throws IOException {
+        if (nodes().get(alias) instanceof Node node) {
+            return node;
         }
         throw new IOException("the VM's QEMU has no disk " + alias);
+    }
+
+    /** By libvirt's name of the device. Discs and the firmware's flash are among them. */
+    public Map<String, Node> nodes() throws IOException {
+        Map<String, JsonObject> found = new HashMap<>();
+        for (JsonObject device : list("query-block", Map.of())) {
+            if (device.has("qdev") && device.has("inserted")) {
+                found.put(alias(device), device.getAsJsonObject("inserted"));
+            }
+        }
+        if (found.values().stream().anyMatch(DirtyBitmaps::filter)) {
+            lookBelowFilters(found);
+        }
+        Map<String, Node> nodes = new TreeMap<>();
+        found.forEach((alias, node) -> nodes.put(alias, described(node)));
+        return nodes;
+    }
+
+    /** A backup or a cut lays a filter over the disk. Only the statistics tell which node lies below. */
+    private void lookBelowFilters(Map<String, JsonObject> found) throws IOException {
+        Map<String, JsonObject> named = new HashMap<>();
+        list("query-named-block-nodes", Map.of("flat", true)).forEach(node -> named.put(name(node), node));
+        for (JsonObject device : list("query-blockstats", Map.of())) {
+            JsonObject layer = device;
+            while (filter(layer) && layer.has("backing")) {
+                layer = layer.getAsJsonObject("backing");
+            }
+            if (device.has("qdev") && named.get(name(layer)) instanceof JsonObject node) {
+                found.put(alias(device), node);
+            }
+        }
+    }
+
+    private static boolean filter(JsonObject node) {
+        return !name(node).startsWith(LIBVIRT_NODE);
+    }
+
+    private static String name(JsonObject node) {
+        return node.has("node-name") ? node.get("node-name").getAsString() : "";
+    }
+
+    /** QEMU names a virtio-blk disk by a path, and the others by the alias alone. */
+    private static String alias(JsonObject device) {
+        return device.get("qdev")
+                .getAsString()
+                .replace("/machine/peripheral/", "")
+                .replace("/virtio-backend", "");
+    }
+
+    private Node described(JsonObject node) {
+        List<Bitmap> all = new ArrayList<>();
+        Map<String, Boolean> own = new HashMap<>();
+        for (JsonElement one : Objects.requireNonNullElse(node.getAsJsonArray("dirty-bitmaps"), new JsonArray())) {
+            JsonObject told = one.getAsJsonObject();
+            Bitmap bitmap = new Bitmap(
+                    told.has("name") ? told.get("name").getAsString() : "",
+                    told.get("granularity").getAsInt(),
+                    told.get("count").getAsLong(),
+                    told.get("recording").getAsBoolean()
+                            && !told.get("persistent").getAsBoolean(),
+                    told.get("busy").getAsBoolean());
+            all.add(bitmap);
+            if (bitmap.name().startsWith(prefix)) {
+                own.put(bitmap.name().substring(prefix.length()), bitmap.recording());
+            }
+        }
+        return new Node(
+                name(node), node.getAsJsonObject("image").get("virtual-size").getAsLong(), own, all);
     }
 
     /** Begins the bitmap of a new backup, and removes all others but that of its parent. */
@@ -155,7 +258,9 @@ final class DirtyBitmaps {
     }
 
     private Stream<JsonObject> backupJobs() throws IOException {
+        // Libvirt's: the cuts of replication are jobs of this type too.
         return jobs("backup")
+                .filter(job -> job.get("device").getAsString().startsWith("backup-"))
                 .filter(job ->
                         Set.of("running", "paused").contains(job.get("status").getAsString()));
     }
@@ -166,8 +271,7 @@ final class DirtyBitmaps {
     }
 
     private Stream<JsonObject> jobs(String type) throws IOException {
-        return ask("query-block-jobs", Map.of()).getAsJsonArray().asList().stream()
-                .map(JsonElement::getAsJsonObject)
+        return list("query-block-jobs", Map.of()).stream()
                 .filter(job -> job.get("type").getAsString().equals(type));
     }
 
@@ -197,7 +301,15 @@ final class DirtyBitmaps {
         ask("human-monitor-command", Map.of("command-line", "qemu-io " + node.name() + " flush"));
     }
 
-    private JsonElement ask(String what, Map<String, Object> arguments) throws IOException {
+    /** Asks a question whose answer is a list. */
+    public List<JsonObject> list(String what, Map<String, Object> arguments) throws IOException {
+        return ask(what, arguments).getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .toList();
+    }
+
+    /** One command of QEMU's monitor. */
+    public JsonElement ask(String what, Map<String, Object> arguments) throws IOException {
         try {
             String command = new Gson().toJson(Map.of("execute", what, "arguments", arguments));
             JsonObject answer =

@@ -1,5 +1,6 @@
 package io.holdfast.agent.backup;
 
+import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.live.Devices;
@@ -36,7 +37,9 @@ final class DiskExport {
     /** Returns when the manager has committed, and every read has seen the same instant. */
     void serve() throws IOException, InterruptedException, Hypervisor.Failure {
         try (NbdGate gate = new NbdGate(asked, host.pulls().socket(uuid))) {
-            job.serves(hold().setPort(gate.port()).build());
+            try (DiskTurns.Turn _ = host.vms().localRuns().turns().take(asked.getVmId())) {
+                job.serves(hold().setPort(gate.port()).build());
+            }
             gate.open();
             while (!job.committedWithin(Duration.ofSeconds(2))) {
                 requireInstant();

@@ -2,6 +2,7 @@ package io.holdfast.agent.link;
 
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.EpochMemory;
+import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import java.io.IOException;
@@ -27,6 +28,11 @@ public final class CommandDesk {
 
     /** How a command is carried out: where, and what is done. */
     public record Work(Executor executor, Function<Command, CommandResult> action) {
+        /** The same work, within the turn of the VM's disks where it needs that. */
+        public Work within(DiskTurns turns) {
+            return new Work(executor, command -> turns.carryOut(command, action));
+        }
+
         /** The same work, with this step first. */
         public Work after(Consumer<Command> first) {
             return new Work(executor, command -> {

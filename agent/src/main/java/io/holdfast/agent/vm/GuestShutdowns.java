@@ -45,6 +45,7 @@ final class GuestShutdowns {
             return Outcome.ENDED;
         }
         parts.changed().run();
+        parts.localRuns().turns().tracker().shutsDown(mine.get().before());
         try {
             parts.hypervisor().shutdown(mine.get().before().uuid());
         } catch (Hypervisor.Failure e) {
@@ -98,6 +99,7 @@ final class GuestShutdowns {
         if (here.isPresent()
                 && here.get().phase() != Phase.STARTING
                 && !parts.leases().frozen(vmId, run)) {
+            parts.localRuns().turns().tracker().shutsDown(here.get());
             parts.hypervisor().shutdown(here.get().uuid());
         }
         return here.isPresent();

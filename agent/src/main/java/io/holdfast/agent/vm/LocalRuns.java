@@ -25,6 +25,7 @@ public final class LocalRuns {
     private final AtomicLong deviceChanges = new AtomicLong();
     private final Map<String, Long> leasedNanos = new ConcurrentHashMap<>();
     private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+    private final DiskTurns turns = new DiskTurns(this::find);
     private final long startNanos = LibC.bootNanos();
 
     /** Leases that wait for a hot-added disk. */
@@ -70,6 +71,10 @@ public final class LocalRuns {
     public boolean anyAliveOn(String datastoreId) {
         return byVm.values().stream()
                 .anyMatch(r -> r.phase() != Phase.REAPED && r.datastores().contains(datastoreId));
+    }
+
+    public DiskTurns turns() {
+        return turns;
     }
 
     /** The lock that is held while a thin volume of this VM is extended. */

@@ -4,6 +4,7 @@ import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.vm.Admission;
+import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.agent.vm.DomainNames;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.Hypervisor.Pause;
@@ -282,6 +283,7 @@ public final class MigrationSource {
             LOG.warn("VM {} run {} isn't handed over: {}", localRun.vmId(), localRun.run(), e.getMessage());
             notOutgoing(localRun);
             settle(localRun);
+            parts.localRuns().turns().tracker().stays(localRun);
             return Results.failed(id, asked + e.getMessage());
         }
         // An adoption reads the target's run from the end of this text.
@@ -314,6 +316,10 @@ public final class MigrationSource {
 
     private PeerTunnels.Tunnel open(MigrateVm migrate, LocalRun localRun, Ongoing mine)
             throws Hypervisor.Failure, IOException, InterruptedException {
+        // Waits for a cut that is under way. No other begins while the run is outgoing.
+        DiskTurns turns = parts.localRuns().turns();
+        turns.take(localRun.vmId()).close();
+        turns.tracker().moves(localRun, migrate.getTargetRun());
         int streams = migrate.getStreams() > 1 && (old.streams() || nineOrLater(localRun)) ? migrate.getStreams() : 1;
         String host = migrate.getTargetHostId();
         try {
