@@ -212,7 +212,8 @@ Holdfast: virtual machines that survive any single failure and never have two wr
       services     service, verify
       machines     vm, template, folder, snapshot, volume, image, import, wave, rule, policy, search
       cluster      cluster, host, qualify, datastore, switch, port-group
-      backups      repository, vm-backup, vm-backup-policy, site-backup, recovery-plan
+      backups      repository, vm-backup, vm-backup-policy, site-backup
+      second site  peer-site, recovery-plan
       management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, notify, support
       people       login, logout, account, token, directory, openid, audit
       the manual   help TOPIC

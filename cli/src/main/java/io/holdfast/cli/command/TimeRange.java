@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** {@code --since} and {@code --until}. A time without a zone is local, as the lists print it. */
 public final class TimeRange {
-    private static final String FORMS = "2026-03-17, '2026-03-17 14:30', or 30m, 12h or 7d ago";
+    public static final String FORMS = "2026-03-17, '2026-03-17 14:30', or 30m, 12h or 7d ago";
 
     @Option(names = "--since", paramLabel = "TIME", description = FORMS)
     String since = "";
@@ -43,6 +43,15 @@ public final class TimeRange {
                 || (!end.isEmpty() && Instant.parse(instant).isAfter(Instant.parse(end)))) {
             throw root.wrong("--since and --until need a newer manager; leave them out, or upgrade");
         }
+    }
+
+    /** For another option that takes such a time. A day counts from its start. */
+    public static Instant instant(Holdfast root, String option, String typed) {
+        Instant instant = instant(root, option, typed, 0);
+        if (instant == null) {
+            throw root.wrong(option + " is empty, but must be like " + FORMS);
+        }
+        return instant;
     }
 
     /** @param laterDays are added to a day that has no time */

@@ -3,24 +3,40 @@ package io.holdfast.cli.vmbackups;
 import io.holdfast.api.Api;
 import io.holdfast.api.ApiObject;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Given;
+import io.holdfast.cli.client.Json;
+import io.holdfast.cli.client.Problem;
+import io.holdfast.cli.command.Details;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.command.TimeRange;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.sites.ReplicationView;
+import io.holdfast.cli.tasks.TaskCommands;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast recovery-plan …}. */
-@Command(name = "recovery-plan", description = "Starts the VMs of a lost site here, as a drill or for real")
+@Command(name = "recovery-plan", description = "Disaster recovery from replicas or backups: drill, failover, failback")
 public final class RecoveryPlanCommands implements Runnable {
+    private static final String ONCE_MORE = "The name, once more";
+    private static final Pattern SPAN = Pattern.compile("(\\d{1,5})([smh]?)");
+
     private final Holdfast root;
 
     public RecoveryPlanCommands(Holdfast root) {
@@ -29,7 +45,8 @@ public final class RecoveryPlanCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: list, set, remove, drill or recover");
+        throw root.wrong(
+                "say what to do: list, show, set, remove, drill, switch-over, failover, failback or confirm-home");
     }
 
     @Command(name = "list", description = "All plans, with their last runs")
@@ -42,23 +59,81 @@ public final class RecoveryPlanCommands implements Runnable {
         return session.show(plans, Api.ListRecoveryPlansAnswer::new, answer -> {
             Table table =
                     session.table("name", "repository", "vms", "oldestBackup", "time", "kind", "stage", "problem");
+            List<Api.RecoveryPlan> replicated = new ArrayList<>();
             for (Api.RecoveryPlan plan : answer.items()) {
+                if (replicates(plan)) {
+                    replicated.add(plan);
+                    continue;
+                }
                 Api.RecoveryPlan.LastRun last = plan.lastRun();
-                String groups = plan.groups().stream()
-                        .map(group -> String.join(",", group.vms()))
-                        .collect(Collectors.joining(" > "));
                 table.row(
                         View.value(plan.name()),
                         View.value(plan.repository()),
-                        Cell.of(groups),
+                        Cell.of(order(plan)),
                         oldest(plan.check()),
                         View.time(last.queuedAt()),
                         Cell.of(last.exists() ? VmBackupCommands.kind(session, last.kind()) : View.NOTHING),
                         View.code(session, last.stage()),
                         problems(session, plan));
             }
+            if (!replicated.isEmpty()) {
+                new ReplicationView(session).list(replicated);
+                if (table.isEmpty()) {
+                    return;
+                }
+                session.terminal().line("");
+            }
             table.print(session.terminal(), session.words().of(noneKey));
         });
+    }
+
+    @Command(name = "show", description = "One plan: its RPO, the points of each VM, and the reports of its runs")
+    int showOne(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--points", description = "List every hourly point") boolean points) {
+        Session session = root.session();
+        Api.RecoveryPlan found = find(session, name)
+                .orElseThrow(() -> ApiException.refused(
+                        new Problem(404, session.words().of("recoveryPlan.unknown", name), "", "", "", "not-found")));
+        onlyWithSite(replicates(found), "--points", points);
+        return session.show(found.json().toString(), Api.RecoveryPlan::new, plan -> {
+            ReplicationView view = new ReplicationView(session);
+            Details details = session.details().add("name", plan.name());
+            if (replicates(plan)) {
+                view.describe(plan, details);
+            } else {
+                details.add("repository", plan.repository())
+                        .add("oldestBackup", oldest(plan.check()))
+                        .add("problem", problems(session, plan).exact());
+            }
+            details.add("vms", order(plan))
+                    .add("datastore", plan.datastore())
+                    .add("networks", String.join(", ", plan.networks()))
+                    .add("mac", String.join(", ", plan.addresses()))
+                    .add("drillNetwork", plan.drillNetwork())
+                    .print();
+            view.vms(plan.replication());
+            if (points) {
+                view.points(plan.replication());
+            }
+            view.reports(plan.replication().runs());
+        });
+    }
+
+    private static Optional<Api.RecoveryPlan> find(Session session, String name) {
+        return session.api().read("/recovery-plans", Api.ListRecoveryPlansAnswer::new).items().stream()
+                .filter(plan -> plan.name().equals(name))
+                .findFirst();
+    }
+
+    private static boolean replicates(Api.RecoveryPlan plan) {
+        return !plan.site().isEmpty();
+    }
+
+    private static String order(Api.RecoveryPlan plan) {
+        return plan.groups().stream()
+                .map(group -> String.join(",", group.vms()))
+                .collect(Collectors.joining(" > "));
     }
 
     private static Cell oldest(Api.RecoveryPlan.Check check) {
@@ -119,57 +194,233 @@ public final class RecoveryPlanCommands implements Runnable {
                 names = "--max-age-hours",
                 paramLabel = "N",
                 description = "A drill fails with an older backup; 0: any age. Default: 48")
-        int maxAgeHours = 48;
+        @Nullable
+        Integer maxAgeHours;
+
+        @Option(names = "--site", paramLabel = "NAME", description = "Replicate to this peer site, in place of backups")
+        @Nullable
+        String site;
+
+        @Option(
+                names = "--rpo",
+                paramLabel = "TIME",
+                description = "With --site: an older point raises an alarm; 15s to 24h. Default: 60s")
+        @Nullable
+        String rpo;
+
+        @Option(
+                names = "--witness",
+                description =
+                        "With --site: a failover gets a proof. Guests freeze while their host reaches neither the peer site nor the witness")
+        boolean witness;
     }
 
     @Command(
             name = "set",
             description = "Adds a plan, or replaces the whole plan of this name",
-            footer = {"", "Example: recovery-plan set shop --group db1 --group web1,web2"})
+            footer = {
+                "",
+                "From backups: recovery-plan set shop --group db1 --group web1,web2",
+                "Replicated:   recovery-plan set shop --group db1 --site west --rpo 30s"
+            })
     int set(@Parameters(paramLabel = "NAME") String name, @Mixin RepositoryOption repository, @Mixin Plan plan) {
+        boolean replicated = plan.site != null;
+        if (plan.site != null && plan.site.isBlank()) {
+            throw root.wrong("--site is empty; holdfast peer-site list shows the names");
+        }
+        onlyWithSite(replicated, "--rpo", plan.rpo != null);
+        onlyWithSite(replicated, "--witness", plan.witness);
+        onlyWithBackups(replicated, "--repository", !repository.repository.isEmpty());
+        onlyWithBackups(replicated, "--max-age-hours", plan.maxAgeHours != null);
         Session session = root.session();
         List<Api.RecoveryPlanChange.GroupsItem> groups = plan.groups.stream()
                 .map(group -> new Api.RecoveryPlanChange.GroupsItem().vms(List.of(group.split(",", -1))))
                 .toList();
         Api.RecoveryPlanChange body = new Api.RecoveryPlanChange()
-                .repository(Given.text(repository.chosen(root, session)))
                 .datastore(Given.text(plan.datastore))
                 .drillNetwork(Given.text(plan.drillNetwork))
                 .waitSeconds(plan.waitSeconds)
-                .maxAgeHours(plan.maxAgeHours)
                 .groups(groups)
                 .networks(plan.networks)
                 .addresses(plan.addresses);
+        if (replicated) {
+            body.site(plan.site).rpoSeconds(seconds("--rpo", plan.rpo)).witness(plan.witness);
+        } else {
+            body.repository(Given.text(repository.chosen(root, session)))
+                    .maxAgeHours(Objects.requireNonNullElse(plan.maxAgeHours, 48));
+        }
         return session.done(
-                session.api().put(ApiClient.path("recovery-plans", name), body.json()), "recoveryPlan.set", name);
+                session.api().put(ApiClient.path("recovery-plans", name), body.json()),
+                replicated ? "replication.set" : "recoveryPlan.set",
+                name);
     }
 
-    @Command(name = "remove", description = "Removes a plan; its VMs stay")
-    int remove(@Parameters(paramLabel = "NAME") String name) {
+    @Command(name = "remove", description = "Removes a plan; its VMs and their replicas stay")
+    int remove(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--force", description = "Without the consent of its peer site, which is lost for good")
+                    boolean force) {
         Session session = root.session();
-        session.api().delete(ApiClient.path("recovery-plans", name));
+        session.api()
+                .delete(ApiClient.query(ApiClient.path("recovery-plans", name), Map.of("force", force ? "true" : "")));
         return session.removed("recoveryPlan.removed", name);
+    }
+
+    /** From what, and where, the VMs of a drill or a recovery start. */
+    static final class Start {
+        @Option(
+                names = "--cluster",
+                paramLabel = "NAME",
+                defaultValue = "",
+                description = "For backups. Default: the usual one")
+        String cluster = "";
+
+        @Option(
+                names = "--before",
+                paramLabel = "TIME",
+                description = "For replicas: the last point up to " + TimeRange.FORMS + ". Default: the newest")
+        @Nullable
+        String before;
+
+        @Nullable
+        String instant(Holdfast root) {
+            return before == null
+                    ? null
+                    : TimeRange.instant(root, "--before", before).toString();
+        }
     }
 
     @Command(name = "drill", description = "Starts isolated copies, waits for their guest agents, and removes them")
     int drill(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "", description = "Default: the usual one")
-                    String cluster) {
-        return begin(name, "drill", new Api.DrillRecoveryPlanRequest().cluster(Given.text(cluster)));
+            @Mixin Start start,
+            @Option(
+                            names = "--keep",
+                            paramLabel = "TIME",
+                            description = "For replicas: the copies stay so long, such as 30m; 24h at most")
+                    @Nullable
+                    String keep) {
+        Api.ReplicaDrill body =
+                new Api.ReplicaDrill().before(start.instant(root)).keepSeconds(seconds("--keep", keep));
+        return startsReplicas(name, start, "--keep", keep != null)
+                ? follow(name, "test-failover", body, keep != null)
+                : begin(name, "drill", new Api.DrillRecoveryPlanRequest().cluster(Given.text(start.cluster)));
     }
 
-    @Command(name = "recover", description = "Starts the VMs in the real networks; the originals must be off")
+    @Command(
+            name = "recover",
+            aliases = "failover",
+            description = "Starts the VMs of a lost site here; its latest writes are lost")
     int recover(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--confirm", required = true, paramLabel = "NAME", description = "The name, once more")
-                    String confirm,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "", description = "Default: the usual one")
-                    String cluster) {
-        return begin(
-                name,
-                "recover",
-                new Api.RunRecoveryPlanRequest().cluster(Given.text(cluster)).confirm(Given.text(confirm)));
+            @Option(names = "--confirm", required = true, paramLabel = "NAME", description = ONCE_MORE) String confirm,
+            @Mixin Start start,
+            @Option(
+                            names = "--without-proof",
+                            description =
+                                    "For replicas: you have made sure that the VMs at the primary site are off, and stay off")
+                    boolean withoutProof) {
+        Api.SiteFailover body = new Api.SiteFailover()
+                .confirm(confirm)
+                .before(start.instant(root))
+                .withoutProof(Given.flag(withoutProof));
+        return startsReplicas(name, start, "--without-proof", withoutProof)
+                ? follow(name, "failover", body, false)
+                : begin(
+                        name,
+                        "recover",
+                        new Api.RunRecoveryPlanRequest()
+                                .cluster(Given.text(start.cluster))
+                                .confirm(Given.text(confirm)));
+    }
+
+    @Command(
+            name = "switch-over",
+            aliases = "failback",
+            description = "Shuts replicated VMs down, and starts them at the standby site without loss")
+    int switchOver(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--confirm", required = true, paramLabel = "NAME", description = ONCE_MORE)
+                    String confirm) {
+        return follow(name, "switch-over", new Api.SwitchOverPlanRequest().confirm(confirm), false);
+    }
+
+    @Command(
+            name = "confirm-home",
+            description = "Lets a primary site that was down start its VMs without word from its peer",
+            footer = {"", "First make sure that nobody has ordered a failover at the peer site."})
+    int confirmHome(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--confirm", required = true, paramLabel = "NAME", description = ONCE_MORE)
+                    String confirm) {
+        Session session = root.session();
+        session.api()
+                .post(
+                        ApiClient.path("recovery-plans", name, "actions", "confirm-home"),
+                        new Api.ConfirmPlanHomeRequest().confirm(confirm).json());
+        return session.removed("replication.confirmed", name);
+    }
+
+    /** Refuses the options of the other kind of plan. The manager refuses an unknown name by either route. */
+    private boolean startsReplicas(String name, Start start, String option, boolean given) {
+        boolean replicated =
+                find(root.session(), name).map(RecoveryPlanCommands::replicates).orElse(given || start.before != null);
+        onlyWithSite(replicated, option, given);
+        onlyWithSite(replicated, "--before", start.before != null);
+        onlyWithBackups(replicated, "--cluster", !start.cluster.isEmpty());
+        return replicated;
+    }
+
+    private void onlyWithSite(boolean replicated, String option, boolean given) {
+        if (given && !replicated) {
+            throw root.wrong(option + " is only for a plan with a --site");
+        }
+    }
+
+    private void onlyWithBackups(boolean replicated, String option, boolean given) {
+        if (given && replicated) {
+            throw root.wrong(option + " is not for a plan with a --site; leave it out");
+        }
+    }
+
+    private @Nullable Integer seconds(String option, @Nullable String typed) {
+        if (typed == null) {
+            return null;
+        }
+        Matcher span = SPAN.matcher(typed);
+        if (!span.matches()) {
+            throw root.wrong(option + " is '" + typed + "', but must be like 30s, 5m or 2h");
+        }
+        int unit = switch (span.group(2)) {
+            case "h" -> 3600;
+            case "m" -> 60;
+            default -> 1;
+        };
+        return Integer.parseInt(span.group(1)) * unit;
+    }
+
+    /** Follows a run on replicas to its end, and prints its report. */
+    private int follow(String name, String action, ApiObject body, boolean keepsCopies) {
+        Session session = root.session();
+        String begun = session.api().post(ApiClient.path("recovery-plans", name, "actions", action), body.json());
+        String task = Json.parse(begun, Api.Task::new).id();
+        if (keepsCopies) {
+            session.forPeople().line(session.words().of("replication.keeps", task));
+        }
+        int exitCode = TaskCommands.follow(session, task, null);
+        try {
+            if (!session.json()) {
+                new ReplicationView(session)
+                        .reports(find(session, name).stream()
+                                .flatMap(plan -> plan.replication().runs().stream())
+                                .filter(run -> run.task().equals(task))
+                                .toList());
+            }
+        } catch (ApiException noReport) {
+            // The exit code stays the task's: a script that repeats a switch-over would move the VMs back.
+            root.warn(session.words().of("replication.noReport", name));
+        }
+        return exitCode;
     }
 
     private int begin(String name, String action, ApiObject body) {

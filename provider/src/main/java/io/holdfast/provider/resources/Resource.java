@@ -17,7 +17,9 @@ public interface Resource {
                 new SwitchResource(switches),
                 new NetworkResource(switches),
                 new RuleResource(manager),
-                new BackupPolicyResource(manager));
+                new BackupPolicyResource(manager),
+                new PeerSiteResource(manager),
+                new RecoveryPlanResource(manager));
     }
 
     Block schema();
