@@ -7,6 +7,7 @@ import io.holdfast.agent.arbiter.ArbiterKeeper;
 import io.holdfast.agent.backup.BackupJobs;
 import io.holdfast.agent.datastore.DatastoreCommands;
 import io.holdfast.agent.datastore.DatastoreSpace;
+import io.holdfast.agent.drill.DrillRuns;
 import io.holdfast.agent.fence.AgentStatusWriter;
 import io.holdfast.agent.fence.LostRuns;
 import io.holdfast.agent.fence.Mailbox;
@@ -151,6 +152,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final LiveSnapshots snapshots;
     private final GuestMemory saved;
     private final BackupJobs backups;
+    private final DrillRuns drills;
     private final Devices devices;
     private final LiveTuning tuning;
     private final GuestClocks clocks;
@@ -260,6 +262,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 this::changed);
         clocks = new GuestClocks(parts, heartbeats, Workers.bounded("clock", 4));
         saved = new GuestMemory(parts, vms, snapshots, clocks, configuration.runDirectory());
+        drills = new DrillRuns(parts, vms);
         backups = new BackupJobs(
                 parts,
                 snapshots,
@@ -370,6 +373,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         String libvirt = configuration.libvirtUri();
         daemon("usage", new UsageSampler(localRuns, libvirt, welcomes, links.all(), space::waited, guests::all));
         daemon("backup-sweep", backups);
+        daemon("drills", drills);
         daemon("thaw", snapshots.thawing());
         daemon("unpause", saved.unpausing());
         daemon("io-errors", ioErrors);
@@ -473,9 +477,11 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case SAVE_MEMORY -> new Work(memoryWorkers, saved::carryOut);
             // A slow repository must not hold up the starts of other VMs.
             case START_VM ->
-                command.getStartVm().getServedCount() == 0
-                        ? new Work(vmWorkers, vms::start)
-                        : new Work(diskWorkers, start -> vms.start(start, backups.serve(start.getStartVm())));
+                DrillRuns.concern(command)
+                        ? new Work(diskWorkers, drills::start)
+                        : command.getStartVm().getServedCount() == 0
+                                ? new Work(vmWorkers, vms::start)
+                                : new Work(diskWorkers, start -> vms.start(start, backups.serve(start.getStartVm())));
             case STOP_VM, SHUT_DOWN_VM ->
                 new Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
             case WAKE_VM -> new Work(graceWorkers, waking::wake);

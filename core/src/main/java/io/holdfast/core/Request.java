@@ -245,6 +245,9 @@ public sealed interface Request {
     /** With ownership index -1: it is assigned. */
     record AddVm(Vm vm) implements Request {}
 
+    /** The same for a {@code DrillCopy}, which no other request makes. */
+    record AddDrillCopy(Vm copy) implements Request {}
+
     /** Devices only while it does not run. What else a running VM can't take is kept for its next start. */
     record ChangeVm(Vm vm) implements Request {}
 

@@ -49,7 +49,7 @@ public record Login(
 
     /** The option follows the tool's first argument, which for qemu-img is the command. */
     void giveTo(Program tool) {
-        int at = Math.max(0, tool.indexOf("qemu-img")) + 2;
+        int at = Math.max(0, Math.max(tool.indexOf("qemu-img"), tool.indexOf("qemu-nbd"))) + 2;
         if (onInput) {
             tool.insert(at, option(Path.of("/proc/self/fd/0"))).input(secret.get());
         } else {

@@ -4,6 +4,7 @@ import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.StrangerWatch;
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.LeaseGeneration;
@@ -90,13 +91,21 @@ public final class Admission {
         if (!parts.journal().starting(entry)) {
             checkNotEnded(localRun);
         }
-        parts.drivers().open(start.getDisksList(), environment.datastores());
+        List<Disk> volumes = start.getDisksList().stream()
+                .filter(disk -> !DrillDisks.is(disk))
+                .toList();
+        parts.drivers().open(volumes, environment.datastores());
         if (phase == RunJournal.Phase.STARTING) {
-            parts.drivers().takeOver(start.getDisksList(), environment.datastores());
+            parts.drivers().takeOver(volumes, environment.datastores());
             // Saved memory knows the disks at their former size.
-            diskWork.grow(localRun, start.hasMemory() ? List.of() : start.getDisksList());
+            diskWork.grow(localRun, start.hasMemory() ? List.of() : volumes);
         }
-        FirmwareStart.prepare(start, phase != RunJournal.Phase.STARTING, environment.datastores(), parts.hypervisor());
+        if (volumes.size() < start.getDisksCount()) {
+            FirmwareStart.prepareDrill(start, parts);
+        } else {
+            FirmwareStart.prepare(
+                    start, phase != RunJournal.Phase.STARTING, environment.datastores(), parts.hypervisor());
+        }
         if (start.getHardware().getTuning().getHugePages()
                 && parts.hugePages().take(start.getVmId(), start.getMemoryBytes(), () -> awaited(localRun))) {
             xml = DomainXml.of(start, environment, true);

@@ -4,6 +4,7 @@ import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.PrivateFiles;
+import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcess.Placement;
@@ -189,8 +190,10 @@ public final class DomainXml {
             throw new IllegalArgumentException("disk " + disk.getDiskId() + " is on datastore " + disk.getDatastoreId()
                     + ", which this host doesn't have; add it to the cluster");
         }
-        DiskSource source =
-                Drivers.of(datastore).diskSource(disk, environment.datastores().values(), environment.initiator());
+        DiskSource source = DrillDisks.is(disk)
+                ? new DiskSource("file", element("source").with("file", DrillDisks.overlay(disk)))
+                : Drivers.of(datastore)
+                        .diskSource(disk, environment.datastores().values(), environment.initiator());
         Xml driver = driver(disk).withIf(slot.discards(datastore), "discard", "unmap");
         return element("disk")
                 .with("type", source.type())
@@ -207,7 +210,7 @@ public final class DomainXml {
     private static Xml driver(Disk disk) {
         String format = switch (disk.getFormat()) {
             case DISK_RAW -> "raw";
-            case DISK_QCOW2, DISK_OVERLAY -> "qcow2";
+            case DISK_QCOW2, DISK_OVERLAY, DISK_DRILL -> "qcow2";
             case DISK_FIRMWARE, UNRECOGNIZED ->
                 throw new IllegalArgumentException(
                         "disk " + disk.getDiskId() + " has a format that this agent doesn't know; upgrade it");

@@ -84,8 +84,9 @@ public final class FirmwareSaver implements Runnable {
         try {
             RunFirmware firmware =
                     parts.firmware().find(parts, key.vmId(), key.run()).orElse(null);
-            Optional<Saving> saving =
-                    FirmwareWorkingCopy.of(localRun).map(copy -> new Saving(localRun, copy, firmware));
+            Optional<Saving> saving = FirmwareWorkingCopy.of(localRun)
+                    .filter(copy -> !copy.home().isEmpty())
+                    .map(copy -> new Saving(localRun, copy, firmware));
             saving.ifPresent(each -> Thread.ofPlatform()
                     .daemon()
                     .name("firmware-" + localRun.name())

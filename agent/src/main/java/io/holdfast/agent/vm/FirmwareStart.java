@@ -2,8 +2,12 @@ package io.holdfast.agent.vm;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.agent.state.FirmwareContent;
+import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.state.TpmStore;
+import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.QemuUser;
+import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.uefi.SecureBootKeys;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
@@ -13,6 +17,7 @@ import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -36,16 +41,38 @@ final class FirmwareStart {
         } else if (start.getHardware().getUefi()) {
             FirmwareContent saved =
                     FirmwareVolume.of(volume.get(), datastores).read().content();
-            ByteString variables = saved.variables().isEmpty()
-                    ? ByteString.copyFrom(firstVariables(start.getHardware()))
-                    : incoming ? saved.variables() : withKeysAsked(start, saved.variables());
-            // Zeros are never saved: they stand only until QEMU writes what the source has sent.
-            FirmwareContent first = new FirmwareContent(
-                    incoming ? ByteString.copyFrom(new byte[variables.size()]) : variables,
-                    FirmwareXml.tpm(start.getHardware()) ? saved.tpm() : ByteString.EMPTY);
             String home = RunFirmware.Home.of(start, volume.get()).json();
-            new FirmwareWorkingCopy(start.getVmId(), start.getRun(), home).create(first, hypervisor);
+            new FirmwareWorkingCopy(start.getVmId(), start.getRun(), home)
+                    .create(atStart(start, saved, incoming), hypervisor);
         }
+    }
+
+    /** A drill copy begins with the state of its snapshot, and saves nothing. */
+    static void prepareDrill(StartVm start, VmCommands.Parts parts) throws IOException {
+        if (!start.getHardware().getUefi()) {
+            return;
+        }
+        Disk disk = FirmwareVolume.among(start.getDisksList())
+                .orElseThrow(() -> new IllegalArgumentException("a drill copy with UEFI needs a firmware volume"));
+        VolumeStore.Source source = DrillDisks.snapshot(
+                disk, parts.drivers(), parts.environment().get().datastores());
+        FirmwareContent saved = FirmwareVolume.withFile(raw -> {
+            List<String> convert = List.of("qemu-img", "convert", "-T", "none", "-O", "raw");
+            DiskTools.run(source.between(convert, raw.toString()), FirmwareVolume.LIMIT_SECONDS, source.driver());
+            return FirmwareImage.newest(raw).content();
+        });
+        new FirmwareWorkingCopy(start.getVmId(), start.getRun(), "")
+                .create(atStart(start, saved, false), parts.hypervisor());
+    }
+
+    private static FirmwareContent atStart(StartVm start, FirmwareContent saved, boolean incoming) throws IOException {
+        ByteString variables = saved.variables().isEmpty()
+                ? ByteString.copyFrom(firstVariables(start.getHardware()))
+                : incoming ? saved.variables() : withKeysAsked(start, saved.variables());
+        // Zeros are never saved: they stand only until QEMU writes what the source has sent.
+        return new FirmwareContent(
+                incoming ? ByteString.copyFrom(new byte[variables.size()]) : variables,
+                FirmwareXml.tpm(start.getHardware()) ? saved.tpm() : ByteString.EMPTY);
     }
 
     /** A VM without a firmware volume: QEMU itself writes the variables, and only the TPM has a working copy. */

@@ -30,7 +30,7 @@ public record FirmwareVolume(String image, Datastore datastore) {
     /** Its id among a VM's disks. */
     public static final String DISK_ID = "firmware";
 
-    private static final long LIMIT_SECONDS = 60;
+    static final long LIMIT_SECONDS = 60;
 
     /** Hears of a process that is to write, before it does. Throws when it must not. */
     interface Guard {

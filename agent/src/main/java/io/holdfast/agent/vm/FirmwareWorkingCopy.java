@@ -23,7 +23,8 @@ import java.util.Optional;
  * TPM's state (docs/decisions/firmware.md). A note beside them, which neither can write, tells a restarted agent whose
  * they are.
  *
- * @param home where they are saved: the path of a {@link TpmStore}, or a {@link RunFirmware.Home} as JSON
+ * @param home where they are saved: the path of a {@link TpmStore}, or a {@link RunFirmware.Home} as JSON; empty:
+ *     nowhere
  */
 record FirmwareWorkingCopy(String vmId, long run, String home) {
     private static final Path ROOT = Path.of("/var/lib/libvirt/swtpm");

@@ -411,6 +411,8 @@ public enum Refusal implements Text {
             "主机 {0} 没有上报；其虚拟机将在取得隔离证明后恢复。"),
     REJECT_MOVE_THERE("{0} runs on host {1} already.", "{0} 已在主机 {1} 上运行。"),
     REJECT_DRILL("The drill is refused. {0}", "无法开始演练。{0}"),
+    REJECT_DRILL_COPY("{0} is a drill copy. It can only be stopped and deleted.", "{0} 是容灾演练的临时虚拟机，只能停止和删除。"),
+    REJECT_DRILL_READS("Drill copy {1} reads volume {0}. Cancel the drill first.", "演练虚拟机 {1} 正在读取卷 {0}。请先取消容灾演练。"),
     REJECT_DRILL_SCHEDULE(
             "Give the first drill a time within the coming year, and an interval of 0 to 366 days.",
             "首次演练时间须在未来一年之内，间隔须为 0 至 366 天。"),

@@ -13,6 +13,7 @@ import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
@@ -222,7 +223,7 @@ public final class AgentCommands {
         Slots.of(vm).all().forEach(slot -> layout.addSlots(slot(slot)));
         vm.disks()
                 .forEach(disk -> result.addDisks(
-                        disk.firmware()
+                        disk.firmware() && !DrillCopy.is(vm)
                                 ? disk(disk).toBuilder()
                                         .setFormat(DiskFormat.DISK_FIRMWARE)
                                         .build()
@@ -335,14 +336,20 @@ public final class AgentCommands {
 
     /** A disk as agents know it. */
     public static Disk disk(io.holdfast.core.inventory.Disk disk) {
-        return Disk.newBuilder()
+        Disk.Builder result = Disk.newBuilder()
                 .setDiskId(disk.id())
                 .setDatastoreId(disk.datastore().value())
                 .setVolume(disk.volume())
                 .setSizeBytes(disk.sizeBytes())
                 .setReadOnly(disk.readOnly())
-                .setFormat(format(disk.format()))
-                .build();
+                .setFormat(format(disk.format()));
+        if (DrillCopy.origin(disk) instanceof DrillCopy.Origin(String volume, String tag)) {
+            result.setFormat(DiskFormat.DISK_DRILL)
+                    .getSnapshotBuilder()
+                    .setVolume(volume)
+                    .setTag(tag);
+        }
+        return result.build();
     }
 
     /** A network interface as agents know it. */

@@ -5,6 +5,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Definitions;
+import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class DatastoreDefinitions {
                 state.snapshots().values().stream().collect(Collectors.groupingBy(Snapshot::vm));
         List<Definitions.Machine> machines = new ArrayList<>();
         for (Vm vm : state.vms().values()) {
-            if (livesOn(vm, datastore)) {
+            if (livesOn(vm, datastore) && !DrillCopy.is(vm)) {
                 machines.add(new Definitions.Machine(
                         vm,
                         vm.disks().stream().noneMatch(disk -> unfinished.contains(disk.volume())),

@@ -17,6 +17,7 @@ import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
+import io.holdfast.core.volumes.DrillCopy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +132,8 @@ public final class RunEnds {
         }
         boolean failed = (cause != EndCause.COMMANDED && cause != EndCause.MIGRATED)
                 || (recovery != null && recovery.failover() != null);
-        if (vm.priority() == RestartPriority.NEVER && failed && cause != EndCause.START_FAILED) {
+        // The writes of a drill copy have ended with its run.
+        if (vm.priority() == RestartPriority.NEVER && (failed || DrillCopy.is(vm)) && cause != EndCause.START_FAILED) {
             turn.put(vm.withRequested(RequestedState.STOPPED));
             turn.tell(
                     Message.VM_NOT_RESTARTED,

@@ -14,6 +14,7 @@ import io.holdfast.core.inventory.NetworkAddress;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.ArrayList;
 import java.util.List;
@@ -222,9 +223,11 @@ final class DiskValidation {
         return null;
     }
 
+    /** A drill copy has the addresses of its replica, in a network of its own. */
     private static @Nullable Vm withMac(StepDraft turn, Vm vm, String mac) {
         for (Vm other : turn.vms().values()) {
             if (!other.id().equals(vm.id())
+                    && DrillCopy.is(other) == DrillCopy.is(vm)
                     && other.nics().stream().anyMatch(nic -> mac.equals(NetworkAddress.mac(nic.mac())))) {
                 return other;
             }

@@ -94,6 +94,8 @@ record RequestText(Phrase what, String subject, About about) {
             case Request.RemoveSnapshotPlan remove -> of(turn, Phrase.DID_UNPLAN_SNAPSHOTS, remove.vm());
             case Request.SnapshotPlanFailed failed -> of(turn, Phrase.DID_CHECK_SNAPSHOTS, failed.vm());
             case Request.AddVm add -> of(turn, Phrase.DID_ADD_VM, add.vm().id());
+            case Request.AddDrillCopy add ->
+                of(turn, Phrase.DID_ADD_VM, add.copy().id());
             case Request.ChangeVm change ->
                 of(turn, Phrase.DID_CHANGE_VM, change.vm().id());
             case Request.PlugDisk plug ->

@@ -46,6 +46,9 @@ public final class Requests {
         if (!turn.leading && !(request instanceof Request.AdoptRuns)) {
             return reject(Rejected.Code.NOT_NOW, "", Refusal.REJECT_DATABASE_OLD);
         }
+        if (DrillCopies.refusal(turn, request) instanceof Rejected copy) {
+            return copy;
+        }
         // What is removed has a name only before.
         String removed = Removals.idOf(request);
         RequestText before = removed == null ? null : RequestText.of(turn, request);
@@ -114,6 +117,7 @@ public final class Requests {
                 CpuRequests.cores(add.vm(), null) instanceof Rejected tooMany
                         ? tooMany
                         : VmRequests.add(turn, add.vm());
+            case Request.AddDrillCopy add -> DrillCopies.add(turn, add.copy());
             case Request.ChangeVm change -> VmRequests.change(turn, change.vm());
             case Request.PlugDisk plug -> DeviceRequests.plug(turn, plug);
             case Request.UnplugDisk unplug -> DeviceRequests.unplug(turn, unplug);

@@ -23,6 +23,7 @@ import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.List;
 import java.util.Objects;
@@ -302,7 +303,7 @@ public final class Validation {
                 DeviceRequests.boots(vm) || awaitsDisk
                         ? null
                         : Rejected.reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_DISK),
-                sameDisks ? null : DiskValidation.disks(turn, vm),
+                sameDisks || DrillCopy.is(vm) ? null : DiskValidation.disks(turn, vm),
                 sameNics ? null : DiskValidation.nics(turn, vm));
         if (basics != null) {
             return basics;

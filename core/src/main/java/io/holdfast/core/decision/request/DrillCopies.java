@@ -1,0 +1,118 @@
+package io.holdfast.core.decision.request;
+
+import static io.holdfast.core.Rejected.reject;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.guests.Service;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.DrillCopy;
+import io.holdfast.core.volumes.Volume;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link DrillCopy} is added, started once, stopped and removed. What it reads stays meanwhile. */
+final class DrillCopies {
+    private DrillCopies() {}
+
+    static @Nullable Rejected add(StepDraft turn, Vm copy) {
+        for (Disk disk : copy.disks()) {
+            Disk read =
+                    DrillCopy.origin(disk) instanceof DrillCopy.Origin origin ? disk.withVolume(origin.volume()) : null;
+            if (read == null
+                    || turn.volumes().values().stream()
+                            .noneMatch(volume -> volume.is(read) && volume.stage() == Volume.Stage.READY)) {
+                return reject(Rejected.Code.NOT_FOUND, "disks", Refusal.REJECT_UNKNOWN_VOLUME, disk.volume());
+            }
+        }
+        if (copy.disks().isEmpty()) {
+            return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_DISK);
+        }
+        // Without that volume, its host would write the variables to the datastore.
+        return copy.hardware().firmware().uefi() && copy.firmwareDisk() == null
+                ? reject(Rejected.Code.INVALID, "hardware.firmware", Refusal.REJECT_UEFI_STORE)
+                : VmRequests.add(turn, copy);
+    }
+
+    /** Why a copy stands against this request; null: none does. */
+    static @Nullable Rejected refusal(StepDraft turn, Request request) {
+        for (VmId id : changed(turn, request)) {
+            if (DrillCopy.is(turn.vms().get(id))) {
+                return reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_DRILL_COPY, turn.name(id));
+            }
+        }
+        return switch (request) {
+            case Request.AddVm add -> forged(add.vm().disks());
+            case Request.ImportVm found -> forged(found.machine().vm().disks());
+            case Request.ChangeVm change -> forged(change.vm().disks());
+            case Request.PlugDisk plug -> forged(List.of(plug.disk()));
+            case Request.DeleteVolume delete
+            when turn.volumes().get(delete.volume()) instanceof Volume volume ->
+                read(turn, volume.datastore(), volume.file());
+            case Request.RemoveVm remove
+            when turn.vms().get(remove.vm()) instanceof Vm vm && !vm.disks().isEmpty() ->
+                read(
+                        turn,
+                        vm.disks().getFirst().datastore(),
+                        vm.disks().getFirst().volume());
+            default -> null;
+        };
+    }
+
+    /** The VMs that it would change, move, tie to something, or start again. */
+    private static Collection<VmId> changed(StepDraft turn, Request request) {
+        return switch (request) {
+            case Request.StartVm start -> again(turn, start.vm());
+            case Request.StartVmOn start -> again(turn, start.vm());
+            case Request.SetRequestedState set when set.state() != RequestedState.STOPPED -> List.of(set.vm());
+            case Request.RestartVm restart -> List.of(restart.vm());
+            case Request.ChangeVm change -> List.of(change.vm().id());
+            case Request.GrowVm grow -> List.of(grow.vm());
+            case Request.PlugDisk plug -> List.of(plug.vm());
+            case Request.UnplugDisk unplug -> List.of(unplug.vm());
+            case Request.PlugNic plug -> List.of(plug.vm());
+            case Request.ChangeNic change -> List.of(change.vm());
+            case Request.UnplugNic unplug -> List.of(unplug.vm());
+            case Request.MoveVm move -> List.of(move.vm());
+            case Request.BalanceVm move -> List.of(move.vm());
+            case Request.AddSnapshot add -> List.of(add.vm());
+            case Request.PutSnapshotPlan put -> List.of(put.plan().vm());
+            case Request.PutRule put -> put.rule().vms();
+            case Request.PutService put ->
+                put.service().members().stream().map(Service.Member::vm).toList();
+            case Request.AddVolume add
+            when add.volume().source() instanceof Volume.Source.Mirror mirror -> List.of(mirror.vm());
+            default -> List.of();
+        };
+    }
+
+    private static List<VmId> again(StepDraft turn, VmId vm) {
+        return turn.placements().containsKey(vm) ? List.of(vm) : List.of();
+    }
+
+    private static @Nullable Rejected forged(List<Disk> disks) {
+        for (Disk disk : disks) {
+            if (DrillCopy.origin(disk) != null) {
+                return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VOLUME_RESERVED, disk.volume());
+            }
+        }
+        return null;
+    }
+
+    /** On a SAN, the copy would go on reading the blocks of whichever volume gets them next. */
+    private static @Nullable Rejected read(StepDraft turn, DatastoreId datastore, String volume) {
+        for (Vm vm : turn.vms().values()) {
+            if (DrillCopy.reads(vm, datastore, volume)) {
+                return reject(Rejected.Code.NOT_NOW, "volume", Refusal.REJECT_DRILL_READS, volume, vm.name());
+            }
+        }
+        return null;
+    }
+}

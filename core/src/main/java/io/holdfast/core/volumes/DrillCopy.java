@@ -1,0 +1,81 @@
+package io.holdfast.core.volumes;
+
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.HaSettings;
+import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A throw-away VM on a kept point of a replica. It has one run, whose writes stay on its host. Its disks bear reserved
+ * names that no volume has, so nothing that works on a VM's disks can reach the replica through it.
+ */
+public final class DrillCopy {
+    private static final int TAG_LENGTH = "holdfast-".length() + 36;
+    private static final String NAME = "\\.holdfast-[0-9a-f-]{36}\\..+";
+    private static final int GRACE_MILLIS = 1000;
+
+    /** What a disk of a copy holds at first: a snapshot of a volume on the same datastore. */
+    public record Origin(String volume, String tag) {}
+
+    private DrillCopy() {}
+
+    /**
+     * A stopped copy.
+     *
+     * @param original as a failover would start it, with the replica's volumes
+     * @param tag of the kept point: "holdfast-" and a UUID
+     */
+    public static Vm of(Vm original, String tag, VmId id, String name, List<Nic> nics) {
+        List<Disk> disks = original.disks().stream()
+                .map(disk -> disk.withVolume("." + tag + "." + disk.volume()))
+                .toList();
+        // Work on its host ends it, and waits for nobody.
+        HaSettings ha = HaSettings.DEFAULT.withLiveMigration(false).withShutdown(GRACE_MILLIS, true);
+        return new Vm(
+                        id,
+                        name,
+                        original.cpuCores(),
+                        original.memoryBytes(),
+                        disks,
+                        original.nics(),
+                        original.boot(),
+                        RequestedState.STOPPED,
+                        RestartPriority.NEVER,
+                        -1,
+                        ha,
+                        original.hardware())
+                .but()
+                .slots(original.slots())
+                .limits(original.limits())
+                .nestedVirtualization(original.nestedVirtualization())
+                .build()
+                .withNics(nics);
+    }
+
+    public static boolean is(@Nullable Vm vm) {
+        return vm != null && !vm.disks().isEmpty() && origin(vm.disks().getFirst()) != null;
+    }
+
+    /** Null: it is no disk of a copy. */
+    public static @Nullable Origin origin(Disk disk) {
+        String name = disk.volume();
+        return name.startsWith(".") && name.matches(NAME)
+                ? new Origin(name.substring(TAG_LENGTH + 2), name.substring(1, TAG_LENGTH + 1))
+                : null;
+    }
+
+    /** Whether this VM is a copy that reads this volume. */
+    public static boolean reads(Vm vm, DatastoreId datastore, String volume) {
+        return is(vm)
+                && vm.disks().stream()
+                        .anyMatch(disk -> disk.datastore().equals(datastore)
+                                && origin(disk) instanceof Origin origin
+                                && origin.volume().equals(volume));
+    }
+}
