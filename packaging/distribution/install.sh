@@ -24,7 +24,7 @@ refuse() {
 
 units() {
   local unit
-  for unit in holdfast-manager.service holdfast-agent.service holdfast-agentd.service holdfast-keeper.service holdfast-agent.path holdfast-backup.service holdfast-backup.timer holdfast-supervisor.service; do
+  for unit in holdfast-manager.service holdfast-agent.service holdfast-agentd.service holdfast-keeper.service holdfast-agent.path holdfast-backup.service holdfast-backup.timer holdfast-witness.service holdfast-supervisor.service; do
     # The supervisor's is written by ha enable: only a node of a pair has it.
     [ "$unit" != holdfast-supervisor.service ] || [ -e "$units/$unit" ] || continue
     cmp -s "$here/systemd/$unit" "$units/$unit" && continue
@@ -117,6 +117,7 @@ fi
 [ ! -d /run/systemd/system ] || [ -e /etc/holdfast/supervisor.properties ] || systemctl try-restart holdfast-manager.service
 # A spare has to wait with the version that it would run.
 [ ! -d /run/systemd/system ] || [ ! -e "$units/holdfast-spare.service" ] || systemctl try-restart holdfast-spare.service
+[ ! -d /run/systemd/system ] || systemctl try-restart holdfast-witness.service
 if [ -n "$package" ]; then
   # The former one stays, for the way back. So does the lease keeper's, which no update restarts under virtual machines.
   keeper=$(readlink "/proc/$(systemctl show --value -p MainPID holdfast-keeper.service 2>/dev/null || true)/exe" || true)

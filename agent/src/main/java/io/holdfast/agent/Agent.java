@@ -219,6 +219,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         ends = new RunEnds(processes, localRuns, journal, watch, endWorkers, welcomes, keeper, this::changed);
         adoption = new Adoption(processes, localRuns, journal, ends, boot.bootId());
         leases = new Leases(configuration.hostId(), machine.mark(), areas, keeper, this);
+        leases.sites().load(configuration.stateDirectory());
         StorageWaits waits = new StorageWaits(leases);
         hypervisor = new LibVirtConnection(configuration.libvirtUri(), this);
         libvirtd = new HungLibvirtd(localRuns, waits::excused, hypervisor::connected, welcomes::startTimeoutMillis);

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ModelTest {
     private static final String PLACEMENT = "holdfast.pml";
     private static final String LEGS = "legs.pml";
+    private static final String SITES = "sites.pml";
     private static final List<String> SMALL = List.of("-DFAULTS=1", "-DMAX_RUN=3");
     private static final String NO_SELF_FENCE = "SABOTAGE_NO_SELF_FENCE";
 
@@ -46,7 +47,10 @@ class ModelTest {
     @BeforeAll
     static void begin() throws IOException {
         List<Variant> all = new ArrayList<>(List.of(
-                new Variant(PLACEMENT, AS_IT_IS), new Variant(PLACEMENT, NO_SELF_FENCE), new Variant(LEGS, AS_IT_IS)));
+                new Variant(PLACEMENT, AS_IT_IS),
+                new Variant(PLACEMENT, NO_SELF_FENCE),
+                new Variant(LEGS, AS_IT_IS),
+                new Variant(SITES, AS_IT_IS)));
         all.addAll(goals());
         all.addAll(sabotages());
         for (Variant variant : all) {
@@ -80,6 +84,13 @@ class ModelTest {
         System.out.println("two legs: " + result.states() + " states, no violation");
     }
 
+    @Test
+    void noTwoSitesRunOneLineageInAnyReachableState() throws Exception {
+        Result result = result(new Variant(SITES, AS_IT_IS));
+        assertThat(result.errors()).as(result.output()).isZero();
+        assertThat(result.states()).isGreaterThan(10_000);
+    }
+
     /** A model in which nothing is ever restarted or woken would hold, too. */
     @ParameterizedTest
     @MethodSource("goals")
@@ -103,7 +114,7 @@ class ModelTest {
 
     private static List<Variant> switches(String prefix) throws IOException {
         List<Variant> result = new ArrayList<>();
-        for (String model : List.of(PLACEMENT, LEGS)) {
+        for (String model : List.of(PLACEMENT, LEGS, SITES)) {
             Files.readAllLines(path(model), StandardCharsets.UTF_8).stream()
                     .filter(line -> line.startsWith("#ifdef " + prefix))
                     .map(line -> line.substring("#ifdef ".length()))

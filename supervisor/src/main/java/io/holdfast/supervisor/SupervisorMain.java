@@ -36,6 +36,10 @@ public final class SupervisorMain {
         if (!arguments.isEmpty() && SetupMain.NAMES.contains(arguments.getFirst())) {
             System.exit(SetupMain.run(arguments.getFirst(), arguments.subList(1, arguments.size())));
         }
+        if (!arguments.isEmpty() && arguments.getFirst().equals("witness")) {
+            WitnessMain.run(arguments.subList(1, arguments.size()));
+            return;
+        }
         Path file = CONFIGURATION;
         Path node = NODE;
         String verb = "run";
@@ -59,7 +63,7 @@ public final class SupervisorMain {
             case SupervisorLoop.ORDER_FILE -> order(settings);
             default ->
                 throw new IllegalArgumentException("'" + verb + "' is no command; commands are run, check, "
-                        + SupervisorLoop.ORDER_FILE + ", join, spare, preview, enable, disable and undo");
+                        + SupervisorLoop.ORDER_FILE + ", join, spare, witness, preview, enable, disable and undo");
         }
     }
 

@@ -93,6 +93,7 @@ public final class AgentStatusWriter {
             }
         }
         leases.grants().addTo(status.addAllHarmless(ends.harmless()));
+        leases.sites().addTo(status);
         status.addAllRuns(leases.tools().living());
         for (RunJournal.Entry end : journal.unacknowledgedEnds()) {
             status.addEndedBuilder().setVmId(end.vmId()).setRun(end.run());

@@ -54,6 +54,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final LivingRuns runs;
     private final KeptLeases leases;
     private final Parking parking;
+    private final SiteFreeze sites;
     private final SelfFence fence;
     private final WatchdogFeeder feeder;
     private final WatchdogTrial trial;
@@ -82,7 +83,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         runs = new LivingRuns(board::agent, () -> welcome, processes, watch);
         leases = new KeptLeases(host, areas, this, this);
         parking = new Parking(board.keeper().getFrozenList(), () -> welcome, this::changed, host.bootNanos());
-        fence = new SelfFence(leases, runs, parking, this::changed, host.bootNanos());
+        sites = new SiteFreeze(board.keeper().getSiteFrozenList(), board::agent, this::changed, host.bootNanos());
+        fence = new SelfFence(leases, runs, parking, sites, this::changed, host.bootNanos());
         FormerIdentity former = new FormerIdentity(processes, watchdog);
         feeder = new WatchdogFeeder(
                 watchdog,
@@ -206,6 +208,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                     .setWrittenNanos(host.bootNanos().getAsLong())
                     .setStopping(stopping || trial.underWay())
                     .setFollowsAnnouncements(true)
+                    .setKeepsSiteLeases(true)
+                    .addAllSiteFrozen(sites.list())
                     .addAllKilled(fence.killed())
                     .addAllFrozen(parking.list())
                     .addAllHarmless(runs.harmless())

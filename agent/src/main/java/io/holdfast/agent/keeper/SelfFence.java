@@ -34,16 +34,24 @@ final class SelfFence implements Runnable {
     private final KeptLeases leases;
     private final LivingRuns runs;
     private final Parking parking;
+    private final SiteFreeze sites;
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<RunId, VirtualMachine> killed = new ConcurrentHashMap<>();
     private final AtomicLong passes = new AtomicLong();
 
     /** {@code post} tells the agent of {@link #killed}. */
-    SelfFence(KeptLeases leases, LivingRuns runs, Parking parking, Runnable post, LongSupplier bootNanos) {
+    SelfFence(
+            KeptLeases leases,
+            LivingRuns runs,
+            Parking parking,
+            SiteFreeze sites,
+            Runnable post,
+            LongSupplier bootNanos) {
         this.leases = leases;
         this.runs = runs;
         this.parking = parking;
+        this.sites = sites;
         this.post = post;
         this.bootNanos = bootNanos;
     }
@@ -93,6 +101,10 @@ final class SelfFence implements Runnable {
         if (!toPark.isEmpty()) {
             killOnLoss(parking.park(List.copyOf(toPark)));
         }
+        List<GuardedRun> unfrozen = sites.step(all, parking::holds);
+        if (!unfrozen.isEmpty()) {
+            kill(unfrozen, EndCause.END_CAUSE_SELF_FENCED, "its site lease has lapsed, and it could not be frozen");
+        }
         for (GuardedRun run : parkable.values()) {
             parking.wake(run, () -> mayWake(run));
         }
@@ -101,7 +113,7 @@ final class SelfFence implements Runnable {
             known.addAll(runs.ended());
             killed.keySet().retainAll(known);
         }
-        return !doomed.isEmpty() || !toPark.isEmpty();
+        return !doomed.isEmpty() || !toPark.isEmpty() || !unfrozen.isEmpty();
     }
 
     private void killOnLoss(List<GuardedRun> doomed) {
@@ -112,6 +124,7 @@ final class SelfFence implements Runnable {
 
     private boolean mayWake(GuardedRun run) {
         return run.getWakeCount() > 0
+                && sites.held(run)
                 && run.getDatastoresList().stream()
                         .allMatch(datastore -> run.getWakeList().stream()
                                 .anyMatch(meant ->
@@ -120,7 +133,9 @@ final class SelfFence implements Runnable {
 
     /** The runs that may write without a lease. The watchdog may be fed only while there is none. */
     List<GuardedRun> uncovered() {
-        return runs.all().stream().filter(run -> !covered(run)).toList();
+        return runs.all().stream()
+                .filter(run -> !covered(run) || !sites.covered(run))
+                .toList();
     }
 
     /**

@@ -82,6 +82,12 @@ public record KeeperView(StatusBoard board, LongSupplier bootNanos) {
         return frozen(vmId, run).filter(FrozenRun::getParked).isPresent();
     }
 
+    /** The run is frozen for want of its site lease. */
+    public boolean siteFrozen(String vmId, long run) {
+        return board.keeper().getSiteFrozenList().stream()
+                .anyMatch(each -> each.getVmId().equals(vmId) && each.getRun() == run);
+    }
+
     /** The keeper has died or hangs. */
     public boolean silent() {
         return bootNanos.getAsLong() - board.keeper().getWrittenNanos() >= SILENT_NANOS;

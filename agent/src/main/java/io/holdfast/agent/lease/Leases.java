@@ -54,6 +54,7 @@ public final class Leases implements AutoCloseable {
     private final GuardedTools tools;
     private final long formerAgentNanos;
     private final Grants grants;
+    private final SiteGuard sites;
     private final Map<String, DatastoreLease> byDatastore = new ConcurrentHashMap<>();
     private final SlotChoice choice =
             new SlotChoice(LibC::bootNanos, () -> byDatastore.values().forEach(DatastoreLease::lookNow));
@@ -68,6 +69,7 @@ public final class Leases implements AutoCloseable {
         tools = new GuardedTools(keeper.board().agent().getRunsList());
         formerAgentNanos = keeper.board().agent().getWrittenNanos();
         grants = new Grants(keeper, this::worthCarrying, listener::tellKeeper);
+        sites = new SiteGuard(keeper, listener::tellKeeper);
     }
 
     /**
@@ -203,7 +205,16 @@ public final class Leases implements AutoCloseable {
 
     /** The keeper has frozen this run, so its QEMU answers nothing. */
     public boolean frozen(String vmId, long run) {
-        return keeper.frozen(vmId, run).isPresent();
+        return keeper.frozen(vmId, run).isPresent() || siteFrozen(vmId, run);
+    }
+
+    /** It is frozen for want of its site lease. */
+    public boolean siteFrozen(String vmId, long run) {
+        return keeper.siteFrozen(vmId, run);
+    }
+
+    public SiteGuard sites() {
+        return sites;
     }
 
     /** The run is frozen, with no write under way. */

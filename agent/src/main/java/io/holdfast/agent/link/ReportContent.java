@@ -83,12 +83,14 @@ public final class ReportContent {
         for (LocalRun localRun : localRuns.all()) {
             if (localRun.phase() != LocalRun.Phase.REAPED) {
                 Heartbeat heartbeat = heartbeats.of(localRun.vmId(), localRun.run());
+                boolean frozen =
+                        state(localRun) == VmState.VM_RUNNING && leases.siteFrozen(localRun.vmId(), localRun.run());
                 boolean parked = leases.parked(localRun.vmId(), localRun.run());
                 report.addVms(VirtualMachine.newBuilder()
                         .setVmId(localRun.vmId())
                         .setRun(localRun.run())
-                        .setState(parked ? VmState.VM_PARKED : state(localRun))
-                        .setDetail(localRun.detail())
+                        .setState(parked ? VmState.VM_PARKED : frozen ? VmState.VM_PAUSED : state(localRun))
+                        .setDetail(frozen ? "frozen: its site lease has lapsed" : localRun.detail())
                         .addAllLeasedDatastores(leases.releasable() ? new TreeSet<>(localRun.datastores()) : List.of())
                         .setIoError(ioErrors.concern(localRun.vmId(), localRun.run()))
                         .setWaitsForRoom(thinDisks.lacksRoom(localRun.vmId(), localRun.run()))

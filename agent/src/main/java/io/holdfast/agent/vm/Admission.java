@@ -43,6 +43,8 @@ public final class Admission {
         }
     }
 
+    private static final String SITE_LEASE = "site-lease";
+
     private final VmCommands.Parts parts;
     private final DiskWork diskWork;
 
@@ -111,6 +113,7 @@ public final class Admission {
             xml = DomainXml.of(start, environment, true);
         }
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
+        checkSiteLease(start);
         checkNotEndedElsewhere(localRun);
         return xml;
     }
@@ -138,6 +141,20 @@ public final class Admission {
             }
         }
         return leased;
+    }
+
+    /** Also asked before the keeper hears of a run: it would kill one that has no lease. */
+    public void checkSiteLease(StartVm start) throws Refusal {
+        if (parts.leases().sites().obstacle(start) instanceof String obstacle) {
+            throw new Refusal(SITE_LEASE, obstacle);
+        }
+    }
+
+    /** Every call to such a QEMU would hang. */
+    public void checkNotSiteFrozen(LocalRun run) throws Refusal {
+        if (parts.leases().siteFrozen(run.vmId(), run.run())) {
+            throw new Refusal(SITE_LEASE, "the guest is frozen, because its site lease has lapsed");
+        }
     }
 
     public void checkNotEnded(LocalRun wanted) throws Refusal {

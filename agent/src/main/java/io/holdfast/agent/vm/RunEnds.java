@@ -106,7 +106,9 @@ public final class RunEnds {
             // A disk may have moved since the caller looked.
             LocalRun now =
                     localRuns.change(localRun.vmId(), localRun.run(), r -> r).orElse(localRun);
-            dying.kill(id(localRun), Drivers.writesNoFile(welcomes.last(), now.datastores()));
+            // A grant could have the keeper thaw such a guest in the middle of the proof.
+            boolean staysFrozen = !keeper.siteFrozen(now.vmId(), now.run());
+            dying.kill(id(localRun), staysFrozen && Drivers.writesNoFile(welcomes.last(), now.datastores()));
             endHarmless();
             return;
         }

@@ -172,6 +172,10 @@ public final class VmCommands {
                 throw new Admission.Refusal("host-stops", "the host is being shut down");
             }
             admission.checkNotEnded(localRun);
+            if (command.hasWorkOnDisks() || command.hasReceiveReplica()) {
+                parts.leases().sites().withoutGuest(start);
+            }
+            admission.checkSiteLease(start);
             added = parts.localRuns().add(localRun);
             if (!added) {
                 throw new Admission.Refusal(

@@ -61,6 +61,7 @@ public final class Waking {
         }
         try {
             admission.checkStillAllowed(epoch, wake.getGenerationsList(), run.datastores());
+            admission.checkNotSiteFrozen(run);
             for (String datastore : run.datastores()) {
                 // A parked QEMU has lost its connections, and dials the address anew.
                 parts.drivers().copies().refuse(datastore);

@@ -110,6 +110,15 @@ class LeaseKeeperTest {
     }
 
     @Test
+    void aRunWithoutItsSiteLeaseThatCannotBeFrozenStarvesTheWatchdog() throws Exception {
+        board.post(agent().addRuns(run()).putSiteLeaseUntilNanos("vm1", now()));
+        await().atMost(SOON).until(() -> view.killed("vm1", 1).isPresent());
+        long fed = Files.size(watchdog);
+        Thread.sleep(1000);
+        assertThat(Files.size(watchdog)).as("one feed may have been under way").isLessThanOrEqualTo(fed + 1);
+    }
+
+    @Test
     void withoutTheAgentALostLeaseCostsTheVmButNotTheHost() throws Exception {
         board.post(agent().addRuns(run()));
         Process qemu = process(

@@ -205,6 +205,7 @@ public final class MigrationSource {
                 .filter(r -> r.run() == migrate.getRun())
                 .orElseThrow(() -> new Admission.Refusal("not-here", "the run isn't here"));
         admission.checkStillAllowed(command.getEpoch(), migrate.getGenerationsList(), localRun.datastores());
+        admission.checkNotSiteFrozen(localRun);
         FormerMounts.refuse(parts, localRun);
         AtomicBoolean begun = new AtomicBoolean();
         parts.localRuns().change(localRun.vmId(), localRun.run(), r -> {

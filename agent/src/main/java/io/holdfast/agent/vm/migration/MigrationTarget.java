@@ -97,6 +97,7 @@ public final class MigrationTarget implements Runnable {
         boolean added = false;
         try {
             admission.checkNotEnded(localRun);
+            admission.checkSiteLease(start);
             added = parts.localRuns().add(localRun);
             if (!added) {
                 throw new Admission.Refusal(
