@@ -53,6 +53,7 @@ import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.ServiceManager;
+import io.holdfast.agent.tracking.ChangeTracking;
 import io.holdfast.agent.transfer.Uploads;
 import io.holdfast.agent.transfer.VirtV2v;
 import io.holdfast.agent.usage.UsageMeter;
@@ -151,6 +152,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final Waking waking;
     private final LiveSnapshots snapshots;
     private final GuestMemory saved;
+    private final ChangeTracking tracking;
     private final BackupJobs backups;
     private final DrillRuns drills;
     private final Devices devices;
@@ -264,6 +266,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         clocks = new GuestClocks(parts, heartbeats, Workers.bounded("clock", 4));
         saved = new GuestMemory(parts, vms, snapshots, clocks, configuration.runDirectory());
         drills = new DrillRuns(parts, vms);
+        tracking = new ChangeTracking(
+                parts, vms, saved.unpausing(), configuration.runDirectory(), configuration.stateDirectory());
         backups = new BackupJobs(
                 parts,
                 snapshots,
@@ -284,7 +288,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         networks = new Networks(
                 configuration.hostId(), welcomes, links, switches, hardware, localRuns, hypervisor, this::changed);
         target = new MigrationTarget(parts, networks::broken);
-        migrations = new MigrationPort(configuration, certificate);
+        migrations = new MigrationPort(configuration, certificate, tracking);
         source = new MigrationSource(
                 parts,
                 migrations,
@@ -375,6 +379,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("usage", new UsageSampler(localRuns, libvirt, welcomes, links.all(), space::waited, guests::all));
         daemon("backup-sweep", backups);
         daemon("drills", drills);
+        daemon("tracking", tracking);
         daemon("thaw", snapshots.thawing());
         daemon("unpause", saved.unpausing());
         daemon("io-errors", ioErrors);
@@ -481,7 +486,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 DrillRuns.concern(command)
                         ? new Work(diskWorkers, drills::start)
                         : command.getStartVm().getServedCount() == 0
-                                ? new Work(vmWorkers, vms::start)
+                                ? new Work(vmWorkers, tracking::start)
                                 : new Work(diskWorkers, start -> vms.start(start, backups.serve(start.getStartVm())));
             case STOP_VM, SHUT_DOWN_VM ->
                 new Work(command.getStopVm().getForce() ? endWorkers : graceWorkers, vms::stop);
@@ -504,7 +509,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case EXAMINE_DISK, MARK_REPLACED -> new Work(storageWorkers, examiner::carryOut);
             case PREPARE_INCOMING -> migrations.work(vmWorkers, target::prepare);
             case MIGRATE_VM -> migrations.work(migrationWorkers, source::migrate);
-            case RESUME_VM -> migrations.work(vmWorkers, target::resume);
+            case RESUME_VM -> migrations.work(vmWorkers, resume -> tracking.resume(resume, target::resume));
             case CANCEL_MIGRATION -> migrations.work(endWorkers, source::cancel);
             case CREATE_VOLUME, MAKE_SEED -> new Work(storageWorkers, volumes::create);
             case DELETE_VOLUME -> new Work(storageWorkers, volumes::delete);
@@ -603,6 +608,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         ReportContent.addLeases(report, leases, space, slots);
         ReportContent.addVms(report, localRuns, leases, journal, heartbeats, ioErrors, thinDisks);
         source.addProgress(report);
+        tracking.addTo(report);
         vms.addGuestViews(report);
         tuning.weights().addTo(report);
         ReportContent.addLoad(report, facts);

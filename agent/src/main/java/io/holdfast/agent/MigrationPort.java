@@ -8,6 +8,7 @@ import io.holdfast.agent.link.PeerProbe;
 import io.holdfast.agent.link.PeerServer;
 import io.holdfast.agent.qualify.Measurements;
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.tracking.ChangeTracking;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.migration.MigrationTarget;
 import io.holdfast.agent.vm.migration.PeerTunnels;
@@ -29,11 +30,13 @@ final class MigrationPort implements PeerTunnels, Measurements.Way {
 
     private final AgentConfiguration configuration;
     private final OwnCertificate certificate;
+    private final ChangeTracking tracking;
     private final ExecutorService workers = Workers.bounded("peer", 8);
     private volatile @Nullable PeerClient tunnels;
     private volatile @Nullable PeerServer listening;
 
-    MigrationPort(AgentConfiguration configuration, OwnCertificate certificate) {
+    MigrationPort(AgentConfiguration configuration, OwnCertificate certificate, ChangeTracking tracking) {
+        this.tracking = tracking;
         this.configuration = configuration;
         this.certificate = certificate;
     }
@@ -41,7 +44,7 @@ final class MigrationPort implements PeerTunnels, Measurements.Way {
     void listen(ChannelCredentials own, MigrationTarget target, Supplier<DomainXml.Environment> environment)
             throws IOException {
         InetSocketAddress address = PeerProbe.parse(configuration.migrationAddress());
-        PeerServer server = new PeerServer(target, LIBVIRT_SOCKET, environment, certificate, workers);
+        PeerServer server = new PeerServer(target, tracking, LIBVIRT_SOCKET, environment, certificate, workers);
         try {
             server.listen(address);
         } catch (IOException e) {
@@ -52,11 +55,12 @@ final class MigrationPort implements PeerTunnels, Measurements.Way {
         }
         listening = server;
         tunnels = new PeerClient(own, certificate, address.getPort(), configuration.runDirectory(), workers);
+        tracking.fetchFrom(on(tunnels));
     }
 
     @Override
     public Tunnel open(Route route, String vmId, long targetRun) throws IOException, InterruptedException {
-        return on(tunnels).open(route, vmId, targetRun);
+        return on(tunnels).open(route, vmId, targetRun, tracking.leaving(vmId, targetRun));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.testing.TestNetwork;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupSignal;
 import io.holdfast.protocol.agent.BackupWork;
@@ -45,6 +46,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +74,8 @@ abstract class BackupRig {
     AgentProcess agent;
     long run;
     private boolean running;
+    private TestAuthority authority;
+    private @Nullable TestNetwork network;
 
     static Disk disk(String id, DiskFormat format) {
         return Disk.newBuilder()
@@ -85,12 +89,28 @@ abstract class BackupRig {
     @BeforeAll
     void start() throws Exception {
         store = Files.createDirectories(directory.resolve("store"));
-        TestAuthority authority = new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1");
+        authority = new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1");
+        network = newNetwork();
+        startHost(1);
+    }
+
+    /** Null: there is only one host. */
+    @Nullable
+    TestNetwork newNetwork() throws Exception {
+        return null;
+    }
+
+    /** Makes host 1 or 2 the one that is spoken to. */
+    final void startHost(int number) throws Exception {
+        String suffix = network == null ? "" : "-" + number;
+        Welcome.Builder welcome = Welcome.newBuilder().setLeaseSlot(number - 1);
+        if (network != null) {
+            welcome.addPeersBuilder().setHostId("host-" + (3 - number)).setLeaseSlot(2 - number);
+        }
         manager = new FakeManager(
                 authority,
                 "127.0.0.1",
-                Welcome.newBuilder()
-                        .setClusterId("cluster-1")
+                welcome.setClusterId("cluster-1")
                         .setReportIntervalMillis(500)
                         .setLease(LeaseProfile.newBuilder()
                                 .setRenewMillis(500)
@@ -102,13 +122,22 @@ abstract class BackupRig {
                                 .setClockRateErrorPpm(10_000))
                         .addDatastores(datastore())
                         .build());
-        host = new TestHost(directory.resolve("host"), manager.port());
-        Path tools = Files.createDirectories(directory.resolve("agent/bin"));
+        host = new TestHost(directory.resolve("host" + suffix), manager.port(), network, number);
+        Path tools = Files.createDirectories(directory.resolve("agent" + suffix + "/bin"));
         for (String tool : List.of("restic", "virsh")) {
             Files.copy(Path.of("src/test/resources/backup-tools", tool), tools.resolve(tool));
             Files.setPosixFilePermissions(tools.resolve(tool), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        agent = new AgentProcess(directory.resolve("agent"), authority, "host-1", 7443, host.enter()).start();
+        agent = new AgentProcess(directory.resolve("agent" + suffix), authority, "host-" + number, 7443, host.enter());
+        if (network != null) {
+            agent.with("migration.address", "0.0.0.0:7421");
+        }
+        if (number == 2) {
+            authority.issueAgent("host-2");
+            agent.with("tls.certificate", authority.file("host-2.pem").toString())
+                    .with("tls.key", authority.file("host-2.key").toString());
+        }
+        agent.start();
         manager.awaitReport("linked", SOON, report -> report.getLeasesCount() == 1);
         manager.ask(
                 Command.newBuilder()
@@ -154,6 +183,9 @@ abstract class BackupRig {
         agent.close();
         host.close();
         manager.close();
+        if (network != null) {
+            network.close();
+        }
     }
 
     static BackupWork.Builder browse(BrowseDisk.Action action, String path) {
@@ -210,21 +242,28 @@ abstract class BackupRig {
 
     /** Gives the complaint. */
     String start(StartVm.Builder disks) {
-        CommandResult started = manager.ask(
-                Command.newBuilder()
-                        .setStartVm(disks.setVmId(VM)
-                                .setVmName("vm1")
-                                .setRun(++run)
-                                .setCpuCores(1)
-                                .setMemoryBytes(32L << 20)
-                                .setHardware(Hardware.newBuilder()
-                                        .setDevices(GuestDevices.newBuilder().setDiskBus(bus())))
-                                .addGenerations(LeaseGeneration.newBuilder()
-                                        .setDatastoreId("nfs-1")
-                                        .setGeneration(generation()))),
-                SOON);
+        run++;
+        CommandResult started = manager.ask(Command.newBuilder().setStartVm(definition(disks)), SOON);
         running = started.getOutcome() == Outcome.DONE;
         return started.getMessage();
+    }
+
+    StartVm.Builder definition(StartVm.Builder disks) {
+        return disks.setVmId(VM)
+                .setVmName("vm1")
+                .setRun(run)
+                .setCpuCores(1)
+                .setMemoryBytes(32L << 20)
+                .setHardware(Hardware.newBuilder()
+                        .setDevices(GuestDevices.newBuilder().setDiskBus(bus())))
+                .addGenerations(lease());
+    }
+
+    LeaseGeneration lease() {
+        return LeaseGeneration.newBuilder()
+                .setDatastoreId("nfs-1")
+                .setGeneration(generation())
+                .build();
     }
 
     /** Must succeed in silence. */
@@ -240,7 +279,7 @@ abstract class BackupRig {
     }
 
     /** The runs take turns. */
-    private DiskBus bus() {
+    DiskBus bus() {
         return run % 2 == 1 ? DiskBus.VIRTIO_SCSI : DiskBus.VIRTIO_BLK;
     }
 

@@ -182,6 +182,9 @@ final class AgentRouter implements AgentListener {
         hosts.unsavedTpms(id, report.getUnsavedTpmsMap());
         hosts.disk(id, new DiskSpace(report.getDiskFreeBytes(), report.getDiskTotalBytes(), report.getDiskReadOnly()));
         clusters.of(id).ifPresent(loop -> {
+            if (runner instanceof CommandRunner commands) {
+                commands.formerRuns().reported(loop.state(), id, report);
+            }
             SlotKeys.Checked checked = configurations.slotKeys().check(loop.state(), id, report);
             var translated = AgentReports.report(
                     checked.report(), vms.of(id, report, loop.state().vms()));

@@ -12,14 +12,22 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.holdfast.agent.system.GnuTls;
+import io.holdfast.agent.tracking.ChangeTracking;
 import io.holdfast.agent.vm.migration.MigrationXml;
 import io.holdfast.agent.vm.migration.PeerTunnels;
+import io.holdfast.agent.vm.migration.PeerTunnels.Route;
+import io.holdfast.agent.vm.migration.PeerTunnels.Tunnel;
+import io.holdfast.agent.vm.migration.PeerTunnels.Unreachable;
+import io.holdfast.protocol.agent.FormerRun;
 import io.holdfast.protocol.peer.Accepted;
 import io.holdfast.protocol.peer.AgentPeerGrpc;
 import io.holdfast.protocol.peer.Opening;
 import io.holdfast.protocol.peer.ToSource;
 import io.holdfast.protocol.peer.ToTarget;
+import io.holdfast.protocol.peer.TrackingPiece;
+import io.holdfast.protocol.peer.TrackingQuestion;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -45,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * Connects this host's libvirtd with that of another host, through the two agents. Here libvirtd connects to a socket
  * in the run directory. Between the agents the connection is secured by mutual TLS, as to the managers.
  */
-public final class PeerClient implements PeerTunnels {
+public final class PeerClient implements ChangeTracking.Peers {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
     private static final int CONNECT_MILLIS = 3000;
     static final int DEAD_PEER_MILLIS = 5000;
@@ -53,6 +61,8 @@ public final class PeerClient implements PeerTunnels {
     private static final int AHEAD_BYTES = 1 << 20;
 
     private static final int ACCEPT_SECONDS = 20;
+    private static final int FETCH_SECONDS = 15;
+    private static final int FETCH_POLL_MILLIS = 50;
     private static final long MEASURE_NANOS = 3_000_000_000L;
 
     private final ChannelCredentials credentials;
@@ -90,12 +100,43 @@ public final class PeerClient implements PeerTunnels {
     }
 
     @Override
-    public Tunnel open(Route route, String vmId, long targetRun) throws IOException, InterruptedException {
+    public void fetch(String vmId, FormerRun former, Path into) throws IOException, InterruptedException {
+        ManagedChannel channel = channel(new Route(former.getHostId(), former.getAddress(), 1));
+        try (OutputStream out = Files.newOutputStream(into)) {
+            var peer = AgentPeerGrpc.newBlockingStub(channel).withDeadlineAfter(FETCH_SECONDS, TimeUnit.SECONDS);
+            TrackingQuestion.Builder asked =
+                    TrackingQuestion.newBuilder().setVmId(vmId).setRun(former.getRun());
+            TrackingPiece piece;
+            do {
+                piece = peer.trackingFile(asked.build());
+                piece.getData().writeTo(out);
+                asked.setOffset(asked.getOffset() + piece.getData().size());
+                if (piece.getData().isEmpty()) {
+                    Thread.sleep(FETCH_POLL_MILLIS);
+                }
+            } while (!piece.getLast());
+        } catch (StatusRuntimeException e) {
+            throw new IOException("host " + former.getHostId() + " gives no tracking file: " + e.getMessage(), e);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /**
+     * See {@link PeerTunnels#open}.
+     *
+     * @param trackedRun will leave a tracking file; 0: none will
+     */
+    public Tunnel open(Route route, String vmId, long targetRun, long trackedRun)
+            throws IOException, InterruptedException {
         String hostId = route.hostId();
         String address = route.address();
         ManagedChannel channel = channel(route);
-        Opening opening =
-                Opening.newBuilder().setVmId(vmId).setTargetRun(targetRun).build();
+        Opening opening = Opening.newBuilder()
+                .setVmId(vmId)
+                .setTargetRun(targetRun)
+                .setTrackedRun(trackedRun)
+                .build();
         Call control = new Call();
         Way way = new Way(channel, control, MemoryWay.of(vmId, targetRun));
         try {

@@ -11,13 +11,17 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.holdfast.agent.tracking.ChangeTracking;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.migration.MigrationTarget;
+import io.holdfast.protocol.agent.FormerRun;
 import io.holdfast.protocol.peer.Accepted;
 import io.holdfast.protocol.peer.AgentPeerGrpc;
 import io.holdfast.protocol.peer.Opening;
 import io.holdfast.protocol.peer.ToSource;
 import io.holdfast.protocol.peer.ToTarget;
+import io.holdfast.protocol.peer.TrackingPiece;
+import io.holdfast.protocol.peer.TrackingQuestion;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -50,6 +54,7 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
     private static final int MEASURE_SECONDS = 60;
 
     private final MigrationTarget target;
+    private final ChangeTracking tracking;
     private final Path libvirtSocket;
     private final Supplier<DomainXml.Environment> host;
     private final OwnCertificate certificate;
@@ -62,12 +67,14 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
     /** {@code host}: what a domain needs of this host. */
     public PeerServer(
             MigrationTarget target,
+            ChangeTracking tracking,
             Path libvirtSocket,
             Supplier<DomainXml.Environment> host,
             OwnCertificate certificate,
             Executor executor) {
         this.certificate = certificate;
         this.target = target;
+        this.tracking = tracking;
         this.libvirtSocket = libvirtSocket;
         this.host = host;
         this.executor = executor;
@@ -163,6 +170,18 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
         answer.onCompleted();
     }
 
+    @Override
+    public void trackingFile(TrackingQuestion asked, StreamObserver<TrackingPiece> answer) {
+        try {
+            answer.onNext(tracking.piece(asked));
+            answer.onCompleted();
+        } catch (IOException e) {
+            answer.onError(Status.NOT_FOUND
+                    .withDescription("that run has left no tracking file")
+                    .asRuntimeException());
+        }
+    }
+
     private void announce(InetSocketAddress from, List<Integer> ports, Consumer<MemoryLine> use) {
         ports.stream()
                 .limit(MemoryLines.MOST_STREAMS)
@@ -226,6 +245,11 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
             } else {
                 target.catchUp(vm);
                 target.open(sourceHost, vm, run, close);
+                if (opening.getTrackedRun() != 0) {
+                    FormerRun.Builder former = FormerRun.newBuilder().setRun(opening.getTrackedRun());
+                    former.setHostId(sourceHost).setAddress(from.getAddress().getHostAddress());
+                    tracking.expect(vm, run, former.build());
+                }
             }
             opened = opening;
             LOG.info("host {} is let through for VM {} run {}{}", sourceHost, vm, run, memory ? ": memory" : "");

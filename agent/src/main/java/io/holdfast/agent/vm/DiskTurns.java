@@ -29,9 +29,6 @@ public final class DiskTurns {
         /** Before a live move. */
         default void moves(LocalRun run, long targetRun) {}
 
-        /** After a live move that has failed. */
-        default void stays(LocalRun run) {}
-
         /** QEMU would refuse a cut. */
         default boolean records(String vmId) {
             return false;
@@ -93,12 +90,17 @@ public final class DiskTurns {
 
     /** The turn of a cut. Never waits. Empty: there is other work, or the run starts, moves or ends. */
     public synchronized Optional<Turn> tryAlone(String vmId, long run) {
-        Turn turn = new Turn(vmId, true);
         boolean steady = runs.apply(vmId)
                 .filter(r -> r.run() == run && r.lasting() && r.transfer() == LocalRun.Transfer.NONE)
                 .filter(r -> r.phase() == LocalRun.Phase.RUNNING || r.phase() == LocalRun.Phase.PAUSED)
                 .isPresent();
-        if (!steady || tracker.records(vmId) || turn.wanted() || held.stream().anyMatch(turn::excludes)) {
+        return steady && !tracker.records(vmId) ? reserve(vmId) : Optional.empty();
+    }
+
+    /** The same in any phase of a run. */
+    public synchronized Optional<Turn> reserve(String vmId) {
+        Turn turn = new Turn(vmId, true);
+        if (turn.wanted() || held.stream().anyMatch(turn::excludes)) {
             return Optional.empty();
         }
         held.add(turn);

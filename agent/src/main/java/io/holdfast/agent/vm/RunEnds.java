@@ -74,8 +74,8 @@ public final class RunEnds {
     }
 
     /** Names work of a few seconds at most, done after a process has been reaped and before its end is reported. */
-    void beforeReport(Consumer<LocalRun> work) {
-        beforeReport = work;
+    public synchronized void beforeReport(Consumer<LocalRun> work) {
+        beforeReport = beforeReport.andThen(work);
     }
 
     /** Libvirt told why a domain stopped. */

@@ -13,6 +13,7 @@ import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.CommandSigner;
+import io.holdfast.manager.link.FormerRuns;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.SanRequests;
 import io.holdfast.manager.link.SourceRenewals;
@@ -47,6 +48,7 @@ public final class CommandRunner {
     private final CommandSigner signer;
     private final PowerControl power;
     private final HostSigns signs = new HostSigns();
+    private final FormerRuns formerRuns = new FormerRuns();
     private final Ledger ledger;
     private final CephRequests ceph;
     private final ManagerClock clock;
@@ -92,6 +94,11 @@ public final class CommandRunner {
     /** The core compares signs of life, so all reads must count them alike. */
     public HostSigns signs() {
         return signs;
+    }
+
+    /** It must hear of every report and commit. */
+    public FormerRuns formerRuns() {
+        return formerRuns;
     }
 
     /** Never blocks. */
@@ -181,6 +188,7 @@ public final class CommandRunner {
             ManagerMessage.Builder whole = message.toBuilder();
             StartVm.Builder vm = whole.getCommandBuilder().getStartVmBuilder();
             starts.accept(loop.state(), vm);
+            formerRuns.complete(loop.state(), vm);
             arrivals.complete(loop.state(), command.host(), vm);
             message = whole.build();
         } else if (message.getCommand().hasPrepareIncoming()) {

@@ -292,6 +292,7 @@ public final class Leading {
             if (changes.stream().anyMatch(AgentConfigurations::concernsAgents)) {
                 tellAgents(state);
             }
+            runner.formerRuns().committed(changes);
             copies.changed(state, changes);
             live.stepped(state, changes, lines);
         }

@@ -498,7 +498,7 @@ public final class AgentCommands {
                 .build();
     }
 
-    private static String withoutPort(String address) {
+    static String withoutPort(String address) {
         int colon = address.indexOf(':');
         return colon < 0 ? address : address.substring(0, colon);
     }

@@ -66,7 +66,7 @@ public final class GuestMemory {
     }
 
     /** Looks after guests that were left paused; for a thread of its own. */
-    public Runnable unpausing() {
+    public OwnPauses unpausing() {
         return pauses;
     }
 

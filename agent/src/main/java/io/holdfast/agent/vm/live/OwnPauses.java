@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Guests that the agent has paused for their memory. None stays paused when libvirtd is away or the agent dies in
- * between. {@link #run} belongs to a thread of its own.
+ * Guests that the agent has paused for their memory or their bitmaps. None stays paused when libvirtd is away or the
+ * agent dies in between. {@link #run} belongs to a thread of its own.
  */
-final class OwnPauses implements Runnable {
+public final class OwnPauses implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(OwnPauses.class);
     private static final long PERIOD_MILLIS = 1000;
     private static final String LOADS = "loads";
@@ -41,13 +41,13 @@ final class OwnPauses implements Runnable {
      *
      * @param loads it has no memory yet
      */
-    void begin(String uuid, long run, boolean loads) throws IOException {
+    public void begin(String uuid, long run, boolean loads) throws IOException {
         wanted.add(marker(uuid, run));
         Files.writeString(marker(uuid, run), loads ? LOADS : "");
     }
 
     /** Lets the guest go on, now or as soon as that can be done. */
-    void end(String uuid, long run) {
+    public void end(String uuid, long run) {
         settle(marker(uuid, run));
         wanted.remove(marker(uuid, run));
     }
@@ -80,10 +80,13 @@ final class OwnPauses implements Runnable {
         if (parts.leases().frozen(run.vmId(), run.run())) {
             return false;
         }
-        if (parts.hypervisor().pause(run.uuid()) == Hypervisor.Pause.WISHED) {
+        Hypervisor.Pause pause = parts.hypervisor().pause(run.uuid());
+        if (pause == Hypervisor.Pause.WISHED) {
             parts.hypervisor().resume(run.uuid());
+            return true;
         }
-        return true;
+        // Libvirt may still be making the QEMU that a former agent has asked for.
+        return pause == Hypervisor.Pause.NOT || run.phase() != LocalRun.Phase.STARTING;
     }
 
     @Override

@@ -284,7 +284,6 @@ public final class MigrationSource {
             LOG.warn("VM {} run {} isn't handed over: {}", localRun.vmId(), localRun.run(), e.getMessage());
             notOutgoing(localRun);
             settle(localRun);
-            parts.localRuns().turns().tracker().stays(localRun);
             return Results.failed(id, asked + e.getMessage());
         }
         // An adoption reads the target's run from the end of this text.
