@@ -57,7 +57,7 @@ public sealed interface Command {
     }
 
     /**
-     * Start one run of a VM.
+     * Start one run of a VM. The record of a replica says what its run does ({@code Replica.workOf}).
      *
      * @param work what the run does to the VM's disks in place of running its guest; empty: the guest runs
      * @param memory from which the guest goes on; null: it boots

@@ -21,6 +21,7 @@ import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.HaMode;
+import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.volumes.Definitions;
 import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.SnapshotId;
@@ -490,6 +491,9 @@ public sealed interface Request {
 
     /** A person has read why a VM is unverified, and takes its record as it stands. */
     record AcceptVm(VmId vm) implements Request {}
+
+    /** About a plan with two sites. */
+    record Site(SiteRequest asked) implements Request {}
 
     /** Pause or resume HA. */
     record SetHaMode(HaMode mode) implements Request {}

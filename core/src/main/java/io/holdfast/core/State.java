@@ -217,6 +217,11 @@ public final class State {
         return health;
     }
 
+    /** {@link #liveOn} without the replicas. */
+    public PSortedSet<VmId> guestsOn(HostId host) {
+        return stored.withoutReplicas(liveOn(host));
+    }
+
     /** VMs of which a process may be alive on this host. */
     public PSortedSet<VmId> liveOn(HostId host) {
         return liveOn.getOrDefault(host, TreePSet.empty());

@@ -329,6 +329,11 @@ public final class StepDraft extends StepView {
         return found == null ? TreePSet.empty() : found;
     }
 
+    /** {@link #liveOn} without the replicas. */
+    public PSortedSet<VmId> guestsOn(HostId host) {
+        return stored.withoutReplicas(liveOn(host));
+    }
+
     public void put(Failover value) {
         failovers = failovers.plus(value.id(), value);
         touchedFailovers = touchedFailovers.plus(value.id());

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
 import org.pcollections.PVector;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
@@ -55,6 +56,7 @@ public final class StoredState {
     private PSortedMap<VmId, Snapshot> suspended = TreePMap.empty();
     private PSortedMap<VmId, SnapshotPlan> snapshotPlans = TreePMap.empty();
     private PSortedMap<VmId, Vm> vms = TreePMap.empty();
+    private PSortedMap<VmId, Vm> replicated = TreePMap.empty();
     private PSortedMap<RuleId, Rule> rules = TreePMap.empty();
     private PSortedMap<String, Service> services = TreePMap.empty();
     private PSortedMap<VmId, GuestFence> fences = TreePMap.empty();
@@ -84,6 +86,7 @@ public final class StoredState {
         suspended = other.suspended;
         snapshotPlans = other.snapshotPlans;
         vms = other.vms;
+        replicated = other.replicated;
         rules = other.rules;
         services = other.services;
         fences = other.fences;
@@ -153,8 +156,15 @@ public final class StoredState {
             case Change.PutSnapshotPlan put ->
                 snapshotPlans = snapshotPlans.plus(put.plan().vm(), put.plan());
             case Change.RemoveSnapshotPlan remove -> snapshotPlans = snapshotPlans.minus(remove.vm());
-            case Change.PutVm put -> vms = vms.plus(put.vm().id(), put.vm());
-            case Change.RemoveVm remove -> vms = vms.minus(remove.vm());
+            case Change.PutVm put -> {
+                Vm vm = put.vm();
+                vms = vms.plus(vm.id(), vm);
+                replicated = vm.replica() == null ? replicated.minus(vm.id()) : replicated.plus(vm.id(), vm);
+            }
+            case Change.RemoveVm remove -> {
+                vms = vms.minus(remove.vm());
+                replicated = replicated.minus(remove.vm());
+            }
             case Change.PutRule put -> rules = rules.plus(put.rule().id(), put.rule());
             case Change.RemoveRule remove -> rules = rules.minus(remove.rule());
             case Change.PutService put -> services = services.plus(put.service().name(), put.service());
@@ -308,6 +318,28 @@ public final class StoredState {
     /** Virtual machines by id. */
     public PSortedMap<VmId, Vm> vms() {
         return vms;
+    }
+
+    /** The VMs that have a {@link Vm#replica}, in any role. */
+    public PSortedMap<VmId, Vm> replicated() {
+        return replicated;
+    }
+
+    /** Those of one plan. */
+    public List<Vm> members(String plan) {
+        return replicated.values().stream()
+                .filter(vm -> vm.part().plan().equals(plan))
+                .toList();
+    }
+
+    public boolean onStandby(VmId id) {
+        return !replicated.isEmpty() && replicated.get(id) instanceof Vm vm && vm.onStandby();
+    }
+
+    PSortedSet<VmId> withoutReplicas(PSortedSet<VmId> all) {
+        return replicated.isEmpty()
+                ? all
+                : all.minusAll(all.stream().filter(this::onStandby).toList());
     }
 
     /** Rules by id. */

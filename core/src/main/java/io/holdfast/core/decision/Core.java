@@ -22,8 +22,10 @@ import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.GuestHeartbeats;
+import io.holdfast.core.decision.recovery.HomeHolds;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.Recoveries;
+import io.holdfast.core.decision.recovery.ReplicaRuns;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.Services;
 import io.holdfast.core.decision.recovery.WritesInFlight;
@@ -66,6 +68,7 @@ public final class Core {
             return new Step(state, List.of(), List.of(), rejected);
         }
         if (turn.leading) {
+            HomeHolds.review(turn);
             boolean due = turn.planDue;
             RestartPlanning.run(turn);
             MigrationPlanning.run(turn, due);
@@ -166,6 +169,7 @@ public final class Core {
             return;
         }
         WritesInFlight.resume(turn); // Before the reports, which may name a run to wake.
+        HomeHolds.resume(turn);
         Suspicions.restoreHolds(turn);
         Degradations.restore(turn);
         SharedVolumes.review(turn);
@@ -201,6 +205,7 @@ public final class Core {
         }
         SuspectProbing.tick(turn);
         IsolationProofs.seekOnReportingHosts(turn);
+        ReplicaRuns.tick(turn);
         Recoveries.resendStarts(turn);
         Recoveries.tellReasons(turn);
         LiveMigrations.tick(turn);

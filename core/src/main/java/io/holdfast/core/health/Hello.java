@@ -20,6 +20,7 @@ import java.util.Set;
  * @param knowsTuning it knows tuning, limits, NFS exports, and moves in several streams
  * @param knowsMemory it saves the memory of a guest, and lets a guest go on from it
  * @param knowsLinksAndShares it knows disconnected network adapters, CPU shares and reservations
+ * @param knowsReplication it sends and receives points, and knows site leases
  */
 public record Hello(
         String bootId,
@@ -39,7 +40,8 @@ public record Hello(
         Set<String> machineTypes,
         boolean knowsTuning,
         boolean knowsMemory,
-        boolean knowsLinksAndShares) {
+        boolean knowsLinksAndShares,
+        boolean knowsReplication) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -71,6 +73,7 @@ public record Hello(
                 true,
                 true,
                 Set.of(),
+                true,
                 true,
                 true,
                 true);
@@ -105,7 +108,8 @@ public record Hello(
                 types,
                 knowsTuning,
                 knowsMemory,
-                knowsLinksAndShares);
+                knowsLinksAndShares,
+                knowsReplication);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -133,6 +137,7 @@ public record Hello(
                 false,
                 false,
                 Set.of(),
+                false,
                 false,
                 false,
                 false);

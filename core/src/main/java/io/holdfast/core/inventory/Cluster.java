@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param networks names of the business networks that VMs may be attached to
  * @param nextLeaseSlot where the search for the next host's slot begins, 0..250
  * @param cpuBaselines one for each vendor; it is pinned when the first VM with the CPU model auto starts on such a host
+ * @param homes of its recovery plans with two sites
  */
 public record Cluster(
         ClusterId id,
@@ -17,7 +19,8 @@ public record Cluster(
         List<String> networks,
         List<DistributedSwitch> switches,
         int nextLeaseSlot,
-        List<CpuBaseline> cpuBaselines) {
+        List<CpuBaseline> cpuBaselines,
+        List<Home> homes) {
     /** How many hosts a cluster can have at a time: the lease area has this many slots. */
     public static final int LEASE_SLOTS = 250;
 
@@ -28,31 +31,32 @@ public record Cluster(
         networks = List.copyOf(networks);
         switches = List.copyOf(switches);
         cpuBaselines = List.copyOf(cpuBaselines);
+        homes = List.copyOf(homes);
     }
 
     /** A new cluster with default settings. */
     public static Cluster of(ClusterId id, String name) {
-        return new Cluster(id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0, List.of());
+        return new Cluster(id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0, List.of(), List.of());
     }
 
     /** This cluster under another name. */
     public Cluster withName(String other) {
-        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot, cpuBaselines);
+        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes);
     }
 
     /** This cluster with other settings. */
     public Cluster withSettings(ClusterSettings other) {
-        return new Cluster(id, name, other, networks, switches, nextLeaseSlot, cpuBaselines);
+        return new Cluster(id, name, other, networks, switches, nextLeaseSlot, cpuBaselines, homes);
     }
 
     /** This cluster with other networks. */
     public Cluster withNetworks(List<String> other) {
-        return new Cluster(id, name, settings, other, switches, nextLeaseSlot, cpuBaselines);
+        return new Cluster(id, name, settings, other, switches, nextLeaseSlot, cpuBaselines, homes);
     }
 
     /** This cluster with other distributed switches. */
     public Cluster withSwitches(List<DistributedSwitch> other) {
-        return new Cluster(id, name, settings, networks, other, nextLeaseSlot, cpuBaselines);
+        return new Cluster(id, name, settings, networks, other, nextLeaseSlot, cpuBaselines, homes);
     }
 
     /** The distributed switch of this name, or null. */
@@ -70,12 +74,39 @@ public record Cluster(
 
     /** This cluster after its next lease slot has been given away. */
     public Cluster withNextLeaseSlot(int other) {
-        return new Cluster(id, name, settings, networks, switches, other, cpuBaselines);
+        return new Cluster(id, name, settings, networks, switches, other, cpuBaselines, homes);
     }
 
     /** This cluster with other CPU baselines. */
     public Cluster withCpuBaselines(List<CpuBaseline> other) {
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, other);
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, other, homes);
+    }
+
+    /** Null: it has no plan with this id. */
+    public @Nullable Home home(String plan) {
+        for (Home home : homes) {
+            if (home.plan().equals(plan)) {
+                return home;
+            }
+        }
+        return null;
+    }
+
+    /** Null: the VM is in no plan with two sites. */
+    public @Nullable Home homeOf(Vm vm) {
+        return vm.replica() instanceof Replica part ? home(part.plan()) : null;
+    }
+
+    public Cluster withHome(Home home) {
+        List<Home> all = new ArrayList<>(withoutHome(home.plan()).homes);
+        all.add(home);
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, all);
+    }
+
+    public Cluster withoutHome(String plan) {
+        List<Home> left =
+                homes.stream().filter(home -> !home.plan().equals(plan)).toList();
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, left);
     }
 
     /** Null: none is pinned for this vendor. */

@@ -2,6 +2,7 @@ package io.holdfast.core.inventory;
 
 import io.holdfast.core.cpu.CpuAllocation;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits on its disks and cards
  * @param cpu its CPU shares and its reservation
  * @param nestedVirtualization its guest can be a hypervisor, from its next start on
+ * @param replica its part in a plan with two sites; null: it is not replicated
  */
 public record Vm(
         VmId id,
@@ -48,7 +50,8 @@ public record Vm(
         String folder,
         IoLimits limits,
         CpuAllocation cpu,
-        boolean nestedVirtualization) {
+        boolean nestedVirtualization,
+        @Nullable Replica replica) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
 
@@ -102,7 +105,8 @@ public record Vm(
                 "",
                 IoLimits.NONE,
                 CpuAllocation.USUAL,
-                false);
+                false,
+                null);
     }
 
     /** A VM of the kind that all were once. */
@@ -157,7 +161,23 @@ public record Vm(
 
     /** The disks that its guest sees. */
     public List<Disk> guestDisks() {
-        return disks.stream().filter(disk -> !disk.firmware()).toList();
+        return disks.stream()
+                .filter(disk -> !disk.firmware() && !(onStandby() && Replica.isJournal(disk)))
+                .toList();
+    }
+
+    /** It stands for a VM of the peer site, and its guest must not run. */
+    public boolean onStandby() {
+        return replica != null && replica.role() != Replica.Role.PRIMARY;
+    }
+
+    /** {@link #replica} of a VM that is known to have one. */
+    public Replica part() {
+        return Objects.requireNonNull(replica);
+    }
+
+    public Vm withReplica(@Nullable Replica other) {
+        return but().replica(other).build();
     }
 
     /** Datastores with a disk of this VM, read-only ones included, each once, sorted. */
@@ -360,6 +380,7 @@ public record Vm(
         private IoLimits limits;
         private CpuAllocation cpu;
         private boolean nestedVirtualization;
+        private @Nullable Replica replica;
 
         private Builder(Vm vm) {
             id = vm.id;
@@ -386,6 +407,7 @@ public record Vm(
             limits = vm.limits;
             cpu = vm.cpu;
             nestedVirtualization = vm.nestedVirtualization;
+            replica = vm.replica;
         }
 
         public Builder name(String other) {
@@ -498,6 +520,11 @@ public record Vm(
             return this;
         }
 
+        public Builder replica(@Nullable Replica other) {
+            replica = other;
+            return this;
+        }
+
         public Vm build() {
             return new Vm(
                     id,
@@ -523,7 +550,8 @@ public record Vm(
                     folder,
                     limits,
                     cpu,
-                    nestedVirtualization);
+                    nestedVirtualization,
+                    replica);
         }
     }
 }

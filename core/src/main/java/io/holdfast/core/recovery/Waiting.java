@@ -42,6 +42,9 @@ public record Waiting(Reason reason, List<String> arguments) {
         VOLUME_IN_USE(Message.WAIT_VOLUME_IN_USE),
         /** The lease slot of a host that is not in the inventory lists it. */
         ON_STRANGER(Message.WAIT_ON_STRANGER),
+        NOT_AT_HOME(Message.WAIT_NOT_AT_HOME),
+        /** The peer site may have taken its plan over. */
+        HOME_UNCONFIRMED(Message.WAIT_HOME_UNCONFIRMED),
         /** One of its disks is still being made. */
         DISK_UNFINISHED(Message.WAIT_DISK_UNFINISHED),
         /** The disks hold neither what they did nor what a snapshot did. */

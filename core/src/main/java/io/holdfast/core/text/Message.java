@@ -213,6 +213,21 @@ public enum Message implements Wording {
             "The guest of {0} can neither write nor answer any more (up to run {1}): {2}.",
             "{0} 的客户机已无法写入或应答（至运行编号 {1}）：{2}。"),
     VM_HELD(WARNING, "{0} is held down, as {1} has asked.", "按 {1} 的要求，{0} 保持关机。"),
+    HOME_GIVEN_AWAY("Recovery plan {0} was handed over to the peer site.", "恢复计划 {0} 已移交给对端站点。"),
+    HOME_TAKEN("{1} has made this site the primary of recovery plan {0}: {2}.", "{1} 已将本站点设为恢复计划 {0} 的主站点：{2}。"),
+    HOME_LOST(
+            WARNING,
+            "The peer site has taken recovery plan {0} over. Its guests here are powered off.",
+            "对端站点已接管恢复计划 {0}。其在本站点的客户机将被断电。"),
+    HOME_CONFIRMED(
+            WARNING,
+            "{1} has confirmed that the peer site has not taken recovery plan {0} over.",
+            "{1} 已确认对端站点未接管恢复计划 {0}。"),
+    REPLICA_SETTLED("The disks of {0} hold a whole point. It may start at this site.", "{0} 的磁盘已处于完整的恢复点，可以在本站点启动。"),
+    REPLICA_DISK_DETACHED(
+            WARNING,
+            "The point of {0} lacks disk {1}, so its volume {2} was detached.",
+            "{0} 的恢复点不含磁盘 {1}，因此已卸载其卷 {2}。"),
     SERVICE_UP("Service {0} answers.", "服务 {0} 有应答。"),
     SERVICE_DOWN(WARNING, "Service {0} does not answer: {1}.", "服务 {0} 无应答：{1}。"),
     SERVICE_BACK("Service {0} answers again after {1} ms.", "服务 {0} 在 {1} 毫秒后恢复应答。"),
@@ -311,6 +326,8 @@ public enum Message implements Wording {
     WAIT_FROZEN(
             "it is frozen with host {0} and starts when that is back; enable the host to start it elsewhere",
             "随主机 {0} 一起冻结，待主机恢复后启动；如需在其他主机上启动，请启用该主机"),
+    WAIT_NOT_AT_HOME("this site is not its primary site", "本站点不是它的主站点"),
+    WAIT_HOME_UNCONFIRMED("the peer site may have taken recovery plan {0} over", "对端站点可能已接管恢复计划 {0}"),
     WAIT_ON_STRANGER(
             "it runs on host {0}, which is not in the inventory; shut its guest down there",
             "它运行在不在清单中的主机 {0} 上；请在那里关闭其客户机"),
@@ -704,6 +721,14 @@ public enum Message implements Wording {
             WARNING,
             "The certificate of host {0} begins only on {1}, so other hosts refuse it. The manager replaces it when both clocks are right. Check them.",
             "主机 {0} 的证书要到 {1} 才生效，因此其他主机会拒绝它。待主机与管理节点的时钟都正确后，管理节点会自动更换证书。请检查时钟。"),
+    ALARM_HOME_UNCONFIRMED(
+            ERROR,
+            "No virtual machine of recovery plan {0} starts or wakes, because the peer site may have taken it over. Repair the link, or look at that site and confirm the home of the plan.",
+            "对端站点可能已接管恢复计划 {0}，因此其虚拟机不会启动或唤醒。请修复链路，或查看对端站点后确认该计划的归属。"),
+    ALARM_REPLICA_UNSETTLED(
+            ERROR,
+            "Replica {0} can't start: {1}. Order the failover again, perhaps with an earlier point.",
+            "容灾副本 {0} 无法启动：{1}。请重新执行故障切换，必要时选择更早的恢复点。"),
     ALARM_VM_HELD(
             WARNING,
             "{1} holds {0} down. Make sure that it can't return as a primary, then: \"holdfast vm release {0}\".",

@@ -27,7 +27,7 @@ public record Lineage(
         formerNames = List.copyOf(formerNames);
     }
 
-    /** Of a volume that comes of no plain file, and is not known to have grown. */
+    /** Of a volume that comes from no plain file, and is not known to have grown. */
     public Lineage(String id, String madeAs, List<String> formerNames, String replacedBy) {
         this(id, madeAs, formerNames, replacedBy, null, 0);
     }

@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Datastore.Nfs;
 import io.holdfast.core.inventory.GuestDevices.NicModel;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.IoLimits;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
@@ -39,7 +40,9 @@ import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.PrepareIncoming;
 import io.holdfast.protocol.agent.ProbePeer;
+import io.holdfast.protocol.agent.ReceiveReplica;
 import io.holdfast.protocol.agent.ReleaseLeases;
+import io.holdfast.protocol.agent.ReplicaWork;
 import io.holdfast.protocol.agent.ResumeVm;
 import io.holdfast.protocol.agent.SanLun;
 import io.holdfast.protocol.agent.SavedMemory;
@@ -82,18 +85,28 @@ public final class AgentCommands {
         switch (command) {
             case Command.StartVm start -> {
                 StartVm vm = start(start.vm(), start.run(), start.generations());
-                if (start.memory() instanceof Memory.Load load) {
+                Replica part = start.vm().replica();
+                if (part != null && part.workOf(start.run()) instanceof Replica.Work work) {
+                    result.setReceiveReplica(ReceiveReplica.newBuilder()
+                            .setVm(vm)
+                            .setWork(ReplicaWork.newBuilder()
+                                    .setHome(work.home())
+                                    .setBase(work.base())
+                                    .setSettle(work.settle())
+                                    .setPoint(work.point())));
+                } else if (start.memory() instanceof Memory.Load load) {
                     result.setStartVm(vm.toBuilder()
                             .setMemory(SavedMemory.newBuilder()
                                     .setTag(load.tag())
                                     .setCpu(load.cpu())
                                     .setOnce(load.once())));
                 } else if (start.work().isEmpty()) {
-                    result.setStartVm(vm);
+                    result.setStartVm(
+                            vm.toBuilder().setReplicaPoint(part == null ? "" : part.pointBefore(start.run())));
                 } else {
                     // A command of its own: an agent that does not know it must not start the guest instead.
                     result.setWorkOnDisks(WorkOnDisks.newBuilder()
-                            .setVm(vm)
+                            .setVm(vm.toBuilder().clearSitePlan().clearSiteHome())
                             .addAllWork(start.work().stream()
                                     .map(AgentCommands::work)
                                     .toList()));
@@ -204,7 +217,7 @@ public final class AgentCommands {
                 .setBoot(Boot.newBuilder()
                         .setKernel(vm.boot().kernel())
                         .setInitrd(vm.boot().initrd())
-                        .setCommandLine(vm.boot().commandLine()));
+                        .setCommandLine(vm.boot().commandLine())); if (vm.replica() instanceof Replica part && part.witnessed() && !vm.onStandby()) { result.setSitePlan(part.plan()).setSiteHome(part.home()); }
         if (!vm.limits().equals(IoLimits.NONE)) {
             result.setLimits(limits(vm));
         }

@@ -79,7 +79,8 @@ public final class AgentReports {
                 Set.copyOf(hello.getMachineTypesList()),
                 hello.getKnowsTuning(),
                 hello.getKnowsMemory(),
-                hello.getKnowsLinksAndShares());
+                hello.getKnowsLinksAndShares(),
+                hello.getKnowsReplication());
     }
 
     /** A report. */

@@ -47,6 +47,7 @@ public final class CommandSigner {
             case WRITE_MAILBOX -> signLetter(command.getEpoch(), command.getWriteMailboxBuilder());
             case WRITE_WAKE_LETTER -> signLetter(command.getEpoch(), command.getWriteWakeLetterBuilder());
             case START_VM -> signStart(command.getStartVmBuilder());
+            case RECEIVE_REPLICA -> signStart(command.getReceiveReplicaBuilder().getVmBuilder());
             case WORK_ON_DISKS -> signStart(command.getWorkOnDisksBuilder().getVmBuilder());
             default -> {
                 return message;

@@ -20,6 +20,7 @@ public final class SpareGenerations {
         var command = result.getCommandBuilder();
         switch (command.getKindCase()) {
             case START_VM -> add(command.getStartVmBuilder(), leases);
+            case RECEIVE_REPLICA -> add(command.getReceiveReplicaBuilder().getVmBuilder(), leases);
             case WORK_ON_DISKS -> add(command.getWorkOnDisksBuilder().getVmBuilder(), leases);
             case PREPARE_INCOMING -> add(command.getPrepareIncomingBuilder().getVmBuilder(), leases);
             case MIGRATE_VM ->

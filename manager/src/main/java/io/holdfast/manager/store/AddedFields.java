@@ -89,6 +89,8 @@ final class AddedFields {
             Field.of(RecoveryPlan.class, "maxAgeHours", "48"),
             Field.of(RecoveryPlan.class, "lineages", "{}"),
             Field.of(Cluster.class, "cpuBaselines", "[]"),
+            Field.of(Cluster.class, "homes", "[]"),
+            Field.of(Vm.class, "replica", "null"),
             Field.of(HostFacts.class, "cpu", "null"),
             Field.of(HostFacts.class, "cpuOfThisBoot", "false"),
             Field.of(Vm.class, "nestedVirtualization", "false"),

@@ -62,10 +62,12 @@ public final class PowerFencing {
                 && patience.still();
     }
 
-    /** This VM waits for a proof, and force would bring one for each of its disks. */
+    /** This VM waits for a proof, and force would bring one for each of its disks. No guest is risked for a replica. */
     boolean reaches(Vm vm) {
         return allowed
-                && (turn.recoveries.containsKey(vm.id()) || GuestFences.doomed(turn, vm.id()))
+                && (vm.onStandby()
+                        ? turn.guestsOn(host).isEmpty()
+                        : (turn.recoveries.containsKey(vm.id()) || GuestFences.doomed(turn, vm.id())))
                 && (maySwitchOff() || datastores(vm).allMatch(each -> expires(each) || each.lockOutDriver() != null));
     }
 
@@ -80,7 +82,7 @@ public final class PowerFencing {
         }
         List<Datastore> needed = datastores(passed.stream().filter(unproven));
         boolean awaited = GuestFences.awaited(turn, host);
-        boolean spares = !patience.hangs() && !passed.containsAll(turn.liveOn(host));
+        boolean spares = !patience.hangs() && !passed.containsAll(turn.guestsOn(host));
         boolean onlyWay = needed.stream().anyMatch(each -> !expires(each) && !locksOut(each))
                 || (awaited && !IsolationProofs.watchdogCounts(turn, host));
         boolean faster = awaited || needed.stream().anyMatch(each -> patience.hangs() || !locksOut(each));

@@ -19,6 +19,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
@@ -26,6 +27,7 @@ import io.holdfast.core.placement.PlanHost;
 import io.holdfast.core.placement.PlanVm;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.DrillCopy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -114,7 +116,7 @@ public final class HostCapacity {
         double cpuUsed = 0;
         double memoryUsed = 0;
         int count = 0;
-        for (VmId id : turn.liveOn(host.id())) {
+        for (VmId id : turn.guestsOn(host.id())) {
             Vm vm = turn.vms().get(id);
             if (vm != null) {
                 cpuUsed += cpuDemand(turn, vm);
@@ -220,6 +222,9 @@ public final class HostCapacity {
      */
     public static List<HostId> lackMachine(StepDraft turn, Vm vm) {
         List<HostId> result = MachineVersions.lacking(turn.health.values(), vm.hardware());
+        if ((vm.replica() instanceof Replica part && part.witnessed()) || DrillCopy.is(vm)) {
+            result.addAll(HomeGuard.unaware(turn));
+        }
         if (!vm.cpu().equals(CpuAllocation.USUAL)) {
             turn.health.keySet().stream()
                     .filter(host -> ignoresShares(turn, vm, host))
@@ -315,6 +320,9 @@ public final class HostCapacity {
 
     /** All that a VM asks of a host. */
     public static PlanVm demand(StepDraft turn, Vm vm, @Nullable HostId first, List<HostId> never) {
+        if (vm.onStandby()) {
+            return new PlanVm(vm.id(), 0, 0, vm.datastores(), List.of(), vm.priority(), first, never);
+        }
         List<String> networks = vm.nics().stream().map(Nic::network).toList();
         return new PlanVm(
                 vm.id(), cpuDemand(turn, vm), demand(turn, vm), vm.datastores(), networks, vm.priority(), first, never);

@@ -66,7 +66,7 @@ public final class VmGroups {
                     && apart.strict()
                     && apart.vms().contains(vm)) {
                 for (VmId other : apart.vms()) {
-                    boolean there = turn.liveOn(host).contains(other) || plannedOn(turn, other, host);
+                    boolean there = turn.guestsOn(host).contains(other) || plannedOn(turn, other, host);
                     if (!other.equals(vm) && there) {
                         return Objects.requireNonNull(rule);
                     }

@@ -53,6 +53,9 @@ public record Occupancy(
         Map<VmId, HostId> homes = new HashMap<>();
         List<PlanVm> starting = new ArrayList<>();
         for (Vm vm : turn.vms().values()) {
+            if (vm.onStandby()) {
+                continue;
+            }
             if (turn.live(vm.id()) instanceof Placement placement) {
                 homes.put(vm.id(), placement.servingHost());
             } else if (vm.requested() == RequestedState.STARTED) {

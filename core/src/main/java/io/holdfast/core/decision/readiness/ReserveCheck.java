@@ -165,7 +165,7 @@ public final class ReserveCheck {
         return new Sentence(Phrase.GAP_SEARCH_ENDED, List.of(Integer.toString(reserve.checked())));
     }
 
-    private static Sentence sentence(StepDraft turn, Reserve.Gap gap) {
+    static Sentence sentence(StepDraft turn, Reserve.Gap gap) {
         String hosts = names(gap.hosts().stream().map(turn::name));
         var first = gap.down().entrySet().stream()
                 .filter(vm -> vm.getValue().reason() != Waiting.Reason.DEPENDENCY)

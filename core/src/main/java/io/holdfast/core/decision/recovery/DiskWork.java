@@ -3,12 +3,14 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.About;
 import io.holdfast.core.Change;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
@@ -49,7 +51,15 @@ public final class DiskWork {
 
     /** The present run of this VM works on its disks, and no guest runs in it. */
     public static boolean underWay(StepDraft turn, VmId vm) {
-        return !unfinished(turn, vm).isEmpty();
+        return !unfinished(turn, vm).isEmpty() || ReplicaRuns.work(turn, vm) != null;
+    }
+
+    /** Why the next run of this VM must wait for its home; null: it need not, or it has no guest. */
+    static @Nullable Waiting awaitsHome(StepDraft turn, Vm vm) {
+        return HomeGuard.why(turn, vm) instanceof Waiting why
+                        && of(turn, vm.id()).isEmpty()
+                ? why
+                : null;
     }
 
     /** The VM's host may have frozen its guest for a snapshot. */

@@ -52,23 +52,31 @@ public final class GuestFences {
      * only the hosts can show that it was.
      */
     public static boolean mayTell(State state, VmId vm) {
-        StepDraft turn = new StepDraft(state, new Now(1, 1));
-        return state.leading()
-                && !state.stored().old()
-                && Unverified.mark(state.stored(), vm) == null
-                && state.vms().get(vm) instanceof Vm known
+        return mayTell(new StepDraft(state, new Now(1, 1)), vm);
+    }
+
+    /** The guest of a replica runs at the peer site, of which nothing is known here. */
+    public static boolean mayTell(StepDraft turn, VmId vm) {
+        return turn.leading
+                && Unverified.mark(turn.stored(), vm) == null
+                && turn.vms().get(vm) instanceof Vm known
+                && !known.onStandby()
                 && ForgottenRuns.wouldShow(turn, known)
                 && !Strangers.runs(turn).containsKey(vm);
     }
 
-    /** Somebody has asked for the end of this VM's present guest. */
+    /** Somebody has asked for the end of this VM's present guest, or its role as a replica does. */
     public static boolean doomed(StepDraft turn, VmId vm) {
+        return ordered(turn, vm) || ReplicaRuns.mustEnd(turn, vm);
+    }
+
+    private static boolean ordered(StepDraft turn, VmId vm) {
         return turn.stored().fences().get(vm) instanceof GuestFence fence && fence.doomed();
     }
 
     /** Somebody waits for the end of a guest that may live on this host. */
     public static boolean awaited(StepDraft turn, HostId host) {
-        return turn.liveOn(host).stream().anyMatch(vm -> doomed(turn, vm))
+        return turn.liveOn(host).stream().anyMatch(vm -> ordered(turn, vm))
                 || turn.stored().straying().values().stream()
                         .anyMatch(fence -> fence.order() != null
                                 && fence.strays().stream()

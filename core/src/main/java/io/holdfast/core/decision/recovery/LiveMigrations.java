@@ -196,7 +196,7 @@ public final class LiveMigrations {
                             placement.host(),
                             MoveWays.between(turn, source.host(), placement.host()),
                             source.generations()));
-        } else if (move.stage() == Move.Stage.RESUMING) {
+        } else if (move.stage() == Move.Stage.RESUMING && !vm.onStandby()) {
             to(
                     turn,
                     new Command.ResumeVm(

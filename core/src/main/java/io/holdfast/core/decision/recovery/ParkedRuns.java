@@ -23,6 +23,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import java.util.ArrayList;
@@ -147,6 +148,9 @@ public final class ParkedRuns {
         }
         if (HostCapacity.copies(turn).missed(turn.vm(here.vm()), here.host()) instanceof DatastoreId copy) {
             return Phrase.PARKED_ON_A_COPY.asArgument(turn.name(copy));
+        }
+        if (DiskWork.awaitsHome(turn, turn.vm(here.vm())) instanceof Waiting why) {
+            return why.reason().message().asArgument(why.arguments());
         }
         if (doubt == null && !here.renewedBy(renewed)) {
             turn.renew(here.vm(), here.generationsBy(renewed));

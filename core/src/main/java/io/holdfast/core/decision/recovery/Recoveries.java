@@ -253,7 +253,7 @@ public final class Recoveries {
             return;
         }
         turn.startsSent = turn.startsSent.plus(id, turn.nanos());
-        if (turn.health(placement.host()).connected()) {
+        if (turn.health(placement.host()).connected() && DiskWork.awaitsHome(turn, vm) == null) {
             turn.commands.add(new Command.StartVm(
                     recovery.operation(),
                     turn.epoch(),

@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.Strangers;
@@ -144,6 +145,9 @@ public final class RestartPlanning {
         if (obstacles.onStrangers().get(vm.id()) instanceof HostId stranger) {
             return new Waiting(Waiting.Reason.ON_STRANGER, List.of(stranger.value()));
         }
+        if (DiskWork.awaitsHome(turn, vm) instanceof Waiting home) {
+            return home;
+        }
         if (coldStart && ColdStart.holds(turn, vm)) {
             return new Waiting(Waiting.Reason.HOSTS_BOOT, List.of());
         }
@@ -188,6 +192,7 @@ public final class RestartPlanning {
                 left,
                 new Mtus(turn.health, turn.placements()).smaller(vms),
                 HostCapacity.changeHardware(turn, vms),
+                HomeGuard.avoided(turn, vms),
                 ClusterCpus.weaker(turn, vms),
                 HostCapacity.flapped(turn, vms),
                 degraded);
@@ -339,7 +344,8 @@ public final class RestartPlanning {
         Map<VmId, HostId> running = new HashMap<>();
         for (Rule rule : turn.rules().values()) {
             for (VmId vm : rule.vms()) {
-                if (turn.live(vm) instanceof Placement placement) {
+                if (turn.live(vm) instanceof Placement placement
+                        && !turn.stored().onStandby(vm)) {
                     running.put(vm, placement.host());
                 }
             }

@@ -114,7 +114,7 @@ public final class RunEnds {
     private static void follow(StepDraft turn, Placement placement, @Nullable EndCause cause) {
         Vm vm = turn.vms().get(placement.vm());
         Recovery recovery = turn.recoveries.get(placement.vm());
-        if (vm == null) {
+        if (vm == null || (vm.onStandby() && vm.part().workOf(placement.run()) != null)) {
             turn.removeRecovery(placement.vm());
             return;
         }

@@ -161,6 +161,7 @@ final class StartOrder {
                 || HostCapacity.tooOld(turn, vm).contains(hostId)
                 || !vm.datastores().stream().allMatch(datastore -> HostCapacity.examined(turn, hostId, datastore))
                 || SharedVolumes.running(turn, vm) != null
+                || DiskWork.awaitsHome(turn, vm) != null
                 || UnfinishedDisks.why(turn, UnfinishedDisks.volumes(turn), vm) != null) {
             return false;
         }

@@ -4,6 +4,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.connectivity.NetworkAlarms;
 import io.holdfast.core.decision.placement.Strangers;
+import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
@@ -76,6 +77,7 @@ public final class AlarmEnds {
             case ALARM_DATASTORE_COPIES -> !turn.datastores().containsKey(new DatastoreId(alarm.subject()));
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));
             case ALARM_VM_LEFT_OUT -> leftOutEnded(turn, alarm);
+            case ALARM_REPLICA_UNSETTLED -> !Settling.hasFailed(turn, new VmId(alarm.subject()));
             case ALARM_STOP_STUCK -> !StuckStops.lasts(turn, new VmId(alarm.subject()));
             case ALARM_RAN_TWICE, ALARM_FORGED_RECORD, ALARM_MOVE_NETWORK ->
                 turn.wall() - alarm.sinceWallMillis() > DAY_MILLIS;

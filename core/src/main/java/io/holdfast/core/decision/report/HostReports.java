@@ -20,6 +20,7 @@ import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.ParkedRuns;
 import io.holdfast.core.decision.recovery.Recoveries;
+import io.holdfast.core.decision.recovery.ReplicaRuns;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.decision.recovery.StorageLoss;
@@ -345,6 +346,9 @@ public final class HostReports {
             return;
         }
         for (VmId vm : turn.liveOn(event.host())) {
+            if (ReplicaRuns.answered(turn, vm, event)) {
+                return;
+            }
             Recovery recovery = turn.recoveries.get(vm);
             if (recovery != null && event.operation().equals(recovery.operation())) {
                 started(turn, turn.placement(vm), event);

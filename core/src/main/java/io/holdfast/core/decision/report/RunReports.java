@@ -13,6 +13,7 @@ import io.holdfast.core.decision.recovery.IoErrors;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.ParkedRuns;
 import io.holdfast.core.decision.recovery.Recoveries;
+import io.holdfast.core.decision.recovery.ReplicaRuns;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.decision.recovery.Suspensions;
@@ -76,7 +77,7 @@ public final class RunReports {
             } else if (placement != null) {
                 matched++;
                 alive(turn, followLeases(turn, placement, status, report), status);
-                if (status.state() == VmState.PARKED) {
+                if (status.state() == VmState.PARKED && ReplicaRuns.work(turn, status.vm()) == null) {
                     parked.add(turn.liveHere(status.vm(), host));
                 }
             } else {
@@ -126,6 +127,10 @@ public final class RunReports {
     private static void alive(StepDraft turn, Placement placement, VmStatus status) {
         if (!turn.missing.isEmpty()) {
             turn.missing = turn.missing.minus(placement.vm());
+        }
+        if (ReplicaRuns.work(turn, placement.vm()) != null) {
+            ReplicaRuns.reported(turn, placement, status);
+            return;
         }
         GuestFences.strike(turn, placement);
         switch (status.state()) {
@@ -198,6 +203,10 @@ public final class RunReports {
 
     /** The agent says that the process has been reaped. */
     static void ended(StepDraft turn, Placement placement, EndCause cause, String detail) {
+        if (ReplicaRuns.work(turn, placement.vm()) != null) {
+            ReplicaRuns.ended(turn, placement, cause, detail);
+            return;
+        }
         Suspensions.told(turn, placement, cause, detail);
         VmId vm = placement.vm();
         HostId host = placement.host();

@@ -126,6 +126,7 @@ final class Adoption {
             take(turn, actor, vm, found.get(vm.id()), incoming.get(vm.id()), floor);
         }
         forgotten.outdated().forEach((vm, why) -> markOutdated(turn, vm, why, found.containsKey(vm)));
+        ForgottenHomes.adopted(turn);
         turn.tell(Message.DATABASE_ADOPTED, About.CLUSTER, actor);
         turn.tell(Message.ACCESS_RESTORED, About.CLUSTER);
         turn.change(new Change.ForgetCommitGaps());
@@ -347,7 +348,7 @@ final class Adoption {
                                 turn.wall()));
             }
         }
-        if (found != null && vm.requested() != RequestedState.STARTED) {
+        if (found != null && vm.requested() != RequestedState.STARTED && !vm.onStandby()) {
             turn.put(vm.withRequested(RequestedState.STARTED));
         } else if (found == null && vm.requested() == RequestedState.STARTED) {
             turn.put(vm.withRequested(RequestedState.STOPPED));

@@ -126,7 +126,7 @@ final class DiskValidation {
     }
 
     static @Nullable Rejected disks(StepDraft turn, Vm vm) {
-        boolean runs = turn.live(vm.id()) != null;
+        boolean runs = turn.live(vm.id()) != null && !vm.onStandby();
         List<VolumeIdentity> own = new ArrayList<>();
         for (Disk disk : vm.disks()) {
             Datastore datastore = turn.datastores().get(disk.datastore());

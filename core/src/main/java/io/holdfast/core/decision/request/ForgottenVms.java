@@ -21,6 +21,7 @@ import io.holdfast.core.volumes.Volume;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,8 +57,12 @@ final class ForgottenVms {
         if (known != null
                 && known.disks().equals(vm.disks())
                 && known.nics().equals(vm.nics())
-                && known.name().equals(vm.name())) {
+                && known.name().equals(vm.name())
+                && Objects.equals(known.replica(), vm.replica())) {
             return;
+        }
+        if (known != null && ForgottenHomes.later(known, vm) && (vm.replica() != null || known.onStandby())) {
+            return; // The run is older than the backup, and its home has moved.
         }
         forgotten.datastores().forEach(this::putBack);
         for (DatastoreId datastore : vm.datastores()) {

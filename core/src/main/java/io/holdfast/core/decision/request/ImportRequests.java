@@ -10,6 +10,7 @@ import io.holdfast.core.decision.recovery.Suspensions;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.isolation.Proof;
@@ -67,7 +68,13 @@ final class ImportRequests {
     /** Refuses what it would refuse of a new VM. */
     static @Nullable Rejected vm(StepDraft turn, String actor, Request.ImportVm request) {
         Definitions.Machine machine = request.machine();
-        Vm found = machine.vm().atNextStart();
+        // The datastore may be the peer's, so the VM joins no plan here.
+        Vm found = machine.vm()
+                .atNextStart()
+                .withReplica(
+                        machine.vm().replica() instanceof Replica part
+                                ? part.orphaned().withNextDisks(List.of())
+                                : null);
         // Before all else: the manager leaves the volumes of such a VM out, too.
         if (Rejected.first(UnknownRuns.of(turn, found), UnknownRuns.unseen(turn, found)) instanceof Rejected runs) {
             return runs;
@@ -91,6 +98,7 @@ final class ImportRequests {
         if (indexFree && found.ownershipIndex() >= 0 && found.ownershipIndex() < Vm.OWNERSHIP_RECORDS) {
             turn.put(turn.vm(found.id()).withOwnershipIndex(found.ownershipIndex()));
         }
+        ForgottenHomes.markOrphan(turn, found);
         HostId host = turn.hosts().firstKey();
         // Another VM may have got its ownership record since.
         long run = Math.max(request.highestRun(), Adoption.runsBefore(turn.epoch())) + RUNS_UNSEEN;

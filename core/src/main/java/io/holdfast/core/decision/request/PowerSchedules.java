@@ -47,7 +47,7 @@ final class PowerSchedules {
         if (schedule != null) {
             schedule.due(turn.wall()).ifPresent(due -> {
                 turn.put(vm.withSchedule(schedule.doneUntil(turn.wall())));
-                if (admitted && carryOut(turn, vm, due)) {
+                if (vm.onStandby() || (admitted && carryOut(turn, vm, due))) {
                     turn.clear(Message.ALARM_SCHEDULE, id.value());
                 } else {
                     turn.raise(

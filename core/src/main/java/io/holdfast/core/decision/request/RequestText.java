@@ -148,6 +148,7 @@ record RequestText(Phrase what, String subject, About about) {
             case Request.EnrolHost enrol -> of(turn, Phrase.DID_ENROL_HOST, enrol.host());
             case Request.VmCompared compared -> of(turn, Phrase.DID_COMPARE_VM, compared.vm());
             case Request.AcceptVm accept -> of(turn, Phrase.DID_ACCEPT_VM, accept.vm());
+            case Request.Site _ -> throw new IllegalArgumentException("it tells of itself");
             case Request.AdoptRuns ignored -> new RequestText(Phrase.DID_ADOPT, cluster);
         };
     }

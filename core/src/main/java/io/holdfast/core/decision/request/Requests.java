@@ -49,12 +49,19 @@ public final class Requests {
         if (DrillCopies.refusal(turn, request) instanceof Rejected copy) {
             return copy;
         }
+        if (request instanceof Request.Site) {
+            return apply(turn, actor, request); // The timeline gets only what it has changed.
+        }
+        if (ReplicaGuard.before(turn, request) instanceof Rejected replica) {
+            return replica;
+        }
         // What is removed has a name only before.
         String removed = Removals.idOf(request);
         RequestText before = removed == null ? null : RequestText.of(turn, request);
         StoredState former = turn.stored();
         Rejected rejected = apply(turn, actor, request);
         rejected = rejected != null ? rejected : MemoryHolds.broken(former, turn.stored(), request);
+        rejected = rejected != null ? rejected : ReplicaGuard.after(turn, former, request);
         if (rejected == null) {
             RequestText text = before != null ? before : RequestText.of(turn, request);
             String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);
@@ -116,7 +123,7 @@ public final class Requests {
             case Request.AddVm add ->
                 CpuRequests.cores(add.vm(), null) instanceof Rejected tooMany
                         ? tooMany
-                        : VmRequests.add(turn, add.vm());
+                        : VmRequests.add(turn, add.vm().withReplica(null));
             case Request.AddDrillCopy add -> DrillCopies.add(turn, add.copy());
             case Request.ChangeVm change -> VmRequests.change(turn, change.vm());
             case Request.PlugDisk plug -> DeviceRequests.plug(turn, plug);
@@ -149,6 +156,7 @@ public final class Requests {
             case Request.EnrolHost enrol -> HostRequests.enrol(turn, enrol.host());
             case Request.VmCompared compared -> Verification.compared(turn, compared);
             case Request.AcceptVm accept -> Verification.accept(turn, accept.vm());
+            case Request.Site site -> HomeRequests.apply(turn, actor, site.asked());
             case Request.AdoptRuns adopt -> Adoption.adopt(turn, actor, adopt);
         };
     }

@@ -71,7 +71,8 @@ final class SnapshotRequests {
             }
             count += other.vm().equals(vm.id()) ? 1 : 0;
         }
-        if (count >= MOST) {
+        // The unsent writes of a former primary must always find room.
+        if (count >= MOST && !vm.onStandby()) {
             return reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_SNAPSHOT_MANY, vm.name(), String.valueOf(MOST));
         }
         Snapshot taken = new Snapshot(

@@ -52,7 +52,9 @@ final class Verification {
         }
         found.forEach(disk -> correctSize(turn, vm.id(), disk));
         dropSnapshots(turn, vm, found);
-        addSnapshots(turn, vm, found);
+        if (!ReplicaGuard.torn(vm)) {
+            addSnapshots(turn, vm, found); // Kept points are the receiver's.
+        }
         turn.clear(Message.ALARM_VM_UNVERIFIED, vm.id().value());
         return null;
     }
@@ -77,6 +79,7 @@ final class Verification {
         }
         // Only the mark that the person has read: a comparison that is still due stays due.
         turn.clear(mark.message(), mark.subject());
+        ForgottenHomes.accepted(turn, vm, mark);
         return null;
     }
 

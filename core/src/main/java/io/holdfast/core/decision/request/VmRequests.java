@@ -86,7 +86,7 @@ final class VmRequests {
             return Rejected.unknown(asked.id());
         }
         Vm before = DiskValidation.canonical(turn, present);
-        Vm vm = DiskValidation.canonical(turn, asked.atNextStart());
+        Vm vm = DiskValidation.canonical(turn, asked.atNextStart()).withReplica(present.replica());
         // Proofs are sought for the disks of this record: they must be the disks that the live run has.
         boolean sameDevices = before.disks().equals(vm.disks())
                 && before.nics().equals(vm.nics())
