@@ -177,6 +177,7 @@ final class Told {
                 of.machineTypes(),
                 knowsTuning,
                 of.knowsMemory(),
+                knowsTuning,
                 knowsTuning);
     }
 

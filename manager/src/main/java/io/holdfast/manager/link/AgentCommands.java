@@ -217,7 +217,10 @@ public final class AgentCommands {
                 .setBoot(Boot.newBuilder()
                         .setKernel(vm.boot().kernel())
                         .setInitrd(vm.boot().initrd())
-                        .setCommandLine(vm.boot().commandLine())); if (vm.replica() instanceof Replica part && part.witnessed() && !vm.onStandby()) { result.setSitePlan(part.plan()).setSiteHome(part.home()); }
+                        .setCommandLine(vm.boot().commandLine()));
+        if (vm.replica() instanceof Replica part && part.witnessed() && !vm.onStandby()) {
+            result.setSitePlan(part.plan()).setSiteHome(part.home());
+        }
         if (!vm.limits().equals(IoLimits.NONE)) {
             result.setLimits(limits(vm));
         }

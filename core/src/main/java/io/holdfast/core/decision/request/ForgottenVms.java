@@ -52,8 +52,11 @@ final class ForgottenVms {
 
     /** Nothing is checked as for a new VM: the lost database did that, and the VM runs. */
     void putBack(Request.AdoptRuns.Forgotten forgotten, HostId host) {
-        Vm vm = forgotten.vm();
-        Vm known = turn.vms().get(vm.id());
+        Vm known = turn.vms().get(forgotten.vm().id());
+        // A copy may have got lost on its way, so none takes a VM out of its plan.
+        Vm vm = known != null && forgotten.vm().replica() == null
+                ? forgotten.vm().withReplica(known.replica())
+                : forgotten.vm();
         if (known != null
                 && known.disks().equals(vm.disks())
                 && known.nics().equals(vm.nics())
@@ -61,7 +64,7 @@ final class ForgottenVms {
                 && Objects.equals(known.replica(), vm.replica())) {
             return;
         }
-        if (known != null && ForgottenHomes.later(known, vm) && (vm.replica() != null || known.onStandby())) {
+        if (known != null && ForgottenHomes.later(known, vm)) {
             return; // The run is older than the backup, and its home has moved.
         }
         forgotten.datastores().forEach(this::putBack);
