@@ -162,8 +162,12 @@ class ReplicaTest {
 
     @Test
     void disksThatChangeBeforeTheFirstStartEqualNoPoint() {
+        site.settleSays += " holdfast-k1@1@d0";
         site.failOver("");
         site.until(Replica.Role.PRIMARY);
+        Disk read = new Disk("d0", FakeHost.STORE, "d0.qcow2", 1 << 20, true, DiskFormat.QCOW2);
+        site.done(new Request.ChangeVm(site.vm().withDisks(List.of(read))));
+        assertThat(site.vm().part().pointBefore(world.placement(1).run() + 1)).isEqualTo("a1");
         site.done(new Request.PlugDisk(VM, site.disk("d1")));
         assertThat(site.vm().part().pointBefore(world.placement(1).run() + 1)).isEmpty();
     }

@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.sites.Settlement;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
@@ -70,6 +71,28 @@ public final class Settling {
         }
         turn.crashes = turn.crashes.minus(vm.id());
         SharedVolumes.changed(turn);
+    }
+
+    /**
+     * A replica had to write the disks that its guest only reads. Before its first start, its snapshots let them go.
+     */
+    public static void releaseReadOnly(StepDraft turn, Vm changed) {
+        if (!(changed.replica() instanceof Replica part)
+                || !(turn.placements().get(changed.id()) instanceof Placement last)
+                || part.pointBefore(last.highestRun() + 1).isEmpty()) {
+            return;
+        }
+        for (Snapshot snapshot : turn.snapshots().values()) {
+            if (snapshot.vm().equals(changed.id())) {
+                List<Disk> left = snapshot.disks().stream()
+                        .filter(disk ->
+                                changed.disks().stream().noneMatch(its -> its.readOnly() && its.sameVolume(disk)))
+                        .toList();
+                if (!left.equals(snapshot.disks())) {
+                    turn.change(new Change.PutSnapshot(snapshot.onlyIn(left)));
+                }
+            }
+        }
     }
 
     private static List<Disk> among(Vm vm, List<String> ids) {

@@ -17,6 +17,8 @@ import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,6 +133,12 @@ public final class ReplicaGuard {
         };
     }
 
+    private static Set<List<Object>> contents(Vm vm) {
+        return vm.disks().stream()
+                .map(disk -> List.<Object>of(disk.id(), disk.datastore(), disk.volume(), disk.sizeBytes()))
+                .collect(Collectors.toSet());
+    }
+
     /** Judges what a request has done to the primaries, whatever its kind. */
     static @Nullable Rejected after(StepDraft turn, StoredState before, Request request) {
         for (Vm was : request instanceof Request.AdoptRuns
@@ -140,7 +148,7 @@ public final class ReplicaGuard {
             if (was.equals(is) || was.onStandby() || !(turn.cluster().homeOf(was) instanceof Home home)) {
                 continue;
             }
-            boolean sameDisks = is != null && is.disks().equals(was.disks());
+            boolean sameDisks = is != null && contents(is).equals(contents(was));
             boolean starts =
                     is != null && is.requested() == RequestedState.STARTED && was.requested() != RequestedState.STARTED;
             boolean hostsWord = request instanceof Request.MirrorReported

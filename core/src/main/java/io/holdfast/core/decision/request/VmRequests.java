@@ -12,6 +12,7 @@ import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
+import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.health.MachineVersions;
 import io.holdfast.core.inventory.HostId;
@@ -95,6 +96,7 @@ final class VmRequests {
         if (!sameDevices && live != null) {
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, before.name(), turn.name(live.host()));
         }
+        Settling.releaseReadOnly(turn, vm);
         boolean starts = vm.requested() == RequestedState.STARTED && before.requested() != RequestedState.STARTED;
         Rejected rejected = Rejected.first(
                 SnapshotHolds.keeps(turn, vm),
