@@ -5,7 +5,6 @@ import static io.holdfast.agent.Workers.daemon;
 import io.grpc.ChannelCredentials;
 import io.holdfast.agent.arbiter.ArbiterKeeper;
 import io.holdfast.agent.backup.BackupJobs;
-import io.holdfast.agent.datastore.DatastoreCommands;
 import io.holdfast.agent.datastore.DatastoreSpace;
 import io.holdfast.agent.drill.DrillRuns;
 import io.holdfast.agent.fence.AgentStatusWriter;
@@ -16,7 +15,6 @@ import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseAreas;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.libvirt.LibVirtConnection;
-import io.holdfast.agent.libvirt.LibVirtMirrors;
 import io.holdfast.agent.libvirt.LibVirtTuning;
 import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.link.CommandDesk.Work;
@@ -35,7 +33,6 @@ import io.holdfast.agent.link.SupportReport;
 import io.holdfast.agent.link.VmCopies;
 import io.holdfast.agent.network.Switches;
 import io.holdfast.agent.qualify.Measurements;
-import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.BootRecord;
 import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.LeaseMemory;
@@ -44,7 +41,6 @@ import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.StatusBoard;
 import io.holdfast.agent.state.WatchdogTrialFiles;
 import io.holdfast.agent.state.WelcomeMemory;
-import io.holdfast.agent.storage.ceph.CephCommands;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.storage.san.VolumeGroups;
 import io.holdfast.agent.system.HostFacts;
@@ -54,8 +50,6 @@ import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.ServiceManager;
 import io.holdfast.agent.tracking.ChangeTracking;
-import io.holdfast.agent.transfer.Uploads;
-import io.holdfast.agent.transfer.VirtV2v;
 import io.holdfast.agent.usage.UsageMeter;
 import io.holdfast.agent.usage.UsageSampler;
 import io.holdfast.agent.vm.Adoption;
@@ -74,7 +68,6 @@ import io.holdfast.agent.vm.StorageWaits;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.agent.vm.Waking;
 import io.holdfast.agent.vm.live.Devices;
-import io.holdfast.agent.vm.live.DiskMirrors;
 import io.holdfast.agent.vm.live.GuestClocks;
 import io.holdfast.agent.vm.live.GuestFactsWatch;
 import io.holdfast.agent.vm.live.GuestMemory;
@@ -85,9 +78,6 @@ import io.holdfast.agent.vm.live.ThinDisks;
 import io.holdfast.agent.vm.migration.MigrationSource;
 import io.holdfast.agent.vm.migration.MigrationTarget;
 import io.holdfast.agent.vm.tuning.HugePages;
-import io.holdfast.agent.volume.DiskExaminer;
-import io.holdfast.agent.volume.DiskInspection;
-import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.EndCause;
@@ -132,7 +122,6 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final ExecutorService memoryWorkers = Workers.bounded("memory", GuestMemory.AT_A_TIME);
     private final ExecutorService endWorkers = Workers.bounded("vm-end", 16);
     private final ExecutorService graceWorkers = Workers.bounded("vm-grace", 128);
-    private final ExecutorService storageWorkers = Workers.bounded("storage", 4);
     private final ExecutorService mailWorkers = Workers.bounded("mail", 4);
     private final ExecutorService probeWorkers = Workers.bounded("probe", 16);
     private final ExecutorService guestWorkers = Workers.bounded("guest-probe", 32);
@@ -161,8 +150,6 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final GuestFactsWatch guests;
     private final GuestProbes probes;
     private final UsageMeter liveUsage;
-    private final DiskMirrors mirrors;
-    private final ExecutorService mirrorWorkers = Workers.bounded("mirror", 8);
     private final Switches switches;
     private final MigrationTarget target;
     private final MigrationSource source;
@@ -171,17 +158,11 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final VmCopies copies;
     private final KeeperView keeper;
     private final AgentStatusWriter status;
-    private final DatastoreCommands datastores;
-    private final CephCommands ceph;
-    private final ExecutorService cephWorkers = Workers.bounded("ceph", 8);
-    private final DiskInspection disks;
-    private final DiskExaminer examiner;
+    private final StorageWork storage;
     private final Screens screens;
-    private final VolumeFiles volumes;
     private final DatastoreSpace space;
     private final StateDisk stateDisk;
     private final HardwareLook hardware;
-    private final Uploads uploads;
     private final ArbiterKeeper arbiter;
     private final LeaderWord leaderWord;
     private final CommandDesk desk;
@@ -303,27 +284,10 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 migrations);
         copies = new VmCopies(configuration.runDirectory().resolve("vms"), localRuns);
         mailbox = new Mailbox(epochs, welcomes, this::memory, vms, waking, mailWorkers, this::changed);
-        datastores = new DatastoreCommands(configuration.hostId(), leases, areas, drivers, welcomes::last);
-        ceph = new CephCommands(
-                configuration.hostId(),
-                welcomes::last,
-                localRuns::anyAliveOn,
-                id -> admitted && !leases.storageHeld(id));
-        disks = new DiskInspection(configuration.hostId(), drivers);
-        volumes = new VolumeFiles(disks, () -> welcomes.last().getDatastoresList(), leases);
-        examiner = new DiskExaminer(leases, disks, () -> welcomes.last().getDatastoresList());
-        mirrors = new DiskMirrors(
-                parts, new LibVirtMirrors(hypervisor), volumes::makeTarget, configuration.runDirectory());
+        storage = new StorageWork(parts, areas, welcomes, hypervisor, configuration, kvm, () -> admitted);
         slots = new SlotReports(welcomes::last, leases.choice()::suspected);
         space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), drivers, Workers.bounded("space", 64));
         stateDisk = new StateDisk(configuration.stateDirectory(), Workers.bounded("state-disk", 1));
-        uploads = new Uploads(
-                volumes,
-                epochs,
-                Workers.bounded("upload", 4),
-                Workers.bounded("copy", 2),
-                Workers.bounded("download", 4),
-                new VirtV2v(kvm, Workers.bounded("convert", 1)));
         screens = new Screens(localRuns, hypervisor, epochs, Workers.bounded("screen", 4));
         arbiter = new ArbiterKeeper(
                 configuration.arbiterProgram(),
@@ -385,7 +349,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("io-errors", ioErrors);
         daemon("thin-disks", thinDisks);
         daemon("cpu-weights", tuning.weights());
-        daemon("ceph-return", ceph);
+        daemon("ceph-return", storage.cephReturn());
         networks.start();
         daemon("incoming", target);
         daemon("firmware", vms.firmwareSaver());
@@ -458,7 +422,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                     SEND_VOLUME,
                     SEND_VMDK,
                     COPY_VOLUME,
-                    CONVERT_GUEST -> uploads.begin(command, from);
+                    CONVERT_GUEST -> storage.uploads().begin(command, from);
             default -> desk.handle(command, from);
         }
     }
@@ -498,42 +462,19 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case MEASURE_USAGE -> new Work(diskWorkers, liveUsage::live);
             case MEASURE -> new Work(probeWorkers, measurements::carryOut);
             case PROBE_PEER -> new Work(probeWorkers, PeerProbe::ask);
-            case WRITE_MAILBOX, WRITE_WAKE_LETTER -> new Work(mailWorkers, datastores::writeMailbox);
-            case PROBE_DATASTORE -> new Work(storageWorkers, datastores::probe);
-            case STORAGE -> new Work(diskWorkers, datastores::storage);
-            case INSPECT_LUN -> new Work(storageWorkers, DatastoreCommands::inspectLun);
-            case CEPH -> new Work(cephWorkers, ceph::carryOut);
-            case RESERVATION -> new Work(cephWorkers, datastores::reservation);
-            case INSPECT_DISK ->
-                new Work(command.getInspectDisk().getMeasure() ? diskWorkers : storageWorkers, disks::inspect);
-            case EXAMINE_DISK, MARK_REPLACED -> new Work(storageWorkers, examiner::carryOut);
             case PREPARE_INCOMING -> migrations.work(vmWorkers, target::prepare);
             case MIGRATE_VM -> migrations.work(migrationWorkers, source::migrate);
             case RESUME_VM -> migrations.work(vmWorkers, resume -> tracking.resume(resume, target::resume));
             case CANCEL_MIGRATION -> migrations.work(endWorkers, source::cancel);
-            case CREATE_VOLUME, MAKE_SEED -> new Work(storageWorkers, volumes::create);
-            case DELETE_VOLUME -> new Work(storageWorkers, volumes::delete);
             case CHANGE_SWITCH -> new Work(diskWorkers, switches::carryOut);
             case CHANGE_DISC -> new Work(vmWorkers, vms::changeDisc);
             case WORK_ON_DISKS -> new Work(diskWorkers, vms::workOnDisks);
             case SNAPSHOT_RUN, GROW_DISK -> new Work(diskWorkers, snapshots::carryOut);
             case TUNE_VM -> new Work(diskWorkers, tuning::carryOut);
             case PROBE_GUEST -> new Work(guestWorkers, probes::carryOut);
-            case MIRROR_DISK -> new Work(mirrorWorkers, mirrors::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, CHANGE_NIC, GUARD_RUN, RELEASE_LEASES, RESET_VM, ASK_GUEST ->
                 new Work(diskWorkers, devices::carryOut);
-            case OPEN_SCREEN,
-                    RECEIVE_VOLUME,
-                    RECEIVE_PACKED_VOLUME,
-                    SEND_VOLUME,
-                    PAUSE_UPLOAD,
-                    SEND_VMDK,
-                    COPY_VOLUME,
-                    CONVERT_GUEST,
-                    BACKUP_WORK,
-                    REPLICATE,
-                    RECEIVE_REPLICA,
-                    KIND_NOT_SET -> new Work(Runnable::run, Results::unknownCommand);
+            default -> storage.work(command, diskWorkers, mailWorkers);
         };
     }
 
