@@ -213,7 +213,10 @@ final class StorageTrials {
         return new Result(pause, "pause of the guest");
     }
 
-    /** The second backup of a guest on Ceph must read only its changes, and restore the journal up to its instant. */
+    /**
+     * A guest on Ceph moves, and is shut down and started. Its second backup must still read only its changes, and
+     * restore the journal up to its instant.
+     */
     private Result backup(int trial) {
         if (trial == 1) {
             api.put(
@@ -221,6 +224,13 @@ final class StorageTrials {
                     Map.of("location", store + "/repository", "password", "a long passphrase"));
         }
         Operator.type(lab, "vm-backup create " + ON_CEPH + " --full");
+        session.cluster()
+                .move(ON_CEPH, lab.hosts().get(host(ON_CEPH).number() % 3).name());
+        awaitWrites(ON_CEPH);
+        api.post("/vms/" + ON_CEPH + "/actions/stop", Map.of());
+        session.cluster().awaitState(ON_CEPH, "stopped");
+        api.post("/vms/" + ON_CEPH + "/actions/start", Map.of());
+        session.cluster().awaitState(ON_CEPH, "running");
         awaitWrites(ON_CEPH);
         Path hosts = lab.paths().root().resolve("hosts");
         int before = journal(ON_CEPH).check(hosts).records();
