@@ -5915,6 +5915,8 @@ components:
         tags: {type: array, items: {type: string}}
         notes: {type: string}
         contact: {type: string, description: Whom to ask about it}
+        replica: {type: boolean, description: 'It stands for a VM of the peer site, and never starts by itself'}
+        recoveryPlan: {type: string, description: 'That replicates it. Empty: none does'}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
         cpuShares: {$ref: '#/components/schemas/CpuShares'}
         cpuReservationMillicores: {$ref: '#/components/schemas/CpuReservation'}

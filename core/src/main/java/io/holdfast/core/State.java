@@ -24,6 +24,7 @@ import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
@@ -185,6 +186,17 @@ public final class State {
     /** The latest placement of each VM that ever had one. */
     public PSortedMap<VmId, Placement> placements() {
         return stored.placements();
+    }
+
+    /** The latest placement of a VM; null: it has none, or that of a replica's run without a guest. */
+    public @Nullable Placement guestPlacement(VmId id) {
+        Placement last = placements().get(id);
+        return last != null
+                        && stored.replicated().get(id) instanceof Vm vm
+                        && vm.onStandby()
+                        && vm.part().workOf(last.run()) != null
+                ? null
+                : last;
     }
 
     /** Open failovers. */

@@ -8,6 +8,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.protocol.agent.ChangeSwitch;
 import io.holdfast.protocol.agent.FilterRule;
@@ -59,13 +60,22 @@ class NothingIsLostTest extends BackupRoutesRig {
 
     /** The warning that names a field where it is not carried over. */
     private static final Map<String, String> NAMED_BY = Map.of(
-            "ha.policy", "policy-rows",
-            "schedule", "schedule",
-            "hardware.disc", "discs",
-            "hardware.devices.drivers", "discs",
-            "tags", "tags",
-            "notes", "notes",
-            "contact", "notes");
+            "ha.policy",
+            "policy-rows",
+            "schedule",
+            "schedule",
+            "replica",
+            "replication",
+            "hardware.disc",
+            "discs",
+            "hardware.devices.drivers",
+            "discs",
+            "tags",
+            "tags",
+            "notes",
+            "notes",
+            "contact",
+            "notes");
 
     /** The same for stored records that name a VM. Empty: it tells of a run or of a disk, and is no setting. */
     private static final Map<String, String> RECORDS = Map.ofEntries(
@@ -193,7 +203,10 @@ class NothingIsLostTest extends BackupRoutesRig {
         Commits.store(
                 manager.manager.clusters().all().iterator().next(),
                 "ChangeVm",
-                List.of(new Request.ChangeVm(vm("full").runningOn("7.2"))));
+                List.of(
+                        new Request.ChangeVm(vm("full").runningOn("7.2")),
+                        new Request.Site(new SiteRequest.OpenHome("p", "shop", 1, true)),
+                        new Request.Site(new SiteRequest.Join("p", vm("full").id()))));
         Map<String, List<Object>> full = fields(vm("full"));
         Map<String, List<Object>> plain = fields(vm("plain"));
         assertThat(full.keySet().stream().filter(path -> Objects.equals(full.get(path), plain.get(path))))

@@ -122,7 +122,7 @@ public final class AvailabilityMeter {
         List<Availability.OfVm> vms = new ArrayList<>();
         for (VmId id : all) {
             Vm vm = state.vms().get(id);
-            Placement placement = state.placements().get(id);
+            Placement placement = state.guestPlacement(id);
             boolean ran = ranAtFirst.getOrDefault(id, placement != null && placement.live());
             String name = vm == null ? names.getOrDefault(id, id.value()) : vm.name();
             vms.add(new VmHistory(id, fromMillis, Math.max(fromMillis, toMillis)).walk(name, ran, of(id)));

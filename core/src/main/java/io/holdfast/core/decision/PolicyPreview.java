@@ -64,7 +64,7 @@ public final class PolicyPreview {
         StepDraft turn = new StepDraft(state, new Now(Math.max(1, state.working.lastEventNanos()), 0));
         for (Placement placement : state.placements().values()) {
             Vm vm = state.vms().get(placement.vm());
-            if (!placement.live() || vm == null) {
+            if (!placement.live() || vm == null || vm.onStandby()) {
                 continue;
             }
             int row = row(turn, vm, placement.servingHost());

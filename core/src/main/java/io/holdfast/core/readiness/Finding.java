@@ -325,6 +325,7 @@ public enum Finding {
     VM_READS_BACKUP(
             "Its disk {0} is still being copied back. Until then it stops when the backup repository, or the vSphere that it comes from, fails.",
             "其磁盘 {0} 仍在拷回中。在此之前，备份仓库或其来源 vSphere 一旦故障，虚拟机就会停顿。"),
+    VM_NOT_AT_HOME("It would not be restarted: {0}.", "它不会被重启：{0}。"),
     VM_NO_ROOM("No other host could take it: {0}.", "没有其他主机可以接收它：{0}。"),
     VM_UNKNOWN("Nobody has looked yet.", "尚未检查。");
 

@@ -48,7 +48,7 @@ public final class OvaExport {
     private OvaExport(Frame frame, Context context) throws NoSuchAlgorithmException {
         this.frame = frame;
         this.context = context;
-        var found = frame.directory().vm(context.pathParam("vm"));
+        var found = frame.directory().guest(context.pathParam("vm"));
         loop = found.loop();
         vm = found.thing();
         disks = vm.guestDisks().stream()

@@ -179,7 +179,7 @@ public final class BackupQueue {
         HostId host = vm == null
                 ? null
                 : clusters.states().stream()
-                        .map(state -> state.placements().get(vm))
+                        .map(state -> state.guestPlacement(vm))
                         .filter(Objects::nonNull)
                         .filter(Placement::live)
                         .map(Placement::servingHost)

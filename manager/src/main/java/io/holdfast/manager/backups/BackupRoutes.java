@@ -129,7 +129,7 @@ public record BackupRoutes(
     }
 
     private void create(Context context) {
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         Fields fields = Fields.of(context.body());
         Repository repository = tasks.records().repository(fields.text("repository"));
         boolean full = fields.flag("full", false);

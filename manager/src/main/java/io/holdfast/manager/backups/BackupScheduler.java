@@ -101,13 +101,13 @@ public final class BackupScheduler {
         return List.copyOf(alarms.values());
     }
 
-    /** The VMs that should have backups: all but those of restore tests. */
+    /** The VMs that should have backups: all but replicas and those of restore tests. */
     public List<Vm> vms(State state) {
         List<VmId> ofTests = records.all(BackupRecords.TEST).values().stream()
                 .map(RestoreTests.Remains::vm)
                 .toList();
         return state.vms().values().stream()
-                .filter(vm -> !ofTests.contains(vm.id()))
+                .filter(vm -> !ofTests.contains(vm.id()) && !vm.onStandby())
                 .toList();
     }
 

@@ -147,7 +147,8 @@ public record BackupTasks(
 
     /** Its disks are not whole, or not known to be. */
     public static boolean unfinished(State state, Vm vm) {
-        return Unverified.mark(state.stored(), vm.id()) != null
+        return vm.onStandby()
+                || Unverified.mark(state.stored(), vm.id()) != null
                 || state.snapshots().values().stream()
                         .anyMatch(snapshot ->
                                 snapshot.vm().equals(vm.id()) && snapshot.stage() == Snapshot.Stage.REVERTING)

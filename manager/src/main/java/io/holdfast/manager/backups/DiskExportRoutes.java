@@ -77,7 +77,7 @@ public final class DiskExportRoutes {
     }
 
     private void open(Context context) throws IOException, GeneralSecurityException, InterruptedException {
-        var found = frame.directory().vm(context.pathParam("vm"));
+        var found = frame.directory().guest(context.pathParam("vm"));
         Fields fields = Fields.of(context.body());
         String client = name(fields, "client", fields.text("client"));
         String since = fields.has("since") ? name(fields, "since", fields.text("since")) : "";

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record GuestRun(Host host, long number, boolean hasGuestAgent) {
     /** Null: the VM is off, or its host has not reported the run. */
     static @Nullable GuestRun of(State state, VmId vm) {
-        return state.placements().get(vm) instanceof Placement placement
+        return state.guestPlacement(vm) instanceof Placement placement
                         && placement.live()
                         && state.hosts().get(placement.servingHost()) instanceof Host host
                         && state.vms().get(vm) instanceof Vm present

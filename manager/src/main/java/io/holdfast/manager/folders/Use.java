@@ -10,8 +10,8 @@ public record Use(long vms, long cpuCores, long memoryBytes, long diskBytes) {
     /** The larger of its present size and that of its next start, and its writable disks as its guest sees them. */
     static Use of(Vm vm) {
         long disks = 0;
-        for (Disk disk : vm.disks()) {
-            disks = sum(disks, disk.readOnly() || disk.firmware() ? 0 : Math.max(0, disk.sizeBytes()));
+        for (Disk disk : vm.guestDisks()) {
+            disks = sum(disks, disk.readOnly() ? 0 : Math.max(0, disk.sizeBytes()));
         }
         Vm.NextStart next = vm.next();
         return new Use(

@@ -1,6 +1,7 @@
 package io.holdfast.manager.http;
 
 import io.holdfast.core.State;
+import io.holdfast.core.decision.request.ReplicaGuard;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -121,6 +122,15 @@ public final class Directory {
                 nameOrId,
                 state -> vmNames.computeIfAbsent(state.cluster().id(), _ -> new VmNames())
                         .named(state.vms(), nameOrId));
+    }
+
+    /** The same for a route that reaches the guest or its disks without the core, which would refuse a replica. */
+    public Found<Vm> guest(String idOrName) {
+        Found<Vm> found = vm(idOrName);
+        if (found.thing().onStandby()) {
+            throw ProblemException.of(ReplicaGuard.refusal(found.thing()));
+        }
+        return found;
     }
 
     public Found<Volume> volume(String nameOrId) {

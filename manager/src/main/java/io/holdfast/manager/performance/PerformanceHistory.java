@@ -78,7 +78,7 @@ public final class PerformanceHistory {
         last.sampled(state, host, sample);
         Now now = clock.get();
         sample.getVmsMap().forEach((id, usage) -> {
-            Placement placement = state.placements().get(new VmId(id));
+            Placement placement = state.guestPlacement(new VmId(id));
             if (placement != null && placement.live() && placement.servingHost().equals(host)) {
                 busy.put(placement.vm(), new Busy(usage.getCpuCores(), now.monotonicNanos()));
                 enqueue(subject(placement.vm()), usage);

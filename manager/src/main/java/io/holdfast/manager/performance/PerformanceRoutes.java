@@ -59,7 +59,7 @@ public final class PerformanceRoutes {
     }
 
     private static LiveCharts.@Nullable Subject running(ClusterLoop loop, VmId vm) {
-        return loop.state().placements().get(vm) instanceof Placement placement && placement.live()
+        return loop.state().guestPlacement(vm) instanceof Placement placement && placement.live()
                 ? new LiveCharts.Subject(loop, placement.servingHost(), vm)
                 : null;
     }

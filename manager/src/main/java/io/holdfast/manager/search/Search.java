@@ -208,7 +208,7 @@ final class Search {
                                 : VmView.word(
                                         state,
                                         vm,
-                                        state.placements().get(vm.id()),
+                                        state.guestPlacement(vm.id()),
                                         state.recoveries().get(vm.id())))
                 .cluster(References.cluster(state));
     }

@@ -74,7 +74,7 @@ final class Prober {
 
     private void consider(
             ClusterLoop loop, State state, Service service, Service.Member member, Map<Target, Long> asked) {
-        if (!(state.placements().get(member.vm()) instanceof Placement placement && placement.live())
+        if (!(state.guestPlacement(member.vm()) instanceof Placement placement && placement.live())
                 || (state.recoveries().get(member.vm()) instanceof Recovery recovery
                         && recovery.stage() == Stage.STARTING)) {
             return;

@@ -81,7 +81,7 @@ public final class SnapshotTimer {
     }
 
     private boolean wanted(State state, SnapshotPlan plan) {
-        Placement placement = state.placements().get(plan.vm());
+        Placement placement = state.guestPlacement(plan.vm());
         Failures before = failures.get(plan.vm());
         boolean pause = before != null && workers.now().monotonicNanos() - before.lastNanos() < PAUSE_NANOS;
         return placement != null

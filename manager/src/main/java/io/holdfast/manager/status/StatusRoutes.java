@@ -191,7 +191,7 @@ public final class StatusRoutes {
                 Recovery recovery = state.recoveries().get(vm.id());
                 recovering += recovery == null ? 0 : 1;
                 waiting += recovery != null && recovery.stage() == Stage.WAITING ? 1 : 0;
-                String word = VmView.word(state, vm, state.placements().get(vm.id()), recovery);
+                String word = VmView.word(state, vm, state.guestPlacement(vm.id()), recovery);
                 if (word.equals("running")) {
                     running++;
                     safe += countsProtected && readiness.protection(state, vm).holds() ? 1 : 0;

@@ -43,7 +43,7 @@ record Reading(Measure measure, String object, String name, double value, String
             take.accept(new Reading(Measure.DATASTORE_SPACE, datastore.id().value(), datastore.name(), used, ""));
         }
         for (Placement placement : state.placements().values()) {
-            if (placement.live() && state.vms().get(placement.vm()) instanceof Vm vm) {
+            if (placement.live() && state.vms().get(placement.vm()) instanceof Vm vm && !vm.onStandby()) {
                 boolean heard = reports(state, placement.servingHost());
                 ofVm(vm, heard ? samples.usage(state, vm.id()) : null, samples.guest(state, vm.id()), take);
             }

@@ -154,7 +154,7 @@ public final class InventoryView {
                 .power(power(host, facts == null ? PowerFacts.NONE : facts.power()))
                 .watchdog(watchdog(health, facts))
                 .capacity(capacity(state, host, health, facts))
-                .vmCount(state.liveOn(host.id()).size())
+                .vmCount(state.guestsOn(host.id()).size())
                 .work(work == null ? null : work(state, work))
                 .json();
     }
@@ -312,7 +312,7 @@ public final class InventoryView {
         long overheadBytes = 0;
         int placedCores = 0;
         long placedBytes = 0;
-        for (VmId id : state.liveOn(host.id())) {
+        for (VmId id : state.guestsOn(host.id())) {
             Vm vm = state.vms().get(id);
             if (vm != null) {
                 placedCores += vm.cpuCores();

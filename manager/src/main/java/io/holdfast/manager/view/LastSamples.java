@@ -27,8 +27,8 @@ public final class LastSamples {
     /** Takes the place of the host's last one. Figures about a VM that is not placed there are dropped. */
     public void sampled(State state, HostId host, UsageSample sample) {
         Map<VmId, Sample> samples = new HashMap<>();
-        for (VmId vm : state.liveOn(host)) {
-            if (state.placements().get(vm) instanceof Placement placement) {
+        for (VmId vm : state.guestsOn(host)) {
+            if (state.guestPlacement(vm) instanceof Placement placement) {
                 GuestFacts guest = sample.getGuestsOrDefault(vm.value(), GuestFacts.getDefaultInstance());
                 samples.put(
                         vm,
@@ -55,7 +55,7 @@ public final class LastSamples {
 
     /** Null: the VM does not run, or its present run has not been measured yet. */
     private @Nullable Sample of(State state, VmId vm) {
-        return state.placements().get(vm) instanceof Placement placement
+        return state.guestPlacement(vm) instanceof Placement placement
                         && placement.live()
                         && byHost.getOrDefault(placement.servingHost(), Map.of())
                                         .get(vm)

@@ -14,6 +14,7 @@ import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
@@ -60,7 +61,7 @@ public final class VmView {
 
     /** A Vm. */
     public ObjectNode vm(State state, Vm vm) {
-        Placement placement = state.placements().get(vm.id());
+        Placement placement = state.guestPlacement(vm.id());
         Recovery recovery = state.recoveries().get(vm.id());
         String word = word(state, vm, placement, recovery);
         Slots slots = Slots.of(vm);
@@ -97,6 +98,8 @@ public final class VmView {
         VmSettings.put(json, vm);
         result.displayName(vm.title())
                 .folder(References.folder(folders.get(), state, vm.folder()))
+                .replica(vm.onStandby())
+                .recoveryPlan(state.cluster().homeOf(vm) instanceof Home home ? home.name() : "")
                 .shutdown(shutdown(vm.shutdown()))
                 .suspended(suspended(state, vm) ? true : null)
                 .heartbeat(heartbeat(state, vm, placement))
@@ -165,7 +168,7 @@ public final class VmView {
 
     /** What changes often about a VM, cheap to compare. Also takes note of since when the VM is in its state. */
     Glance glance(State state, Vm vm) {
-        Placement placement = state.placements().get(vm.id());
+        Placement placement = state.guestPlacement(vm.id());
         Recovery recovery = state.recoveries().get(vm.id());
         String word = word(state, vm, placement, recovery);
         return new Glance(
@@ -291,7 +294,7 @@ public final class VmView {
                 .since(Texts.instant(move.sinceWallMillis()))
                 .target(target == null ? null : References.host(state, target))
                 .waiting(waiting(move.waiting()));
-        Placement placement = state.placements().get(move.vm());
+        Placement placement = state.guestPlacement(move.vm());
         Vm vm = state.vms().get(move.vm());
         MemoryCopy copy = vm == null ? null : copy(state, vm, placement);
         if (copy != null) {
@@ -336,7 +339,7 @@ public final class VmView {
 
     /** Whether its host reports that the guest runs, also during a live migration. */
     public static boolean runs(State state, Vm vm) {
-        Placement placement = state.placements().get(vm.id());
+        Placement placement = state.guestPlacement(vm.id());
         return placement != null
                 && !lost(PlaneView.health(state, placement.servingHost()))
                 && served(state, vm, placement) instanceof VmStatus status

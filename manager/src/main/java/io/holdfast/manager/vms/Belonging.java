@@ -26,6 +26,8 @@ public enum Belonging {
             "{0} 未绑定原虚拟机的 IP 地址（{1}），可以使用任意地址发送。请使用 port-group bind。"),
     RULES("{0} is not in the original's rules of placement and start order ({1}).", "{0} 不在原虚拟机的放置规则和启动顺序规则中（{1}）。"),
     SERVICES("{0} is not in the original's services ({1}), so no probe watches it.", "{0} 不属于原虚拟机的服务（{1}），因此没有探测监视它。"),
+    REPLICATION(
+            "{0} is not replicated, as the original was. Add it to a recovery plan.", "原虚拟机有容灾复制，但 {0} 没有。请将其加入恢复计划。"),
     HOLD("{0} is not held down, as the original was.", "原虚拟机被保持关机，但 {0} 没有。"),
     POLICY_ROWS("{0} lacks the original's own rows of the policy table.", "{0} 没有原虚拟机在策略表中的专属行。"),
     SCHEDULE("{0} lacks the original's power schedule.", "{0} 没有原虚拟机的定时开关机计划。"),
@@ -102,6 +104,7 @@ public enum Belonging {
                 oneIf(state.stored().fences().get(vm.id()) instanceof GuestFence fence
                         && fence.order() instanceof GuestFence.Order order
                         && order.holds());
+            case REPLICATION -> oneIf(vm.replica() != null);
             case POLICY_ROWS -> oneIf(vm.ha().policy() != null);
             case SCHEDULE -> oneIf(vm.schedule() != null);
             case SNAPSHOT_PLAN -> oneIf(state.snapshotPlans().containsKey(vm.id()));

@@ -96,7 +96,7 @@ public final class DeviceRoutes {
 
     /** Asked now: nobody has to keep what a guest says of itself. */
     private void guest(Context context) {
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         State state = found.loop().state();
         Vm vm = found.thing();
         GuestFacts facts = ask(
@@ -121,7 +121,7 @@ public final class DeviceRoutes {
         if (writes.replayed(context)) {
             return;
         }
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         Fields.of(context.body()).end();
         State state = found.loop().state();
         Vm vm = found.thing();
@@ -152,7 +152,7 @@ public final class DeviceRoutes {
         if (writes.replayed(context)) {
             return;
         }
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         ClusterLoop loop = found.loop();
         Vm vm = found.thing();
         State state = loop.state();
@@ -236,7 +236,7 @@ public final class DeviceRoutes {
         if (writes.replayed(context)) {
             return;
         }
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         Vm vm = found.thing();
         String id = context.pathParam("disk");
         State state = found.loop().state();
@@ -257,7 +257,7 @@ public final class DeviceRoutes {
         if (writes.replayed(context)) {
             return;
         }
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         Vm vm = found.thing();
         Fields fields = Fields.of(context.body());
         Set<String> taken = new HashSet<>();
@@ -277,7 +277,7 @@ public final class DeviceRoutes {
         if (writes.replayed(context)) {
             return;
         }
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         String typed = context.pathParam("mac");
         Fields fields = Fields.of(context.body());
         UnaryOperator<Nic> change = nic ->
@@ -293,7 +293,7 @@ public final class DeviceRoutes {
         if (writes.replayed(context)) {
             return;
         }
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         Vm vm = found.thing();
         String mac = String.valueOf(NetworkAddress.mac(context.pathParam("mac")));
         State state = found.loop().state();

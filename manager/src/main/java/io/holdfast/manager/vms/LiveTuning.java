@@ -191,6 +191,6 @@ final class LiveTuning {
     }
 
     private static @Nullable Placement live(State state, Vm vm) {
-        return state.placements().get(vm.id()) instanceof Placement placement && placement.live() ? placement : null;
+        return state.guestPlacement(vm.id()) instanceof Placement placement && placement.live() ? placement : null;
     }
 }

@@ -60,7 +60,7 @@ record MoveTargetRoutes(Directory directory) {
     }
 
     private void list(Context context, BiFunction<VmId, HostId, Request> request) {
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         State state = found.loop().state();
         VmId vm = found.thing().id();
         String search =

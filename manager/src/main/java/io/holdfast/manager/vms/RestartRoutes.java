@@ -30,7 +30,7 @@ record RestartRoutes(Directory directory, Writes writes, VmView view, AdmissionC
         if (writes.replayed(context)) {
             return;
         }
-        var found = directory.vm(context.pathParam("vm"));
+        var found = directory.guest(context.pathParam("vm"));
         Vm vm = found.thing();
         Fields fields = Fields.of(context.body());
         Request restart = new Request.RestartVm(

@@ -24,7 +24,7 @@ final class VmFilter {
     VmFilter(Context context, Directory directory) {
         if (context.queryParam("host") instanceof String host) {
             HostId id = directory.host(host).thing().id();
-            conditions.add((state, vm) -> state.liveOn(id).contains(vm.id()));
+            conditions.add((state, vm) -> state.guestsOn(id).contains(vm.id()));
         }
         if (context.queryParam("datastore") instanceof String datastore) {
             DatastoreId id = directory.datastore(datastore).thing().id();
@@ -60,7 +60,7 @@ final class VmFilter {
 
     private static boolean isIn(String asked, State state, Vm vm) {
         String word = VmView.word(
-                state, vm, state.placements().get(vm.id()), state.recoveries().get(vm.id()));
+                state, vm, state.guestPlacement(vm.id()), state.recoveries().get(vm.id()));
         if (asked.equals("suspended")) {
             return word.equals("stopped") && state.stored().suspended().containsKey(vm.id());
         }

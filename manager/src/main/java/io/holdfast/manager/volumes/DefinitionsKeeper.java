@@ -1,27 +1,34 @@
 package io.holdfast.manager.volumes;
 
+import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.DatastoreDefinitions;
+import io.holdfast.core.decision.request.ForgottenHomes;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Definitions;
+import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.StorageRequests;
+import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.DefinitionsJson;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.StandingAlarms;
 import io.holdfast.manager.work.Workers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,22 +85,25 @@ public final class DefinitionsKeeper {
     }
 
     /** Looks until the manager closes. */
-    public void start(Supplier<List<State>> clusters) {
+    public void start(Clusters clusters) {
         Jobs<DatastoreId> writers = workers.jobs("definitions-write");
-        workers.every("definitions", LOOK, () -> look(clusters.get(), writers));
+        workers.every("definitions", LOOK, () -> look(clusters.all(), writers));
     }
 
-    private void look(List<State> states, Jobs<DatastoreId> writers) {
+    private void look(Collection<ClusterLoop> loops, Jobs<DatastoreId> writers) {
         Set<DatastoreId> present = new HashSet<>();
-        for (State state : states) {
-            // An old database does not lead, and so never overwrites what the storage knows better.
-            for (Datastore datastore : state.leading() ? state.datastores().values() : List.<Datastore>of()) {
+        for (ClusterLoop loop : loops) {
+            State state = loop.state();
+            // An old database never overwrites what the storage knows better.
+            for (Datastore datastore : state.leading() && !state.stored().old()
+                    ? state.datastores().values()
+                    : List.<Datastore>of()) {
                 present.add(datastore.id());
                 Kept its = kept.compute(
                         datastore.id(),
                         (_, old) -> old != null && old.epoch == state.epoch() ? old : new Kept(state.epoch(), nanos()));
                 if (!writers.underWay(datastore.id()) && due(its, state)) {
-                    writers.begin(datastore.id(), () -> keep(its, state, datastore));
+                    writers.begin(datastore.id(), () -> keep(its, loop, state, datastore));
                 }
             }
         }
@@ -124,12 +134,12 @@ public final class DefinitionsKeeper {
                         || IntStream.range(0, sources.size()).anyMatch(at -> sources.get(at) != its.seen.get(at)));
     }
 
-    private void keep(Kept its, State state, Datastore datastore) {
+    private void keep(Kept its, ClusterLoop loop, State state, Datastore datastore) {
         try {
             // A datastore that nobody reaches has an alarm of its own.
             Host host = HostCalls.reaching(state, datastore);
             if (host != null) {
-                write(its, state, datastore, new StorageRequests(calls, state, host));
+                write(its, loop, state, datastore, new StorageRequests(calls, state, host));
                 its.failures = 0;
                 alarms.clear(datastore.id().value());
             }
@@ -147,11 +157,37 @@ public final class DefinitionsKeeper {
         }
     }
 
-    private void write(Kept its, State state, Datastore datastore, StorageRequests host) throws IOException {
+    /** Takes the later homes that the storage knows, before they are overwritten. True: this state is out of date. */
+    private static boolean recalled(ClusterLoop loop, State state, Definitions found) throws IOException {
+        List<Request> requests = found.machines().stream()
+                .map(Definitions.Machine::vm)
+                .filter(vm -> ForgottenHomes.forgotten(state.stored(), vm))
+                .<Request>map(vm -> new Request.Site(new SiteRequest.Recall(
+                        vm,
+                        found.volumes().stream()
+                                .filter(volume -> volume.usedBy(vm))
+                                .toList())))
+                .toList();
+        if (requests.isEmpty()) {
+            return false;
+        }
+        try {
+            Commits.store(loop, "RecallHome", requests);
+            return true;
+        } catch (ProblemException later) {
+            throw new IOException(later.getMessage(), later);
+        }
+    }
+
+    private void write(Kept its, ClusterLoop loop, State state, Datastore datastore, StorageRequests host)
+            throws IOException {
         Definitions before = its.strangers;
         if (before == null) {
             byte[] found = host.definitions(datastore);
             before = found.length == 0 ? DatastoreDefinitions.none(state, datastore) : json.read(found);
+            if (recalled(loop, state, before)) {
+                return;
+            }
         }
         Definitions strangers = DatastoreDefinitions.unknown(state, before);
         its.strangers = strangers;

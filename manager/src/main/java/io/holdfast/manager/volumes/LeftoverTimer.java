@@ -93,7 +93,7 @@ public final class LeftoverTimer {
             }
         }
         for (Snapshot snapshot : state.snapshots().values()) {
-            Placement placement = state.placements().get(snapshot.vm());
+            Placement placement = state.guestPlacement(snapshot.vm());
             if (SnapshotWorks.brokenOff(snapshot) && placement != null && placement.live()) {
                 found.put(snapshot.id(), () -> snapshots.deleteBrokenOff(loop, store, snapshot.id()));
             }
@@ -117,7 +117,7 @@ public final class LeftoverTimer {
         }
         SnapshotWorks.Store store = SnapshotWorks.Store.unasked(loop);
         for (Vm vm : state.vms().values()) {
-            Placement placement = state.placements().get(vm.id());
+            Placement placement = state.guestPlacement(vm.id());
             for (Disk disk : placement != null && placement.live() ? vm.disks() : List.<Disk>of()) {
                 List<Snapshot> left = byFile.get(file(disk));
                 if (left != null && !disk.readOnly()) {

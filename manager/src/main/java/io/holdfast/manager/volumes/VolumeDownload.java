@@ -1,6 +1,7 @@
 package io.holdfast.manager.volumes;
 
 import io.holdfast.core.State;
+import io.holdfast.core.decision.request.ReplicaGuard;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -58,6 +59,9 @@ public final class VolumeDownload {
         }
         Map<VmId, Long> runs = new HashMap<>();
         for (Vm vm : state.vms().values()) {
+            if (ReplicaGuard.torn(vm) && vm.disks().stream().anyMatch(volume::is)) {
+                throw ProblemException.of(ReplicaGuard.refusal(vm));
+            }
             Placement placement = state.placements().get(vm.id());
             if (placement != null
                     && vm.disks().stream()

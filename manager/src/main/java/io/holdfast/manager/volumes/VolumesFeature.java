@@ -26,7 +26,7 @@ public record VolumesFeature(
         VolumeWorks works = new VolumeWorks(frame.writes(), calls, maker.reception(), maker, workers);
         SnapshotWorks snapshots = new SnapshotWorks(calls, id -> frame.tasks().resumes(id.value()));
         RunChanges runs = new RunChanges(frame.writes(), calls, frame.folders());
-        new DefinitionsKeeper(calls, frame.alarms().standing(), workers).start(clusters::states);
+        new DefinitionsKeeper(calls, frame.alarms().standing(), workers).start(clusters);
         LeftoverTimer.start(clusters, snapshots, works::removeFile, workers);
         ReplacedDisks.start(clusters, calls, workers);
         VmComparisons.start(clusters, calls, workers);

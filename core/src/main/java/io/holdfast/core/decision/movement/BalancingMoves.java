@@ -30,7 +30,7 @@ public final class BalancingMoves {
         if (turn.recoveries.values().stream().anyMatch(recovery -> recovery.failover() != null)
                 || turn.health.values().stream()
                         .anyMatch(host ->
-                                !host.reporting() && !turn.liveOn(host.host()).isEmpty())) {
+                                !host.reporting() && !turn.guestsOn(host.host()).isEmpty())) {
             return Refusal.REJECT_BALANCE_FAILOVER;
         }
         boolean busy = turn.moves().values().stream().anyMatch(Move::underWay)

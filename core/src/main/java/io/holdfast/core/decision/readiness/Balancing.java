@@ -18,7 +18,6 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Balancer;
 import io.holdfast.core.placement.HostLoad;
-import io.holdfast.core.placement.Placement;
 import io.holdfast.core.placement.PlanProblem;
 import io.holdfast.core.placement.PlanVm;
 import io.holdfast.core.placement.Recommendation;
@@ -164,7 +163,7 @@ public final class Balancing {
         }
         Map<VmId, HostId> homes = new HashMap<>();
         turn.placements().values().stream()
-                .filter(Placement::live)
+                .filter(placement -> placement.live() && !turn.stored().onStandby(placement.vm()))
                 .forEach(placement -> homes.put(placement.vm(), placement.servingHost()));
         PlanProblem whole = RestartPlanning.problem(turn, vms);
         return new Balancer(

@@ -63,6 +63,7 @@ public final class CpuModelCheck {
         });
         hosts.sort(Comparator.comparing(host -> turn.name(host.host())));
         List<Vm> vms = turn.vms().values().stream()
+                .filter(vm -> !vm.onStandby())
                 .sorted(Comparator.comparing(Vm::name))
                 .toList();
         List<Vm> moving = vms.stream().filter(vm -> vm.ha().liveMigration()).toList();

@@ -45,7 +45,7 @@ public final class DrillPlan {
     }
 
     private static long runOf(State state, VmId vm) {
-        Placement placement = state.placements().get(vm);
+        Placement placement = state.guestPlacement(vm);
         return placement == null ? 0 : placement.run();
     }
 

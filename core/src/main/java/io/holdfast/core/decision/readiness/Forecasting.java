@@ -86,7 +86,7 @@ public final class Forecasting {
                 .map(HostHealth::host)
                 .toList();
         hosts.stream()
-                .flatMap(host -> state.liveOn(host).stream())
+                .flatMap(host -> state.guestsOn(host).stream())
                 .map(vm -> requireNonNull(state.vms().get(vm)))
                 .filter(vm -> vm.requested() == RequestedState.STARTED && vm.priority() != RestartPriority.NEVER)
                 .forEach(vm -> counted.add(vm.id()));
@@ -155,7 +155,7 @@ public final class Forecasting {
                         state, now, facts, unneeded -> new Reserve(0, false, List.of(), List.of(), List.of()))
                 .vms();
         for (HostId host : hosts) {
-            boolean exposed = state.liveOn(host).stream()
+            boolean exposed = state.guestsOn(host).stream()
                     .anyMatch(vm -> counted.contains(vm)
                             && !requireNonNull(protection.get(vm)).holds());
             add(new Group(FailureKind.HOST, false, exposed), powerCut(host), null);
@@ -289,7 +289,7 @@ public final class Forecasting {
     private MonteCarlo.Risk hostAndManager(FailureRate rate) {
         List<Double> costs = hosts.stream()
                 .map(host -> overlapCost(
-                        state.liveOn(host).stream().filter(counted::contains).count()))
+                        state.guestsOn(host).stream().filter(counted::contains).count()))
                 .toList();
         var risk = new MonteCarlo.Risk(rate, hosts.size() * overlapsPerYear(rate), true, costs, false, List.of());
         save(sentence(Phrase.IMPROVE_STANDBY), risk.downMillis());

@@ -104,6 +104,7 @@ final class PlayedCluster {
     Map<VmId, HostId> serving() {
         Map<VmId, HostId> result = new HashMap<>();
         hosts.forEach((id, host) -> host.serving().forEach(vm -> result.put(vm, id)));
+        result.keySet().removeIf(id -> vms.get(id) instanceof Vm vm && vm.onStandby());
         return result;
     }
 

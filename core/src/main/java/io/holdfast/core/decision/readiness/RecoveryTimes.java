@@ -153,7 +153,7 @@ public final class RecoveryTimes {
     private Set<Loss> losses(Service service) {
         Set<Loss> losses = new LinkedHashSet<>();
         for (Service.Member member : service.members()) {
-            if (state.placements().get(member.vm()) instanceof Placement placement && placement.live()) {
+            if (state.guestPlacement(member.vm()) instanceof Placement placement && placement.live()) {
                 Host host = turn.host(placement.servingHost());
                 losses.add(new Loss(Phrase.LOSS_OF_HOST.asArgument(host.name()), List.of(host.id())));
                 List<HostId> rack = state.hosts().values().stream()
@@ -206,7 +206,7 @@ public final class RecoveryTimes {
                 .filter(line -> line.vm() != null && service.member(line.vm()) != null)
                 .mapToLong(line -> line.wallMillis() - play.zeroWallMillis())
                 .max();
-        if (told.isEmpty() || !(state.placements().get(standby.vm()) instanceof Placement its && its.live())) {
+        if (told.isEmpty() || !(state.guestPlacement(standby.vm()) instanceof Placement its && its.live())) {
             return NEVER;
         }
         int measured = service.status().takeOverMillis();

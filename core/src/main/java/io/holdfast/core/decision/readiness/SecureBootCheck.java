@@ -23,7 +23,7 @@ public final class SecureBootCheck {
     /** @param outdated the VMs that a host has last named; it counts only for those that still run there */
     public static Optional<Check> of(State state, Function<HostId, Set<VmId>> outdated) {
         List<String> names = state.vms().values().stream()
-                .filter(vm -> state.placements().get(vm.id()) instanceof Placement placement
+                .filter(vm -> state.guestPlacement(vm.id()) instanceof Placement placement
                         && placement.live()
                         && outdated.apply(placement.servingHost()).contains(vm.id()))
                 .map(Vm::name)

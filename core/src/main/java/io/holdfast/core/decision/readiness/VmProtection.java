@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.health.HostHealth;
@@ -44,6 +45,10 @@ final class VmProtection {
         Host host = placement == null || !placement.live() ? null : turn.hosts().get(placement.servingHost());
         if (host == null) {
             return Protection.missing(Finding.VM_NOT_RUNNING);
+        }
+        if (HomeGuard.why(turn, vm) instanceof Waiting why) {
+            return Protection.missing(
+                    Finding.VM_NOT_AT_HOME, why.reason().message().asArgument(why.arguments()));
         }
         Volume overlay = UnfinishedDisks.overlay(turn, unfinished, vm.disks());
         return overlay == null

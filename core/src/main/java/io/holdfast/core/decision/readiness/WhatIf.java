@@ -139,7 +139,7 @@ public final class WhatIf {
             for (Service.Member member : service.members()) {
                 String key = ProbeSight.key(service.name(), member.vm());
                 if (state.working.probes().get(key) instanceof ProbeSight sight
-                        && state.placements().get(member.vm()) instanceof Placement placement
+                        && state.guestPlacement(member.vm()) instanceof Placement placement
                         && answers(member, sight)) {
                     feed(new Event.GuestProbed(
                             now(), service.name(), member.vm(), placement.servingRun(), Probe.Result.ANSWERS, ""));

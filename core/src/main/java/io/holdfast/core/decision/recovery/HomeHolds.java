@@ -10,8 +10,10 @@ import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -91,16 +93,28 @@ public final class HomeHolds {
         boolean allKnown = turn.facts().keySet().stream()
                 .map(turn::health)
                 .allMatch(host -> host.suspicion() != null || heard(turn, host));
-        // An empty host has nothing to park, so the others speak first.
+
         if (serving.stream()
                 .anyMatch(host -> host.hello() instanceof Hello hello
                         && outage.boots().contains(hello.bootId())
-                        && (outage.timed()
-                                || allKnown
-                                || !turn.liveOn(host.host()).isEmpty()))) {
+                        && (outage.timed() || keptLeases(turn, host, allKnown)))) {
             return home.withOutage(null);
         }
         return allKnown ? held(turn, home.withOutage(null)) : home.withOutage(outage);
+    }
+
+    /** An empty host has no run that would show a loss. So the others speak first, and its renewals must be steady. */
+    private static boolean keptLeases(StepDraft turn, HostHealth host, boolean allKnown) {
+        Set<VmId> runs = turn.liveOn(host.host());
+        if (!runs.isEmpty()) {
+            return runs.stream().anyMatch(vm -> turn.liveHere(vm, host.host()).leasesStillHeld(host));
+        }
+        return allKnown
+                && host.report() instanceof Report report
+                && report.leases().stream()
+                        .filter(LeaseStatus::renews)
+                        .mapToLong(lease -> lease.legs().sincePauseMillis())
+                        .anyMatch(since -> since == 0 || since >= LONG_OUTAGE_MILLIS);
     }
 
     /** A host that has lost its leases was cut off for an unknown time, and the empty ones may have been so too. */

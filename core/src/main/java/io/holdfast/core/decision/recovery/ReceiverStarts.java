@@ -123,6 +123,9 @@ final class ReceiverStarts {
     }
 
     private @Nullable String obstacle(Vm vm, List<HostId> hosts) {
+        if (turn.haFrozen()) {
+            return Message.WAIT_HA_PAUSED.asArgument();
+        }
         if (Unverified.mark(turn.stored(), vm.id()) instanceof Alarm mark) {
             return mark.message().asArgument(mark.arguments());
         }

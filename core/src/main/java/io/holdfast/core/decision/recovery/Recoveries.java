@@ -89,7 +89,7 @@ public final class Recoveries {
                     Message.FAILOVER_OPENED,
                     About.of(host).in(failover),
                     failover.value(),
-                    String.valueOf(turn.liveOn(host).size()),
+                    String.valueOf(turn.guestsOn(host).size()),
                     turn.name(host));
         }
     }

@@ -72,7 +72,7 @@ public final class ReplicaRuns {
                 }
             }
         }
-        if (!due.isEmpty() && !turn.haFrozen()) {
+        if (!due.isEmpty()) {
             new ReceiverStarts(turn).start(due);
         }
     }

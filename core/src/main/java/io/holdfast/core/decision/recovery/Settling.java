@@ -56,11 +56,7 @@ public final class Settling {
         turn.put(vm.withDisks(whole).withReplica(vm.part().settledOn(told.point())));
         turn.tell(Message.REPLICA_SETTLED, About.of(vm.id()), vm.name());
         for (Disk disk : vm.disks()) {
-            if (Replica.isJournal(disk)) {
-                turn.volumes().values().stream()
-                        .filter(volume -> volume.is(disk))
-                        .forEach(volume -> turn.put(volume.deleting()));
-            } else if (!whole.contains(disk)) {
+            if (!Replica.isJournal(disk) && !whole.contains(disk)) {
                 turn.tell(
                         Message.REPLICA_DISK_DETACHED,
                         About.of(vm.id()),
@@ -70,7 +66,15 @@ public final class Settling {
             }
         }
         turn.crashes = turn.crashes.minus(vm.id());
+        deleteJournal(turn, vm);
         SharedVolumes.changed(turn);
+    }
+
+    /** No run of this replica may live. */
+    public static void deleteJournal(StepDraft turn, Vm vm) {
+        turn.volumes().values().stream()
+                .filter(volume -> vm.disks().stream().filter(Replica::isJournal).anyMatch(volume::is))
+                .forEach(volume -> turn.put(volume.deleting()));
     }
 
     /**

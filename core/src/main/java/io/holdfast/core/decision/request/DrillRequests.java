@@ -118,7 +118,7 @@ public final class DrillRequests {
         HostId from = placement.host();
         HostId to = turn.hosts().values().stream()
                 .filter(host -> !host.id().equals(from) && HostCapacity.welcomes(turn, host))
-                .sorted(Comparator.comparingInt(host -> turn.liveOn(host.id()).size()))
+                .sorted(Comparator.comparingInt(host -> turn.guestsOn(host.id()).size()))
                 .filter(host -> RestartPlanning.whyNotThere(turn, List.of(vm), host) == null)
                 .map(Host::id)
                 .findFirst()
@@ -143,10 +143,10 @@ public final class DrillRequests {
 
     static @Nullable Rejected cutPower(StepDraft turn, Request.DrillHost request) {
         Host host = turn.hosts().get(request.host());
-        if (host == null || turn.liveOn(host.id()).isEmpty()) {
+        if (host == null || turn.guestsOn(host.id()).isEmpty()) {
             return refuse(Phrase.DRILL_NOTHING_RUNS);
         }
-        Rejected rejected = obstacle(turn, turn.liveOn(host.id()));
+        Rejected rejected = obstacle(turn, turn.guestsOn(host.id()));
         if (rejected != null) {
             return rejected;
         }
@@ -159,7 +159,7 @@ public final class DrillRequests {
         }
         // No other VM may arrive between this step and the moment at which the BMC obeys.
         turn.put(host.withAdmin(AdminState.DISABLED));
-        turn.liveOn(host.id()).forEach(vm -> announce(turn, Message.DRILL_CUTS_POWER, turn.liveHere(vm, host.id())));
+        turn.guestsOn(host.id()).forEach(vm -> announce(turn, Message.DRILL_CUTS_POWER, turn.liveHere(vm, host.id())));
         turn.commands.add(new Command.PowerOff(turn.nextOperation(), host.id(), bmc));
         return null;
     }

@@ -147,6 +147,9 @@ final class VmRequests {
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, vm.name(), turn.name(live.host()));
         }
         FirmwareRules.removed(turn, vm, keepsFirmware);
+        if (vm.onStandby()) {
+            Settling.deleteJournal(turn, vm);
+        }
         SnapshotRequests.removed(turn, id);
         RunEnds.drop(turn, id, Message.WHY_REMOVED);
         GuestFences.forget(turn, id);
