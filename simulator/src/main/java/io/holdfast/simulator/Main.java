@@ -22,8 +22,10 @@ public final class Main {
                    holdfast simulate --scenarios FILE.json --out RESULTS.json [--threads T] [--trace]
                    holdfast simulate --explore [BUDGET] [--json]
                    holdfast simulate --curve [--json]
+                   holdfast simulate --sites N [--from S] [--json] [--trace]
               --seeds N       so many random histories
               --aimed N       instead: so many pairs of faults, the second within 0.3 s of a command or a proof
+              --sites N       instead: so many histories of a recovery plan at two sites
               --from S        first seed (default 1)
               --hosts H       hosts, 2 to 250 (default 3)
               --vms V         virtual machines, 1 to 8192 (default 5)
@@ -40,6 +42,7 @@ public final class Main {
             """;
 
     private long seeds;
+    private long sites;
     private long from = 1;
     private int hosts = Options.DEFAULT.hosts();
     private int vms;
@@ -67,6 +70,9 @@ public final class Main {
         try {
             if (!main.read(arguments, out)) {
                 return 0;
+            }
+            if (main.sites > 0) {
+                return SitesBatch.run(main.from, main.sites, main.trace, main.json, out, err);
             }
             if (main.curve) {
                 return Curve.run(main.json, out);
@@ -112,7 +118,7 @@ public final class Main {
     }
 
     private void check() {
-        if (seeds == 0 && scenarios == null && !explore && !curve) {
+        if (seeds == 0 && sites == 0 && scenarios == null && !explore && !curve) {
             throw new IllegalArgumentException("nothing asked\n" + USAGE);
         }
         if (scenarios != null && this.out == null) {
@@ -136,6 +142,7 @@ public final class Main {
                 aimed = true;
                 seeds = number(option, value, 1, Long.MAX_VALUE);
             }
+            case "--sites" -> sites = number(option, value, 1, Long.MAX_VALUE);
             case "--from" -> from = number(option, value, 0, Long.MAX_VALUE);
             case "--hosts" -> hosts = (int) number(option, value, 2, 250);
             case "--vms" -> vms = (int) number(option, value, 1, 8192);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Does faults to the world, and mends them. */
@@ -57,6 +58,7 @@ public final class Injector {
     /** Pairs of hosts whose BMC addresses are swapped, in the order in which that happened. */
     private final List<SimHost[]> swapped = new ArrayList<>();
 
+    private Supplier<List<Request.AdoptRuns.Forgotten>> copiesOnHosts = List::of;
     private int arbitersDown;
     private boolean over;
     /** What the database held when each fault so far began. */
@@ -392,6 +394,12 @@ public final class Injector {
         }
         boolean forgetsOne = draw == Restores.Since.VM_MADE.ordinal() && fault.part() % 2 == 1;
         imports.leaveOut(forgetsOne ? Restores.drawn(backups.getFirst(), (int) (fault.atMillis() % 10)) : null);
+        putBack(backup, () -> Restores.copies(backups.getFirst()));
+    }
+
+    /** Puts this database back. A person adopts what runs, with the copies that the hosts have then. */
+    public void putBack(StoredState backup, Supplier<List<Request.AdoptRuns.Forgotten>> onHosts) {
+        copiesOnHosts = onHosts;
         world.managers().forEach(SimManager::kill);
         world.hosts().forEach(host -> host.lastFaultAt = world.now());
         world.database.restore(backup);
@@ -419,7 +427,7 @@ public final class Injector {
                         strangers().stream().map(host -> host.id.value()),
                         vms.stream().filter(imports::leaves).map(VmId::value))
                 .toList();
-        List<Request.AdoptRuns.Forgotten> copies = Restores.copies(backups.getFirst()).stream()
+        List<Request.AdoptRuns.Forgotten> copies = copiesOnHosts.get().stream()
                 .filter(copy -> !imports.leaves(copy.vm().id()))
                 .toList();
         world.request(new Request.AdoptRuns(world.database.stored().cluster().name(), off, copies, without));

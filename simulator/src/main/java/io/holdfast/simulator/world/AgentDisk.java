@@ -34,6 +34,8 @@ final class AgentDisk {
     final TreeMap<VmId, Long> spentTargets = new TreeMap<>();
     /** The target run of the last hand-over. */
     final TreeMap<VmId, Long> handedOverAs = new TreeMap<>();
+    /** What the last run that has settled a replica tells. */
+    final TreeMap<VmId, String> settled = new TreeMap<>();
 
     final TreeMap<DatastoreId, Long> generations = new TreeMap<>();
 

@@ -129,7 +129,9 @@ final class AgentReports {
                     end.getValue().cause(),
                     end.getValue().cause() == EndCause.MIGRATED
                             ? "handed over as run " + host.disk.handedOverAs.get(end.getKey())
-                            : ""));
+                            : end.getValue().cause() == EndCause.DISKS_DONE
+                                    ? host.disk.settled.getOrDefault(end.getKey(), "")
+                                    : ""));
         }
         return result;
     }

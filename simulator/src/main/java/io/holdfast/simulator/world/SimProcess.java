@@ -1,6 +1,8 @@
 package io.holdfast.simulator.world;
 
+import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +66,23 @@ public final class SimProcess {
     /** The target of a live migration that has not been let run. */
     public boolean incoming() {
         return incoming;
+    }
+
+    /** What it does for a replica; null: it runs a guest. */
+    public Replica.@Nullable Work work() {
+        return vm.replica() instanceof Replica part ? part.workOf(run) : null;
+    }
+
+    /** It gets processor time on this host, and may write there. */
+    public boolean worksOn(SimHost host) {
+        return running && !dying && !parked && !stuck && !host.frozen && host.world.truth.canWrite(this, host);
+    }
+
+    /** It has settled its replica and says so, or with null it could not. */
+    public void settled(SimHost host, @Nullable String detail) {
+        hasGuest = false;
+        host.disk.settled.put(vm.id(), String.valueOf(detail));
+        host.kill(this, detail == null ? EndCause.DISKS_FAILED : EndCause.DISKS_DONE, 0);
     }
 
     public boolean hasGuest() {
