@@ -76,9 +76,11 @@ lab_packages() {
     guest-fence) echo peers ;;
     planes) echo planes ;;
     kvm) echo kvm ;;
+    sites) printf 'storage\nceph\nmanagement\n' ;;
     storage) printf 'storage\nceph\n' ;;
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;
   esac
+  case " $* " in " bench sites "*"--installed"*) echo installation ;; esac
   case " $* " in *[\ =]"outlets "*) echo outlets ;; esac
   case " $* " in *" --storage ceph "* | *" --storage=ceph "*) echo ceph ;; esac
   case " $* " in *" --storage san "* | *" --storage=san "*) echo storage ;; esac

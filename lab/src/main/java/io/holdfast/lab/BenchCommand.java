@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
             ImportBench.class,
             StorageBench.class,
             SizesBench.class,
+            SitesBench.class,
             BenchCommand.ManagementFaults.class
         })
 final class BenchCommand implements Callable<Integer> {

@@ -147,6 +147,10 @@ public final class Cluster {
 
     /** Whether every host is connected and well, and holds its leases. */
     boolean well() {
+        return well(client);
+    }
+
+    static boolean well(ManagerClient client) {
         return client.hosts().stream()
                 .allMatch(host -> holdsLeases(host) && host.agent().state().equals("connected"));
     }
@@ -164,15 +168,24 @@ public final class Cluster {
     }
 
     void enrol(LabHost host) {
+        host.enrol(enrolment(host.name(), settings(lab)));
+    }
+
+    /** What the agent of a {@link LabHost} needs beside the manager's settings. */
+    static Map<String, String> settings(Lab lab) {
         Map<String, String> own = new LinkedHashMap<>();
         own.put("boot.id.file", "/run/boot-id");
         own.put("watchdog.path", "/dev/watchdog");
         own.put("watchdog.timeout.millis", String.valueOf(lab.options().watchdogMillis()));
-        host.enrol(enrolment(host.name(), own));
+        return own;
     }
 
     /** The files of a host's agent, by their names; {@code own} are settings beside the manager's. */
     Map<String, String> enrolment(String host, Map<String, String> own) {
+        return enrolment(onNode, host, own);
+    }
+
+    static Map<String, String> enrolment(ManagerClient onNode, String host, Map<String, String> own) {
         Api.Enrolment bundle = new Api.Enrolment(onNode.post("/hosts/" + host + "/enrolment", Map.of()));
         String properties = bundle.agentProperties();
         StringBuilder lines = new StringBuilder();
@@ -259,7 +272,7 @@ public final class Cluster {
         return held && host.state().equals("ok");
     }
 
-    private void addVms() {
+    void addVms() {
         for (int number = 1; number <= lab.options().vms(); number++) {
             Map<String, Object> body = new LinkedHashMap<>();
             body.put("name", Lab.vmName(number));

@@ -33,7 +33,12 @@ final class ControlServer {
     /** Listens until the lab ends. @param rest connects to the manager's REST port */
     void start(Pipe.Connector rest) {
         accept(paths.controlSocket(), this::answer);
-        accept(paths.restSocket(), client -> Pipe.join(client, rest));
+        lead(paths.restSocket(), rest);
+    }
+
+    /** Makes a socket that leads to a manager's REST port. */
+    static void lead(Path socket, Pipe.Connector rest) {
+        accept(socket, client -> Pipe.join(client, rest));
     }
 
     private void answer(SocketChannel client) throws IOException {

@@ -3,6 +3,8 @@ package io.holdfast.lab;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The switches and cables: bridges and veth pairs in the lab's network namespace. Pulling a cable is taking its port
@@ -14,6 +16,18 @@ final class Fabric {
      * The lab's own address on the management network, from which it talks to the manager as a person's browser does.
      */
     static final int OPERATOR = 1;
+
+    /** The switch of each port that is not in its network's own. */
+    private final Map<String, String> elsewhere = new ConcurrentHashMap<>();
+
+    /** From now on, that cable of the machine goes into another switch. */
+    void place(String machine, Network network, String bridge) {
+        elsewhere.put(network.port(machine), bridge);
+    }
+
+    private String bridge(String machine, Network network) {
+        return elsewhere.getOrDefault(network.port(machine), network.bridge());
+    }
 
     /** Makes the three switches. */
     void build() {
@@ -40,7 +54,7 @@ final class Fabric {
         batch(List.of(
                 "link add " + port + " type veth peer name " + network.interfaceName() + " address " + network.mac(last)
                         + " netns " + pid,
-                "link set " + port + " master " + network.bridge(),
+                "link set " + port + " master " + bridge(machine, network),
                 "link set " + port + " up"));
     }
 
@@ -55,7 +69,9 @@ final class Fabric {
     /** The same for a VM, whose card is a tap. A pulled cable leaves the VM its carrier: the path falls silent. */
     void plugTap(String machine, Network network) {
         String port = network.port(machine);
-        batch(List.of("tuntap add " + port + " mode tap", "link set " + port + " master " + network.bridge() + " up"));
+        batch(List.of(
+                "tuntap add " + port + " mode tap",
+                "link set " + port + " master " + bridge(machine, network) + " up"));
     }
 
     /** Pulls the machine's cables out of these switches, all at once. The far end sees no carrier. */
@@ -82,14 +98,14 @@ final class Fabric {
     /** They pass everything on again. */
     void unmute(String machine, Network... networks) {
         batch(Arrays.stream(networks)
-                .map(network -> "link set " + network.port(machine) + " master " + network.bridge())
+                .map(network -> "link set " + network.port(machine) + " master " + bridge(machine, network))
                 .toList());
     }
 
     /** The same for a machine that may have been switched off meanwhile, and has no ports then. */
     void unmuteWhatIsThere(String machine, Network... networks) {
         batchIgnoringErrors(Arrays.stream(networks)
-                .map(network -> "link set " + network.port(machine) + " master " + network.bridge())
+                .map(network -> "link set " + network.port(machine) + " master " + bridge(machine, network))
                 .toList());
     }
 
@@ -113,7 +129,7 @@ final class Fabric {
         batch(List.of("link set " + network.bridge() + " up"));
     }
 
-    private static void batch(List<String> lines) {
+    static void batch(List<String> lines) {
         Shell.feed(String.join("\n", lines) + "\n", List.of("ip", "-batch", "-"));
     }
 

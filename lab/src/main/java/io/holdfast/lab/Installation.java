@@ -58,7 +58,7 @@ final class Installation {
     /** Its name, or its address, or that of its BMC. */
     private static final Pattern SECOND_OR_THIRD = Pattern.compile("(server|10\\.77\\.1\\.11?)([23])\\b");
 
-    private static final Pattern PRINTED_CODE = Pattern.compile("--code ([0-9a-f]{16}-[0-9a-f]{32})");
+    static final Pattern PRINTED_CODE = Pattern.compile("--code ([0-9a-f]{16}-[0-9a-f]{32})");
     /** The same for {@code holdfast backup schedule}. */
     private static final String KEY = "--key KEY";
 

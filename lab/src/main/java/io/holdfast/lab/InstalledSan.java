@@ -24,7 +24,7 @@ final class InstalledSan {
     private static final String VM = "counter";
     private static final String WWID_ON_PAGE = "3600a098038304437415d4b6a59684a52";
     /** As tgt names the first LUN of its second target. */
-    private static final String WWID = "360000000000000000e00000000020001";
+    static final String WWID = "360000000000000000e00000000020001";
 
     /** Of 64 KiB: more than the two headrooms that the guest's volume begins with. */
     private static final int CLUSTERS = 200;
@@ -46,7 +46,8 @@ final class InstalledSan {
         return page.replace(WWID_ON_PAGE, WWID);
     }
 
-    String bootOwnKernels() {
+    /** Serves that file as the LUN {@link #WWID}, over two networks. */
+    static void serve(StorageServer storage, Path lun) {
         storage.addPortal();
         storage.administer("""
                 truncate -s 4G %1$s
@@ -54,6 +55,10 @@ final class InstalledSan {
                 tgtadm --lld iscsi --tid 2 --op new --mode logicalunit --lun 1 -b %1$s
                 tgtadm --lld iscsi --tid 2 --op bind --mode target -I ALL
                 """.formatted(lun));
+    }
+
+    String bootOwnKernels() {
+        serve(storage, lun);
         // The emulated hosts would starve beside a Linux guest, and need long for everything.
         first().type("""
                 holdfast vm stop --force web1

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class Instance {
         Preflight.check(pair);
         Programs programs = Programs.here();
         removeStale();
-        Path folder = LABS.resolve(String.valueOf(ProcessHandle.current().pid()));
+        Path folder = folder();
         LabPaths paths = new LabPaths(folder);
         try {
             Path guest = prepareGuest(programs);
@@ -96,6 +97,20 @@ final class Instance {
         }
         return ControlServer.ask(running.getFirst().resolve("control.sock"), line)
                 .orElseThrow(() -> new LabException("the lab has just ended"));
+    }
+
+    /** Of the lab that this process launches. */
+    static Path folder() {
+        return LABS.resolve(String.valueOf(ProcessHandle.current().pid()));
+    }
+
+    /** A text among the lab's resources. */
+    static String text(String name) {
+        try (InputStream in = resource(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new LabException("the file " + name + " of the lab's jar can't be read", e);
+        }
     }
 
     private static String read(Path file) {

@@ -16,7 +16,7 @@ final class KvmCluster implements AutoCloseable {
     /** W of the lease. Without systemd it counts twice, and a longer one would not count at all. */
     static final int WATCHDOG_MILLIS = 6000;
 
-    private static final Map<String, ?> LEASE = Map.of(
+    static final Map<String, ?> LEASE = Map.of(
             "profile", "custom",
             "renewMillis", 1000,
             "lossMillis", LOSS_MILLIS,

@@ -109,7 +109,7 @@ public final class Lab {
         if (options.bmc()) {
             hosts.forEach(host -> host.signOfLife(true));
         }
-        bootHosts();
+        bootHosts(hosts);
     }
 
     /** Only the switches and the storage server, for hosts of another kind. */
@@ -133,7 +133,7 @@ public final class Lab {
     static final Path AGENT_PROPERTIES = Path.of("/etc/holdfast/agent.properties");
 
     /** The first host finds out what QEMU can do (seconds); the others, and every later lab, are given the answer. */
-    private void bootHosts() {
+    void bootHosts(List<LabHost> hosts) {
         Path known = programs.home().resolve(".tools/lab/capabilities");
         hosts.forEach(host -> host.warm(known));
         if (Files.isDirectory(known)) {

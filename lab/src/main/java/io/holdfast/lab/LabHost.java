@@ -239,6 +239,11 @@ public final class LabHost {
         return Shell.feed("", requirePower().fullyInside(List.of(command)));
     }
 
+    /** Its first process, unless it has no power. */
+    synchronized Optional<Machine> machine() {
+        return machine.filter(Machine::alive);
+    }
+
     /** Hands the agent what it needs to connect; it starts as soon as this is complete. */
     void enrol(Map<String, String> files) {
         Path folder = folder().resolve("enrolment");

@@ -39,6 +39,7 @@ public final class ManagerClient {
     private final URI base;
     private final HttpClient http;
     private final boolean slowHosts;
+    private final String authorization;
 
     ManagerClient(String address, boolean https) {
         this(address, ManagerNode.REST_PORT, https);
@@ -52,9 +53,11 @@ public final class ManagerClient {
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         slowHosts = false;
+        authorization = RootKey.header();
     }
 
-    private ManagerClient(ManagerClient same) {
+    private ManagerClient(ManagerClient same, String authorization) {
+        this.authorization = authorization;
         base = same.base;
         http = same.http;
         slowHosts = true;
@@ -62,7 +65,12 @@ public final class ManagerClient {
 
     /** The same for a cluster of emulated hosts, where any request may take long. */
     ManagerClient ofSlowHosts() {
-        return new ManagerClient(this);
+        return new ManagerClient(this, authorization);
+    }
+
+    /** As {@link #ofSlowHosts}, for a manager with another key than {@link RootKey}. */
+    ManagerClient withKey(String key) {
+        return new ManagerClient(this, "Bearer " + key);
     }
 
     /**
@@ -174,7 +182,7 @@ public final class ManagerClient {
     void transfer(String method, String path, Path file) {
         try {
             HttpRequest.Builder request =
-                    HttpRequest.newBuilder(URI.create(base + path)).header("Authorization", RootKey.header());
+                    HttpRequest.newBuilder(URI.create(base + path)).header("Authorization", authorization);
             if (!method.equals("GET")) {
                 request.header("Content-Type", "application/octet-stream")
                         .method(method, HttpRequest.BodyPublishers.ofFile(file));
@@ -206,7 +214,7 @@ public final class ManagerClient {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
                     .timeout(limit(method, path))
-                    .header("Authorization", RootKey.header())
+                    .header("Authorization", authorization)
                     .header("Accept-Language", "en");
             if (body.isPresent()) {
                 request.header("Content-Type", "application/json")

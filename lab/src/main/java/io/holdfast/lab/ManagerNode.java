@@ -15,18 +15,26 @@ public final class ManagerNode implements Management {
     static final int REST_PORT = 7480;
     static final int AGENT_PORT = 7443;
     private static final int ADDRESS = 2;
-    private static final String NAME = "mgr";
     private static final long RESTART_MILLIS = 1_000;
 
     private final LabPaths paths;
     private final Fabric fabric;
     private final Programs programs;
     private final boolean guarded;
+    private final int last;
+    private final Path folder;
     private Optional<Machine> machine = Optional.empty();
     private Optional<Process> manager = Optional.empty();
     private List<String> variables = List.of();
 
     ManagerNode(LabPaths paths, Fabric fabric, Programs programs, boolean guarded) {
+        this(paths, fabric, programs, guarded, ADDRESS, paths.manager());
+    }
+
+    /** @param last of its address. A manager at another than the usual one has a secret of its own. */
+    ManagerNode(LabPaths paths, Fabric fabric, Programs programs, boolean guarded, int last, Path folder) {
+        this.last = last;
+        this.folder = folder;
         this.guarded = guarded;
         this.paths = paths;
         this.fabric = fabric;
@@ -36,7 +44,7 @@ public final class ManagerNode implements Management {
     /** Its address on the management network. */
     @Override
     public String address() {
-        return Network.MANAGEMENT.address(ADDRESS);
+        return Network.MANAGEMENT.address(last);
     }
 
     @Override
@@ -61,10 +69,15 @@ public final class ManagerNode implements Management {
         return Path.of("/proc/" + machine.orElseThrow().pid() + "/ns/net");
     }
 
+    /** Its name in the ports of the switches. */
+    String port() {
+        return last == ADDRESS ? "mgr" : "mgr" + last;
+    }
+
     /** Its log. */
     @Override
     public Path log() {
-        return paths.manager().resolve("manager.log");
+        return folder.resolve("manager.log");
     }
 
     /** From its next start on, the manager has these variables too, each as NAME=VALUE. */
@@ -79,11 +92,13 @@ public final class ManagerNode implements Management {
             return;
         }
         Machine node = machine.filter(Machine::alive).orElseGet(this::boot);
-        Path temporary = paths.manager().resolve("tmp");
-        RootKey.give(paths.manager().resolve("state"));
+        Path temporary = folder.resolve("tmp");
+        if (last == ADDRESS) {
+            RootKey.give(folder.resolve("state"));
+        }
         List<String> command = new ArrayList<>(programs.manager(made(temporary)));
         command.addAll(1, variables);
-        command.addAll(List.of("--state", paths.manager().resolve("state").toString()));
+        command.addAll(List.of("--state", folder.resolve("state").toString()));
         command.addAll(List.of("--listen", "0.0.0.0:" + REST_PORT));
         command.addAll(List.of("--advertise", address() + ":" + AGENT_PORT));
         if (!guarded) {
@@ -159,7 +174,7 @@ public final class ManagerNode implements Management {
                 "manager",
                 Network.MANAGEMENT.interfaceName(),
                 address());
-        fabric.plug(node.pid(), NAME, Network.MANAGEMENT, ADDRESS);
+        fabric.plug(node.pid(), port(), Network.MANAGEMENT, last);
         machine = Optional.of(node);
         return node;
     }

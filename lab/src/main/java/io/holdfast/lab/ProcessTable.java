@@ -6,6 +6,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,18 @@ final class ProcessTable {
             return Optional.of(new Entry(pid, Long.parseLong(fields[19]) * TICK_NANOS));
         } catch (IOException gone) {
             return Optional.empty();
+        }
+    }
+
+    /** The processor time that it has used, with that of its ended children; 0 when it has ended. */
+    static long processorMillis(long pid) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1);
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            return TimeUnit.NANOSECONDS.toMillis(
+                    Arrays.stream(fields, 11, 15).mapToLong(Long::parseLong).sum() * TICK_NANOS);
+        } catch (IOException gone) {
+            return 0;
         }
     }
 

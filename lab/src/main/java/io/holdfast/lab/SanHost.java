@@ -33,7 +33,7 @@ final class SanHost implements AutoCloseable {
     private final Lab lab;
     private final String storage;
     private final boolean resets;
-    private final Fabric fabric = new Fabric();
+    private final Fabric fabric;
     private volatile Optional<SmallVm> vm = Optional.empty();
     private Map<String, String> enrolment = Map.of();
     private Optional<Path> kernel = Optional.empty();
@@ -46,6 +46,7 @@ final class SanHost implements AutoCloseable {
         this.resets = resets;
         this.number = number;
         this.lab = lab;
+        fabric = lab.fabric();
         for (Network network : Network.values()) {
             fabric.plugTap(port(), network);
         }
