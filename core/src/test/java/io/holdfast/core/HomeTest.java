@@ -62,6 +62,7 @@ class HomeTest {
 
     @Test
     void aGuestThatIsOnlyLockedOutKeepsTheHome() {
+        site.done(new SiteRequest.SetLeaving(PLAN, 1, true));
         world.storageLocksOut();
         FakeHost host = site.host();
         host.watchdogArmed = false;
@@ -71,6 +72,8 @@ class HomeTest {
         world.until(60_000, () -> world.placement(1).run() == 2);
         stopToLeave();
         assertThat(site.refusal(giveAway(2))).contains("PLAN_VM_MAY_RUN");
+        site.done(new SiteRequest.SetLeaving(PLAN, 1, false));
+        assertThat(site.refusal(new SiteRequest.SetLeaving(PLAN, 1, true))).contains("PLAN_VM_MAY_RUN");
     }
 
     @Test
@@ -154,6 +157,19 @@ class HomeTest {
         peerHasTakenOver();
         site.untilOff();
         assertThat(world.sent(Command.WakeVm.class)).isEmpty();
+    }
+
+    @Test
+    void anEmptyHostThatReturnsFirstDoesNotSpeakForTheSite() {
+        world.stopManager();
+        cutOff(true);
+        world.run(10_000);
+        cutOff(false);
+        site.host().managementCut = site.host().storageCut = true;
+        world.restartManager();
+        world.run(40_000);
+        assertThat(site.home().startsHeld()).isTrue();
+        assertThat(site.guestStarts()).isEqualTo(1);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
@@ -52,6 +53,8 @@ class ReplicaTest {
         site.untilOff();
         assertThat(site.refusal(new Request.StartVm(VM))).contains("REJECT_REPLICA");
         site.done(new Request.RemoveVm(VM));
+        assertThat(world.state.volumes().get(new VolumeId(Replica.JOURNAL)).stage())
+                .isEqualTo(Volume.Stage.DELETING);
     }
 
     @Test
@@ -105,6 +108,7 @@ class ReplicaTest {
         world.run(70_000);
         assertThat(world.commands)
                 .noneMatch(each -> each instanceof Command.PowerOff || each instanceof Command.LockOut);
+        assertThat(site.vm().part().problem()).contains("WAIT_NO_PROOF");
         host.managementCut = host.storageCut = false;
         site.until(Replica.Role.PRIMARY);
     }
@@ -198,6 +202,16 @@ class ReplicaTest {
         site.done(new SiteRequest.HeardOfHome(PLAN, 2, false, 0));
         site.powerCut(true);
         assertThat(site.runs()).isFalse();
+    }
+
+    @Test
+    void definitionsAloneMakeNoSiteThePrimary() {
+        world.startFails = _ -> true;
+        site.host().end(VM, EndCause.CRASHED);
+        site.untilOff();
+        Replica claimed = Replica.of(Home.of(PLAN, "shop", 2, true), Replica.Role.PRIMARY);
+        site.done(new SiteRequest.Recall(site.vm().withReplica(claimed), List.of()));
+        assertThat(site.home().here()).isFalse();
     }
 
     @Test

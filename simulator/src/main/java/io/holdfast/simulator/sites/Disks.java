@@ -12,9 +12,11 @@ final class Disks {
     boolean torn;
     /** The point from which they can be made whole; 0: there is none. */
     long committed;
+    /** No lower home may write them. */
+    long settledHome;
 
     private String journal = "";
-    private long settledHome;
+
     private final Set<String> deletedJournals = new HashSet<>();
 
     /** A guest has them, so their journal is gone. */

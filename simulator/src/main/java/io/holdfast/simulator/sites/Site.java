@@ -138,6 +138,10 @@ final class Site implements Invariant {
     void tidyUp() {
         injector.tidyUp();
         world.request(new Request.SetHaMode(HaMode.ACTIVE));
+        // Only these journals know of a failover that a restored database has lost. Their replicas are made anew.
+        if (leading() != null && definitions.stream().allMatch(vm -> vm.part().home() == home().number())) {
+            disks.replaceAll((_, its) -> its.settledHome > home().number() ? new Disks() : its);
+        }
     }
 
     void backUp() {

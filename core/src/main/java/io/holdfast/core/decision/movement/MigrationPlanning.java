@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.connectivity.Mtus;
+import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.placement.VmGroups;
@@ -151,7 +152,12 @@ public final class MigrationPlanning {
         PlanProblem problem = problem(turn, ready, targets);
         Map<VmId, List<HostId>> smaller = new Mtus(turn.health, turn.placements()).smaller(problem.vms());
         Plan plan = RestartPlanning.planAvoiding(
-                problem, List.of(smaller, HostCapacity.flapped(turn, problem.vms()), lastFailedTargets(turn, ready)));
+                problem,
+                List.of(
+                        smaller,
+                        HomeGuard.avoided(turn, problem.vms()),
+                        HostCapacity.flapped(turn, problem.vms()),
+                        lastFailedTargets(turn, ready)));
         List<Move> order = new ArrayList<>(ready.values());
         order.sort(Comparator.<Move>comparingInt(move -> move.why().ordinal())
                 .thenComparingInt(move -> priority(turn, move.vm()))

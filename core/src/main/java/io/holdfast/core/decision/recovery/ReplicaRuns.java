@@ -8,6 +8,7 @@ import io.holdfast.core.StepView;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.AdminState;
@@ -95,6 +96,12 @@ public final class ReplicaRuns {
             if (live.migrating()) {
                 kill(turn, live.sourceOnly());
             }
+        }
+        if (live != null
+                && turn.health(live.host()).suspicion() instanceof Suspicion its
+                && its.verdict() != null
+                && vm.part().work() != null) {
+            explain(turn, vm, Message.WAIT_NO_PROOF.asArgument(turn.name(live.host())));
         }
     }
 

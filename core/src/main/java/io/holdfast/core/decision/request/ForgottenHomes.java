@@ -30,8 +30,7 @@ public final class ForgottenHomes {
         for (Vm vm : turn.stored().members(known.plan())) {
             Replica part = vm.part();
             if (part.home() > home.number()) {
-                boolean away = part.role() == Replica.Role.AWAY || part.role() == Replica.Role.RECEIVING;
-                home = away ? home.away(part.home()) : home.taken(part.home(), Home.Got.NONE, "");
+                home = away(part) ? home.away(part.home()) : home.taken(part.home(), Home.Got.NONE, "");
             }
         }
         if (!home.here()) {
@@ -59,14 +58,24 @@ public final class ForgottenHomes {
     /** Whether this record of a datastore's definitions is worth a {@link SiteRequest.Recall}. */
     public static boolean forgotten(StoredState stored, Vm found) {
         Placement last = stored.placements().get(found.id());
-        // Definitions lag. So they put a VM into a plan only if it has not run since an adoption.
-        return stored.vms().get(found.id()) instanceof Vm known
-                && later(found, known)
-                && (last == null || !last.live())
-                && (known.replica() != null
-                        || (last != null
-                                && last.generations().isEmpty()
-                                && !found.part().plan().isEmpty()));
+        if (!(stored.vms().get(found.id()) instanceof Vm known)
+                || !later(found, known)
+                || found.part().plan().isEmpty()
+                || (last != null && last.live())) {
+            return false;
+        }
+        boolean justAdopted = last != null && last.generations().isEmpty();
+        // Definitions lag, and bear no signature. So without an adoption they give no home, and end no guest.
+        return justAdopted
+                || (known.replica() != null
+                        && away(found.part())
+                        && stored.members(found.part().plan()).stream()
+                                .noneMatch(
+                                        vm -> stored.placements().get(vm.id()) instanceof Placement run && run.live()));
+    }
+
+    private static boolean away(Replica part) {
+        return part.role() == Replica.Role.AWAY || part.role() == Replica.Role.RECEIVING;
     }
 
     static void recall(StepDraft turn, SiteRequest.Recall recall) {

@@ -113,7 +113,7 @@ final class HomeRequests {
         if (!home.here() || home.number() != set.number()) {
             return refuse(home, Phrase.PLAN_MOVED);
         }
-        // Before any guest is shut down: it could not start here again.
+        // What would stop the hand-over, or the way back, is told before any guest is shut down.
         for (Vm vm : set.leaving() && !home.leaving() ? turn.stored().members(home.plan()) : List.<Vm>of()) {
             if (HomeGuard.why(turn, vm) instanceof Waiting why) {
                 return refuse(
@@ -121,6 +121,9 @@ final class HomeRequests {
                         Phrase.PLAN_VM_WAITS,
                         vm.name(),
                         why.reason().message().asArgument(why.arguments()));
+            }
+            if (!GuestFences.of(turn, vm.id()).strays().isEmpty()) {
+                return refuse(home, Phrase.PLAN_VM_MAY_RUN, vm.name());
             }
             if (turn.stored().suspended().containsKey(vm.id())) {
                 return Rejected.reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_SUSPENDED, vm.name());
@@ -169,6 +172,7 @@ final class HomeRequests {
         for (Vm vm : turn.stored().members(away.plan())) {
             boolean receives = vm.onStandby() && vm.disks().stream().anyMatch(Replica::isJournal);
             turn.put(vm.withReplica(vm.part().in(away).as(receives ? Replica.Role.RECEIVING : Replica.Role.AWAY)));
+            GuestFences.reorder(turn, vm.id(), null);
             if (turn.live(vm.id()) == null) {
                 DiskWork.forget(turn, vm.id());
             }
