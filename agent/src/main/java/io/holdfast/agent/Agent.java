@@ -33,6 +33,7 @@ import io.holdfast.agent.link.SupportReport;
 import io.holdfast.agent.link.VmCopies;
 import io.holdfast.agent.network.Switches;
 import io.holdfast.agent.qualify.Measurements;
+import io.holdfast.agent.replication.Replication;
 import io.holdfast.agent.state.BootRecord;
 import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.LeaseMemory;
@@ -142,6 +143,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final LiveSnapshots snapshots;
     private final GuestMemory saved;
     private final ChangeTracking tracking;
+    private final Replication replication;
+    private final ExecutorService orderWorker = Workers.bounded("replicate", 1);
     private final BackupJobs backups;
     private final DrillRuns drills;
     private final Devices devices;
@@ -255,6 +258,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 configuration.libvirtUri(),
                 configuration.runDirectory(),
                 configuration.stateDirectory());
+        replication = new Replication(
+                parts, vms, tracking, configuration.replicationAddress(), configuration.stateDirectory());
         devices = new Devices(parts);
         tuning = new LiveTuning(parts, new LibVirtTuning(hypervisor), configuration.runDirectory());
         guests = new GuestFactsWatch(localRuns, hypervisor, heartbeats::answers);
@@ -327,6 +332,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("probe", probe);
         ChannelCredentials own = credentials != null ? credentials : certificate.ofClient();
         channels = new ManagerChannels(own, Workers.bounded("link-in", 2));
+        replication.resume();
         links.open();
         daemon("links", links);
         daemon("reporter", reporter);
@@ -468,6 +474,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case CANCEL_MIGRATION -> migrations.work(endWorkers, source::cancel);
             case CHANGE_SWITCH -> new Work(diskWorkers, switches::carryOut);
             case CHANGE_DISC -> new Work(vmWorkers, vms::changeDisc);
+            case REPLICATE -> new Work(orderWorker, replication::replicate);
+            case RECEIVE_REPLICA -> new Work(graceWorkers, replication::receive);
             case WORK_ON_DISKS -> new Work(diskWorkers, vms::workOnDisks);
             case SNAPSHOT_RUN, GROW_DISK -> new Work(diskWorkers, snapshots::carryOut);
             case TUNE_VM -> new Work(diskWorkers, tuning::carryOut);

@@ -22,6 +22,7 @@ public record AgentConfiguration(
         String migrationAddress,
         boolean migrationLiveEmulated,
         boolean migrationStreamsAlways,
+        String replicationAddress,
         String libvirtUri,
         String watchdogPath,
         String watchdogIdentity,
@@ -41,6 +42,7 @@ public record AgentConfiguration(
     static final String MIGRATION_ADDRESS = "migration.address";
     static final String MIGRATION_LIVE_EMULATED = "migration.live.emulated";
     static final String MIGRATION_STREAMS_ALWAYS = "migration.streams.always";
+    static final String REPLICATION_ADDRESS = "replication.address";
     static final String LIBVIRT_URI = "libvirt.uri";
     static final String WATCHDOG_PATH = "watchdog.path";
     static final String WATCHDOG_IDENTITY = "watchdog.identity";
@@ -51,6 +53,7 @@ public record AgentConfiguration(
     static final String BOOT_ID_FILE = "boot.id.file";
     static final String EMULATOR = "emulator";
     static final String ARBITER_PROGRAM = "arbiter.program";
+    private static final String USUAL_REPLICATION_ADDRESS = "0.0.0.0:7423";
 
     /** @throws IllegalArgumentException with everything that is wrong in it, a line each */
     public static AgentConfiguration read(Path file) throws IOException {
@@ -77,6 +80,7 @@ public record AgentConfiguration(
                 keys.addressOrNone(MIGRATION_ADDRESS, "0.0.0.0:7421"),
                 keys.flag(MIGRATION_LIVE_EMULATED, false),
                 keys.flag(MIGRATION_STREAMS_ALWAYS, false),
+                keys.address(REPLICATION_ADDRESS, USUAL_REPLICATION_ADDRESS),
                 keys.uri(LIBVIRT_URI, "qemu:///system"),
                 keys.fileOrNone(WATCHDOG_PATH, "/dev/watchdog"),
                 keys.take(WATCHDOG_IDENTITY, ""),
@@ -113,6 +117,10 @@ public record AgentConfiguration(
         if (!bmcPath.equals(OwnBmc.FIRST)) {
             // An older agent refuses this key, too.
             properties.setProperty(BMC_PATH, bmcPath);
+        }
+        if (!replicationAddress.equals(USUAL_REPLICATION_ADDRESS)) {
+            // And this one.
+            properties.setProperty(REPLICATION_ADDRESS, replicationAddress);
         }
         properties.setProperty(STATE_DIRECTORY, stateDirectory.toString());
         properties.setProperty(RUN_DIRECTORY, runDirectory.toString());

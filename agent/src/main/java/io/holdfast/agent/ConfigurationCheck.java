@@ -65,6 +65,7 @@ final class ConfigurationCheck {
             TlsFiles.check(configuration, keys);
             local(AgentConfiguration.PROBE_ADDRESS, configuration.probeAddress());
             local(AgentConfiguration.MIGRATION_ADDRESS, configuration.migrationAddress());
+            local(AgentConfiguration.REPLICATION_ADDRESS, configuration.replicationAddress());
             present(AgentConfiguration.WATCHDOG_PATH, configuration.watchdogPath());
             present(AgentConfiguration.EMULATOR, configuration.emulator());
             arbiter(configuration.arbiterProgram());

@@ -285,10 +285,13 @@ abstract class BackupRig {
 
     /** By the VM's own QEMU, as its guest would. */
     void write(int disk, String what) throws Exception {
-        String device = bus() == DiskBus.VIRTIO_SCSI
+        shell("virsh qemu-monitor-command %s --hmp 'qemu-io -d %s \"write -f %s\"'".formatted(VM, device(disk), what));
+    }
+
+    String device(int disk) {
+        return bus() == DiskBus.VIRTIO_SCSI
                 ? "scsi0-0-0-" + disk
                 : "/machine/peripheral/virtio-disk" + disk + "/virtio-backend";
-        shell("virsh qemu-monitor-command %s --hmp 'qemu-io -d %s \"write -f %s\"'".formatted(VM, device, what));
     }
 
     void remember(String backup) throws Exception {

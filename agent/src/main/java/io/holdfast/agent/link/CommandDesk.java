@@ -76,7 +76,10 @@ public final class CommandDesk {
             from.result(Results.failed(command.getOperationId(), "epoch can't be stored: " + e.getMessage()));
             return;
         }
-        LOG.atLevel(command.hasMeasureUsage() || command.hasProbeGuest() ? Level.DEBUG : Level.INFO)
+        LOG.atLevel(
+                        command.hasMeasureUsage() || command.hasProbeGuest() || command.hasReplicate()
+                                ? Level.DEBUG
+                                : Level.INFO)
                 .log("command {} of epoch {} accepted", command.getKindCase(), command.getEpoch());
         synchronized (this) {
             CommandResult known = results.get(key(command));
@@ -128,6 +131,7 @@ public final class CommandDesk {
             // These are large or many, and have no effect that must not be repeated.
             if (!command.hasSupportReport()
                     && !command.hasStorage()
+                    && !command.hasReplicate()
                     && !command.hasMeasureUsage()
                     && !command.hasProbeGuest()) {
                 results.put(key(command), result);

@@ -89,7 +89,12 @@ public final class ReportContent {
                 report.addVms(VirtualMachine.newBuilder()
                         .setVmId(localRun.vmId())
                         .setRun(localRun.run())
-                        .setState(parked ? VmState.VM_PARKED : frozen ? VmState.VM_PAUSED : state(localRun))
+                        .setState(
+                                parked
+                                        ? VmState.VM_PARKED
+                                        : frozen
+                                                ? VmState.VM_PAUSED
+                                                : localRuns.receives(localRun) ? VmState.VM_RUNNING : state(localRun))
                         .setDetail(frozen ? "frozen: its site lease has lapsed" : localRun.detail())
                         .addAllLeasedDatastores(leases.releasable() ? new TreeSet<>(localRun.datastores()) : List.of())
                         .setIoError(ioErrors.concern(localRun.vmId(), localRun.run()))

@@ -51,8 +51,9 @@ public final class UsageMeter {
 
     /** Empty the first time. */
     synchronized Optional<UsageSample.Builder> measure() throws IOException {
-        List<LocalRun> started =
-                runs.all().stream().filter(run -> run.pid() != 0).toList();
+        List<LocalRun> started = runs.all().stream()
+                .filter(run -> run.pid() != 0 && !runs.isReplica(run))
+                .toList();
         Map<String, KernelCounters.Traffic> interfaces = KernelCounters.interfaces();
         KernelCounters before = lastOfHost;
         KernelCounters now = KernelCounters.ofHost(interfaces);

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * lease and on command, as a guest is. It writes past the page cache, so that nothing of it lands after its end, and it
  * dies with the agent: another agent process would not know it.
  */
-final class DiskWork {
+public final class DiskWork {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWork.class);
 
     /** The manager goes by these words: the VM may start as it is. */
@@ -33,7 +33,7 @@ final class DiskWork {
 
     private final VmCommands.Parts parts;
 
-    DiskWork(VmCommands.Parts parts) {
+    public DiskWork(VmCommands.Parts parts) {
         this.parts = parts;
     }
 
@@ -56,6 +56,17 @@ final class DiskWork {
         }
         parts.ends().told(localRun.uuid(), verdict);
         parts.ends().gone(localRun);
+    }
+
+    /** Takes these disks back to a snapshot, within a run that goes on. */
+    public void revert(LocalRun localRun, List<Disk> disks, String tag) throws IOException, InterruptedException {
+        SnapshotWork work = SnapshotWork.newBuilder()
+                .setAction(SnapshotAction.SNAPSHOT_REVERT)
+                .setTag(tag)
+                .build();
+        for (Disk disk : disks) {
+            carryOut(localRun, work, disk);
+        }
     }
 
     /** A revert that stops between two disks leaves a VM that must not start. So all are looked at before any write. */
@@ -176,7 +187,7 @@ final class DiskWork {
     }
 
     /** Whoever ends the run kills this process. One that was ended just before it began is killed here. */
-    private void follow(LocalRun localRun, int pid) throws IOException {
+    public void follow(LocalRun localRun, int pid) throws IOException {
         long ticks = pid == 0 ? 0 : QemuProcesses.startTicks(pid).orElse(0L);
         Optional<LocalRun> now =
                 parts.localRuns().change(localRun.vmId(), localRun.run(), r -> r.process(ticks == 0 ? 0 : pid, ticks));

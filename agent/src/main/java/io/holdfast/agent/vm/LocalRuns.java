@@ -26,10 +26,13 @@ public final class LocalRuns {
     private final Map<String, Long> leasedNanos = new ConcurrentHashMap<>();
     private final Map<String, Hold> holds = new ConcurrentHashMap<>();
     private final DiskTurns turns = new DiskTurns(this::find);
+    private final Map<String, ReplicaRun> replicas = new ConcurrentHashMap<>();
     private final long startNanos = LibC.bootNanos();
 
     /** Leases that wait for a hot-added disk. */
     private record Hold(String volume, long untilNanos) {}
+
+    private record ReplicaRun(long run, boolean ready) {}
 
     /** False when another run of the VM is here already. */
     public boolean add(LocalRun localRun) {
@@ -62,6 +65,24 @@ public final class LocalRuns {
 
     public void remove(String vmId, long run) {
         byVm.computeIfPresent(vmId, (id, r) -> r.run() == run ? null : r);
+    }
+
+    /** The run of a replica stays in the phase STARTING, so nothing takes it for a guest, or parks it. */
+    void beginsReplica(LocalRun run) {
+        replicas.put(run.vmId(), new ReplicaRun(run.run(), false));
+    }
+
+    public boolean isReplica(LocalRun run) {
+        return replicas.get(run.vmId()) instanceof ReplicaRun replica && replica.run() == run.run();
+    }
+
+    public void replicaIsReady(LocalRun run) {
+        replicas.put(run.vmId(), new ReplicaRun(run.run(), true));
+    }
+
+    /** It is a replica that takes points. */
+    public boolean receives(LocalRun run) {
+        return run.lasting() && new ReplicaRun(run.run(), true).equals(replicas.get(run.vmId()));
     }
 
     public Collection<LocalRun> all() {

@@ -102,6 +102,7 @@ public final class RunFirmware {
     private final FirmwareFence fence;
     private final Map<Place, Written> written = new HashMap<>();
     private volatile Home home;
+    private volatile @Nullable ByteString savedDigest;
     private ByteString savedTpm = ByteString.EMPTY;
     /** Of the variables that are saved. Null while a further write could still leave the file's time as it is. */
     private @Nullable FileTime savedVariables;
@@ -142,6 +143,11 @@ public final class RunFirmware {
         savedVariables = null;
         save(content);
         return home.tpm() ? content : volume(home.places().getFirst()).read().content();
+    }
+
+    /** Changes with the saved state. Never waits. Empty: this agent has not saved it yet. */
+    public Optional<ByteString> savedDigest() {
+        return Optional.ofNullable(savedDigest);
     }
 
     /** Keeps the present state under this name, in place of an older one. */
@@ -208,6 +214,7 @@ public final class RunFirmware {
             }
             keptTpm = last.keptTpm();
         }
+        savedDigest = digest;
         return wrote;
     }
 

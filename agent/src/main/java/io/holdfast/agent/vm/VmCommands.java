@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -109,7 +110,9 @@ public final class VmCommands {
     public void addGuestViews(Report.Builder report) {
         views.addTo(report);
         report.addAllOldSecureBootVms(secureBoot.outdated(System.nanoTime()));
-        parts.hugePages().settleSoon(() -> parts.localRuns().all().stream().anyMatch(LocalRun::awaited));
+        parts.hugePages()
+                .settleSoon(() -> parts.localRuns().all().stream()
+                        .anyMatch(run -> run.awaited() && !parts.localRuns().isReplica(run)));
     }
 
     public CommandResult start(Command command) {
@@ -149,6 +152,23 @@ public final class VmCommands {
         return start(command, vm.build(), null, (localRun, xml) -> {
             parts.changed().run();
             diskWork.carryOut(localRun, command.getWorkOnDisks().getWorkList());
+            return Results.done(command.getOperationId());
+        });
+    }
+
+    /** A run of a replica. {@code life} has it end. */
+    public CommandResult startReplica(Command command, Consumer<LocalRun> life) {
+        // This site need not have the guest's networks or processor yet.
+        StartVm vm = command.getReceiveReplica().getVm().toBuilder()
+                .clearHardware()
+                .clearNics()
+                .clearLayout()
+                .clearBoot()
+                .build();
+        return start(command, vm, null, (localRun, xml) -> {
+            parts.localRuns().beginsReplica(localRun);
+            parts.changed().run();
+            life.accept(localRun);
             return Results.done(command.getOperationId());
         });
     }
@@ -211,7 +231,9 @@ public final class VmCommands {
                 .find(wanted.vmId())
                 .filter(r -> r.run() == wanted.run()
                         && r.transfer() == Transfer.NONE
-                        && (r.phase() == Phase.RUNNING || r.phase() == Phase.PAUSED))
+                        && (r.phase() == Phase.RUNNING
+                                || r.phase() == Phase.PAUSED
+                                || parts.localRuns().receives(r)))
                 .isPresent();
     }
 
@@ -324,7 +346,11 @@ public final class VmCommands {
             return shutDown(command);
         }
         StopVm stop = command.getStopVm();
-        if (stop.getForce() || parts.leases().frozen(stop.getVmId(), stop.getRun())) {
+        boolean replica = parts.localRuns()
+                .find(stop.getVmId())
+                .filter(parts.localRuns()::isReplica)
+                .isPresent();
+        if (stop.getForce() || replica || parts.leases().frozen(stop.getVmId(), stop.getRun())) {
             kill(stop.getVmId(), stop.getRun(), "destroyed on command");
             return confirmEnd(command, stop.getVmId(), stop.getRun(), "");
         }

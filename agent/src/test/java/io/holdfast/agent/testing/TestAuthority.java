@@ -1,5 +1,7 @@
 package io.holdfast.agent.testing;
 
+import com.google.protobuf.ByteString;
+import io.holdfast.protocol.agent.SiteLink;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -117,6 +119,21 @@ public final class TestAuthority {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
         return generator.generateKeyPair();
+    }
+
+    /** The link of a site that has the keys of one file to the site that has, and is called, the other. */
+    public SiteLink link(String own, String peer) throws IOException {
+        return SiteLink.newBuilder()
+                .setPeer(peer)
+                .setCertificate(der(own + ".pem"))
+                .setKey(der(own + ".key"))
+                .setPeerCertificate(der(peer + ".pem"))
+                .build();
+    }
+
+    private ByteString der(String name) throws IOException {
+        return ByteString.copyFrom(
+                Base64.getMimeDecoder().decode(Files.readString(file(name)).replaceAll("-----.*", "")));
     }
 
     public Path file(String file) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example: join 10.0.1.11 --code CODE       (as holdfast setup prints it there)"})
 public final class JoinCommand implements Callable<Integer> {
     /** Where other hosts ask whether the agent lives, and hand virtual machines over to it. */
-    static final List<Integer> AGENT_PORTS = List.of(7420, 7421);
+    static final List<Integer> AGENT_PORTS = List.of(7420, 7421, 7423);
 
     private final Holdfast root;
 

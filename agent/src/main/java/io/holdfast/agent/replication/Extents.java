@@ -1,0 +1,16 @@
+package io.holdfast.agent.replication;
+
+import java.io.IOException;
+
+/** Some ranges of a disk. */
+@FunctionalInterface
+interface Extents {
+    /** Takes ranges in ascending order. */
+    @FunctionalInterface
+    interface Taker {
+        void take(long offset, long length) throws IOException;
+    }
+
+    /** Tells those between two offsets, cut to fit. */
+    void each(long from, long to, Taker taker) throws IOException;
+}

@@ -1,0 +1,378 @@
+package io.holdfast.agent.replication;
+
+import io.holdfast.protocol.agent.Receiving;
+import io.holdfast.protocol.agent.ReplicaPoint;
+import io.holdfast.protocol.agent.ReplicaWork;
+import io.holdfast.protocol.replica.BlockHashes;
+import io.holdfast.protocol.replica.DiskState;
+import io.holdfast.protocol.replica.HashRequest;
+import io.holdfast.protocol.replica.JournalRecord;
+import io.holdfast.protocol.replica.KeptPoint;
+import io.holdfast.protocol.replica.Offer;
+import io.holdfast.protocol.replica.Opening;
+import io.holdfast.protocol.replica.PointMade;
+import io.holdfast.protocol.replica.ReplicaState;
+import java.io.IOException;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes the volumes of a replica so that it can start from its newest point after a crash at any instant. That point
+ * is in the volumes, or in the volumes and the journal, or in a snapshot. One thread at a time uses this.
+ */
+final class Replica {
+    private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+    /** These words reach the manager within a line of text. */
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]{0,128}");
+
+    private final ReplicaDisks disks;
+    private final Journal journal;
+    private final KeptPoints kept;
+    private final LongSupplier wallMillis;
+    private Offer offer = Offer.getDefaultInstance();
+    private long offeredMillis;
+    private @Nullable Opening opening;
+
+    Replica(ReplicaDisks disks, ReplicaWork work, LongSupplier wallMillis) throws IOException {
+        this.disks = disks;
+        this.wallMillis = wallMillis;
+        journal = new Journal(disks);
+        kept = new KeptPoints(disks, journal);
+        JournalRecord.Builder next = journal.load() ? journal.record().toBuilder() : first(work);
+        if (next.getHome() > work.getHome()) {
+            throw new IOException("the replica belongs to home " + next.getHome() + ", not to " + work.getHome());
+        }
+        if (next.hasPending() && !journal.intact()) {
+            fallBack(next);
+        }
+        forgetFormerVolumes(next);
+        if (work.getSettle() && !has(next, work.getPoint())) {
+            throw new IOException("the replica has no whole point " + work.getPoint());
+        }
+        // A settle that fails must not shut the primary site out.
+        journal.store(work.getSettle() ? next : atHome(next, work.getHome()));
+    }
+
+    private static JournalRecord.Builder atHome(JournalRecord.Builder next, long home) {
+        return next.getHome() == home ? next : next.setHome(home).clearRun();
+    }
+
+    private JournalRecord.Builder first(ReplicaWork work) {
+        JournalRecord.Builder first = JournalRecord.newBuilder().putAllVolumes(disks.volumes());
+        if (!work.getBase().isEmpty()) {
+            long now = wallMillis.getAsLong();
+            first.setWhole(true).setCutWallMillis(now);
+            first.getPointBuilder()
+                    .setId(work.getBase())
+                    .setCutWallMillis(now)
+                    .addAllDiskIds(disks.volumes().keySet());
+            disks.volumes()
+                    .keySet()
+                    .forEach(disk -> first.addDisksBuilder().setDiskId(disk).addBases(work.getBase()));
+        }
+        return first;
+    }
+
+    /** A part of the damaged point may have been applied. */
+    private static void fallBack(JournalRecord.Builder next) {
+        LOG.error(
+                "point {} is damaged in its journal; the replica goes back to its last kept one",
+                next.getPoint().getId());
+        next.clearPending().clearWhole().clearDisks().clearPoint();
+        if (next.getKeptCount() > 0) {
+            ReplicaPoint last = next.getKeptList().getLast().getPoint();
+            next.setPoint(last.toBuilder().clearTag().clearHolders()).setCutWallMillis(last.getCutWallMillis());
+        }
+    }
+
+    /** A new disk may have the id of one that was removed. */
+    private void forgetFormerVolumes(JournalRecord.Builder next) {
+        JournalRecord before = next.build();
+        Predicate<String> same = disk ->
+                before.getVolumesOrDefault(disk, "").equals(disks.volumes().get(disk));
+        UnaryOperator<ReplicaPoint> rest = point -> point.toBuilder()
+                .clearDiskIds()
+                .addAllDiskIds(point.getDiskIdsList().stream().filter(same).toList())
+                .build();
+        next.clearVolumes().putAllVolumes(disks.volumes()).clearDisks().clearKept();
+        before.getDisksList().stream()
+                .filter(disk -> same.test(disk.getDiskId()))
+                .forEach(next::addDisks);
+        before.getKeptList().stream()
+                .map(each -> each.toBuilder().setPoint(rest.apply(each.getPoint())))
+                .filter(each -> each.getPoint().getDiskIdsCount() > 0)
+                .forEach(next::addKept);
+        if (next.setPoint(rest.apply(before.getPoint())).getPoint().getDiskIdsCount() == 0) {
+            next.clearPoint().clearWhole();
+        }
+        for (int i = 0; i < before.getPending().getDiskIdsCount(); i++) {
+            if (!same.test(before.getPending().getDiskIds(i))) {
+                next.getPendingBuilder().setDiskIds(i, "");
+            }
+        }
+    }
+
+    private static boolean has(JournalRecord.Builder record, String id) {
+        return (record.hasPoint()
+                        && (id.isEmpty() || id.equals(record.getPoint().getId())))
+                || record.getKeptList().stream()
+                        .anyMatch(each -> each.getPoint().getId().equals(id));
+    }
+
+    /** Any thread may ask. */
+    JournalRecord record() {
+        return journal.record();
+    }
+
+    /** Any thread may ask. */
+    long ageMillis() {
+        return record().hasPoint() ? Math.max(0, wallMillis.getAsLong() - record().getCutWallMillis()) : 0;
+    }
+
+    /** Begins a round, unless its sender is not the latest. */
+    ReplicaState offered(Offer next) throws IOException {
+        if (next.getLowestVersion() > SiteLine.VERSION) {
+            throw new IOException(
+                    "its release is too old for version " + next.getLowestVersion() + " of the link; upgrade it");
+        }
+        if (next.getHome() != record().getHome()) {
+            throw new IOException("the plan's home is number " + record().getHome() + ", not " + next.getHome());
+        }
+        if (isOver(next)) {
+            throw new IOException("run " + next.getRun() + " of the VM is over");
+        }
+        opening = null;
+        applyPending();
+        offer = next;
+        offeredMillis = wallMillis.getAsLong();
+        ReplicaState.Builder state = ReplicaState.newBuilder()
+                .setVersion(SiteLine.VERSION)
+                .setWhole(record().getWhole())
+                .addAllDisks(record().getDisksList())
+                .setJournalBytes(journal.roomBytes());
+        for (String disk : disks.volumes().keySet()) {
+            state.putSizeBytes(disk, disks.device(disk).sizeBytes());
+        }
+        return (record().hasPoint() ? state.setPoint(record().getPoint()).setAgeMillis(ageMillis()) : state).build();
+    }
+
+    private boolean isOver(Offer next) {
+        ReplicaPoint last = record().getPoint();
+        boolean ended = last.getOff() && last.getHome() == next.getHome() && last.getRun() == next.getRun();
+        boolean stored = next.getRun() < record().getRun() || (ended && !next.getOff());
+        return (stored && next.getSourceId().equals(record().getSourceId()))
+                || (next.getRun() < offer.getRun() && next.getSourceId().equals(offer.getSourceId()));
+    }
+
+    private JournalRecord.Builder fromSender() {
+        return record().toBuilder().setRun(offer.getRun()).setSourceId(offer.getSourceId());
+    }
+
+    void open(Opening next) throws IOException {
+        for (DiskState disk : next.getDisksList()) {
+            if (!disks.volumes().containsKey(disk.getDiskId())) {
+                throw new IOException("the replica has no disk " + disk.getDiskId());
+            }
+            DiskState known = state(record().getDisksList(), disk.getDiskId());
+            if (!known.getBasesList().containsAll(disk.getBasesList())
+                    || disk.getPassedBytes() > (disk.getPass().equals(known.getPass()) ? known.getPassedBytes() : 0)) {
+                throw new IOException("disk " + disk.getDiskId() + " of the replica has another base");
+            }
+        }
+        applyPending();
+        if (next.getDirect()) {
+            kept.keepNewest();
+            journal.store(with(next.getDisksList()).setWhole(false));
+        }
+        journal.beginPoint();
+        opening = next;
+    }
+
+    /** The state of one disk among these. */
+    static DiskState state(List<DiskState> all, String disk) {
+        return all.stream()
+                .filter(each -> each.getDiskId().equals(disk))
+                .findFirst()
+                .orElse(DiskState.newBuilder().setDiskId(disk).build());
+    }
+
+    private JournalRecord.Builder with(List<DiskState> changed) {
+        JournalRecord.Builder next = fromSender().clearDisks();
+        record().getDisksList().stream()
+                .filter(disk -> !ids(changed).contains(disk.getDiskId()))
+                .forEach(next::addDisks);
+        return next.addAllDisks(changed);
+    }
+
+    static List<String> ids(List<DiskState> states) {
+        return states.stream().map(DiskState::getDiskId).toList();
+    }
+
+    private Opening opened() throws IOException {
+        if (opening == null) {
+            throw new IOException("no transfer has been opened");
+        }
+        return opening;
+    }
+
+    void take(Batch batch) throws IOException {
+        List<String> ids = ids(opened().getDisksList());
+        // A committed point that can't be applied would leave the replica torn.
+        for (Batch.Entry entry : batch.entries()) {
+            if (entry.disk() >= ids.size()
+                    || entry.offset() > disks.device(ids.get(entry.disk())).sizeBytes() - entry.length()) {
+                throw new IOException("a block lies outside of the replica's disks");
+            }
+            if (!disks.writable(ids.get(entry.disk()))) {
+                throw new IOException("disk " + ids.get(entry.disk()) + " is read-only, and differs from its source");
+            }
+        }
+        if (opened().getDirect()) {
+            write(batch, ids);
+        } else {
+            journal.stage(batch);
+        }
+    }
+
+    private void write(Batch batch, List<String> ids) throws IOException {
+        for (List<Batch.Entry> some : batch.entries().stream()
+                .collect(Collectors.groupingBy(Batch.Entry::disk))
+                .values()) {
+            String disk = ids.get(some.getFirst().disk());
+            if (!disk.isEmpty()) {
+                disks.change(disk, device -> {
+                    for (Batch.Entry entry : some) {
+                        entry.writeTo(device);
+                    }
+                });
+            }
+        }
+    }
+
+    private void flush(List<String> ids) throws IOException {
+        for (String disk : ids) {
+            if (!disk.isEmpty() && disks.writable(disk)) {
+                disks.change(disk, BlockDevice::flush);
+            }
+        }
+    }
+
+    BlockHashes hashes(HashRequest request) throws IOException {
+        requireDirect(request.getDiskId());
+        return Comparison.hashes(disks.device(request.getDiskId()), request.getOffset());
+    }
+
+    void progress(DiskState state) throws IOException {
+        requireDirect(state.getDiskId());
+        flush(List.of(state.getDiskId()));
+        journal.store(with(List.of(state)));
+    }
+
+    private void requireDirect(String disk) throws IOException {
+        if (!opened().getDirect() || !ids(opened().getDisksList()).contains(disk)) {
+            throw new IOException("disk " + disk + " is not catching up");
+        }
+    }
+
+    /** When this returns, the point is safe. {@link #applyPending} may follow later. */
+    void commit(PointMade made) throws IOException {
+        List<String> ids = ids(opened().getDisksList());
+        ReplicaPoint told = made.getPoint();
+        if (told.getId().isEmpty()
+                || !WORD.matcher(told.getId()).matches()
+                || !WORD.matcher(told.getDefinition()).matches()
+                || !ids.equals(ids(made.getDisksList()))) {
+            throw new IOException("the point is malformed");
+        }
+        JournalRecord.Builder next = fromSender().setWhole(true);
+        next.setCutWallMillis(cutMillis(made)).clearDisks().addAllDisks(made.getDisksList());
+        next.setPoint(ReplicaPoint.newBuilder()
+                .setId(told.getId())
+                .setCutWallMillis(told.getCutWallMillis())
+                .setDefinition(told.getDefinition())
+                .setHome(offer.getHome())
+                .setRun(offer.getRun())
+                .setOff(offer.getOff())
+                .addAllDiskIds(ids));
+        if (opened().getDirect()) {
+            flush(ids);
+        } else {
+            next.setPending(journal.seal().addAllDiskIds(ids));
+        }
+        opening = null;
+        journal.store(next);
+    }
+
+    void unchanged(PointMade made) throws IOException {
+        if (!record().getWhole()
+                || !made.getPoint().getId().equals(record().getPoint().getId())) {
+            throw new IOException("the replica has another point");
+        }
+        JournalRecord.Builder next = record().toBuilder().setCutWallMillis(cutMillis(made));
+        next.getPointBuilder().setCutWallMillis(made.getPoint().getCutWallMillis());
+        journal.remember(next);
+    }
+
+    private long cutMillis(PointMade made) {
+        return Math.min(wallMillis.getAsLong(), offeredMillis + made.getAfterMillis());
+    }
+
+    void applyPending() throws IOException {
+        if (record().hasPending()) {
+            List<String> ids = record().getPending().getDiskIdsList();
+            journal.eachPending(batch -> write(batch, ids));
+            flush(ids);
+            journal.store(record().toBuilder().clearPending());
+        }
+    }
+
+    void keep(Receiving order) throws IOException {
+        applyPending();
+        kept.follow(order, wallMillis.getAsLong());
+    }
+
+    /** See ReplicaWork.settle in replication.proto. Gives the detail of the run's end. */
+    String settle(ReplicaWork work) throws IOException {
+        applyPending();
+        ReplicaPoint point = record().getPoint();
+        String id = work.getPoint().isEmpty() ? point.getId() : work.getPoint();
+        if (!record().getWhole() || !id.equals(point.getId())) {
+            ReplicaPoint snapshot = kept.find(id).orElseThrow(() -> new IOException("point " + id + " is not kept"));
+            kept.keepNewest();
+            journal.store(record().toBuilder().setWhole(false).clearDisks());
+            kept.revertTo(snapshot);
+            point = id.equals(point.getId())
+                    ? point
+                    : snapshot.toBuilder().clearTag().clearHolders().build();
+        }
+        kept.deleteStale();
+        journal.store(atHome(record().toBuilder(), work.getHome())
+                .setPoint(point)
+                .setWhole(true)
+                .clearDisks());
+        StringJoiner detail =
+                new StringJoiner(" ").add("settled:").add(id).add(Long.toString(point.getCutWallMillis()));
+        detail.add(orDash(point.getDefinition())).add(disksOf(point));
+        for (KeptPoint each : record().getKeptList()) {
+            ReplicaPoint old = each.getPoint();
+            detail.add(old.getTag() + "@" + old.getCutWallMillis() + "@" + disksOf(old));
+        }
+        return detail.toString();
+    }
+
+    private static String disksOf(ReplicaPoint point) {
+        return orDash(String.join(",", point.getDiskIdsList()));
+    }
+
+    private static String orDash(String text) {
+        return text.isEmpty() ? "-" : text;
+    }
+}

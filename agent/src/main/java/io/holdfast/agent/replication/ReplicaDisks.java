@@ -1,0 +1,37 @@
+package io.holdfast.agent.replication;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** The volumes of a replica, by the ids of their disks. */
+interface ReplicaDisks {
+    String JOURNAL = "journal";
+
+    /** Writes that may be repeated. */
+    @FunctionalInterface
+    interface Change {
+        void make(BlockDevice device) throws IOException;
+    }
+
+    /** The name of each volume but the journal. */
+    Map<String, String> volumes();
+
+    boolean writable(String disk);
+
+    /** For reading. */
+    BlockDevice device(String disk) throws IOException;
+
+    /** Returns when the writes have ended. */
+    void change(String disk, Change change) throws IOException;
+
+    void takeSnapshot(String disk, String tag) throws IOException;
+
+    /** It need not exist. */
+    void deleteSnapshot(String disk, String tag) throws IOException;
+
+    void revert(List<String> disks, String tag) throws IOException;
+
+    /** Ends the run, because only a new one can find out what the volumes hold. */
+    void giveUp(IOException why);
+}

@@ -1,0 +1,209 @@
+package io.holdfast.agent.replication;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
+import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.lease.DatastoreLease;
+import io.holdfast.agent.storage.StorageDriver;
+import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.tracking.ChangeTracking;
+import io.holdfast.agent.vm.FirmwareVolume;
+import io.holdfast.agent.vm.VmCommands;
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.ReplicaPoint;
+import io.holdfast.protocol.agent.Sending;
+import io.holdfast.protocol.lease.Decoded;
+import io.holdfast.protocol.lease.LeaseAreaLayout;
+import io.holdfast.protocol.lease.OwnershipRecord;
+import io.holdfast.protocol.replica.DiskState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Sends the one point of a VM that is off. It takes no lock that could keep the VM from starting. */
+final class RestingSource {
+    private final VmCommands.Parts parts;
+    private final ChangeTracking tracking;
+    private final Round round;
+    private final Sending order;
+    /** By disk: the bases that hold during the transfer, and after it. */
+    private final Map<String, DiskState> states = new LinkedHashMap<>();
+
+    private long changedBytes;
+    private boolean compares;
+
+    RestingSource(VmCommands.Parts parts, ChangeTracking tracking, Round round) {
+        this.parts = parts;
+        this.tracking = tracking;
+        this.round = round;
+        order = round.order();
+    }
+
+    void send() throws IOException {
+        requireOff();
+        order.getDisksList().forEach(disk -> states.put(disk.getDiskId(), round.known(disk.getDiskId())));
+        List<String> ids = List.copyOf(states.keySet());
+        List<Disk> changed =
+                order.getDisksList().stream().filter(disk -> !arrived(disk)).toList();
+        if (changed.isEmpty() && round.describes(ids)) {
+            round.confirm();
+            return;
+        }
+        transfer(changed);
+        requireOff();
+        ReplicaPoint last = round.replica().getPoint();
+        boolean same = changed.isEmpty()
+                && round.replica().getWhole()
+                && last.getDiskIdsList().containsAll(ids);
+        String point = same ? last.getId() : Names.random();
+        List<DiskState> after = new ArrayList<>();
+        for (Disk disk : order.getDisksList()) {
+            // The next run here inherits the bitmap of the former base, and needs no comparison either.
+            Set<String> bases = new LinkedHashSet<>(List.of(point, name(disk)));
+            bases.addAll(Objects.requireNonNull(states.get(disk.getDiskId())).getBasesList());
+            after.add(Round.based(disk.getDiskId(), List.copyOf(bases)));
+        }
+        round.commit(point, after);
+    }
+
+    /** Of what a volume holds after this run. Every host finds the same, since only a later run can change it. */
+    private String name(Disk disk) {
+        return Names.of(ByteString.copyFromUtf8(order.getVmId() + " " + order.getHome() + " " + order.getRun() + " "
+                + disk.getDatastoreId() + " " + disk.getVolume()));
+    }
+
+    private boolean arrived(Disk disk) {
+        List<String> bases = round.known(disk.getDiskId()).getBasesList();
+        return bases.contains(name(disk)) || bases.contains(order.getBase());
+    }
+
+    private void transfer(List<Disk> changed) throws IOException {
+        List<Disk> disks = FirmwareVolume.guestDisks(changed);
+        Optional<Disk> firmware = FirmwareVolume.among(changed);
+        firmware.ifPresent(disk -> states.put(disk.getDiskId(), Round.based(disk.getDiskId(), List.of())));
+        try (StorageDaemon daemon = new StorageDaemon()) {
+            Map<String, Boolean> nodes = new HashMap<>();
+            for (Disk disk : disks) {
+                boolean qcow2 = disk.getFormat() == DiskFormat.DISK_QCOW2
+                        && driver(disk).abilities().qcow2();
+                JsonObject options = StorageDaemon.options(image(disk, disk.getFormat()), qcow2);
+                options.addProperty("read-only", true);
+                options.addProperty("force-share", true);
+                daemon.add("disk" + nodes.size(), options, driver(disk));
+                nodes.put("disk" + nodes.size(), false);
+            }
+            Map<String, NbdClient> sources = daemon.connect(nodes);
+            List<Pass> passes = new ArrayList<>();
+            for (Disk disk : disks) {
+                passes.add(pass(disk, Objects.requireNonNull(sources.get("disk" + passes.size()))));
+            }
+            round.figures().backlog(changedBytes);
+            boolean direct = compares || !round.replica().getWhole() || !round.fitsJournal(changedBytes);
+            round.open(List.copyOf(states.values()), direct);
+            Pass.sendAll(passes, direct);
+        }
+        if (firmware.orElse(null) instanceof Disk disk) {
+            String image = image(disk, DiskFormat.DISK_QCOW2);
+            Datastore datastore = Objects.requireNonNull(datastores().get(disk.getDatastoreId()));
+            round.firmware(new FirmwareVolume(image, datastore).read().content());
+        }
+    }
+
+    private Pass pass(Disk disk, BlockDevice source) throws IOException {
+        round.requireRoom(disk.getDiskId(), source.sizeBytes());
+        DiskState known = round.known(disk.getDiskId());
+        DiskState.Builder state =
+                DiskState.newBuilder().setDiskId(disk.getDiskId()).setPass(name(disk));
+        state.setPassedBytes(known.getPass().equals(name(disk)) ? known.getPassedBytes() : 0);
+        Extents changes = null;
+        for (String base : known.getBasesList()) {
+            if (changes == null && noted(disk, base, (_, length) -> changedBytes += length)) {
+                state.addBases(base);
+                changes = changes(disk, base);
+            }
+        }
+        compares |= changes == null;
+        changedBytes += changes == null ? source.sizeBytes() : 0;
+        states.put(disk.getDiskId(), state.build());
+        return new Pass(round, state.build(), source, changes);
+    }
+
+    private Extents changes(Disk disk, String base) {
+        return (from, to, taker) -> {
+            boolean there = noted(disk, base, (offset, length) -> {
+                long start = Math.max(from, offset);
+                long end = Math.min(to, offset + length);
+                if (start < end) {
+                    taker.take(start, end - start);
+                }
+            });
+            if (!there) {
+                throw new IOException("the list of the changed blocks of disk " + disk.getDiskId() + " is gone");
+            }
+        };
+    }
+
+    private boolean noted(Disk disk, String base, Extents.Taker taker) throws IOException {
+        try {
+            return tracking.changes(order.getVmId(), order.getRun(), disk, DirtyBitmaps.fine(base), taker::take);
+        } catch (InterruptedException e) {
+            throw Waits.stopped();
+        }
+    }
+
+    private Map<String, Datastore> datastores() {
+        return parts.environment().get().datastores();
+    }
+
+    private StorageDriver driver(Disk disk) {
+        return Drivers.of(disk.getDatastoreId(), datastores());
+    }
+
+    private String image(Disk disk, DiskFormat format) throws IOException {
+        if (format != DiskFormat.DISK_QCOW2 && format != DiskFormat.DISK_RAW) {
+            throw new IOException("disk " + disk.getDiskId() + " is not yet copied back from its backup");
+        }
+        StorageDriver driver = parts.drivers().opening(disk.getDatastoreId(), datastores());
+        return driver.image(
+                driver.checkedName(disk, datastores().values()),
+                format,
+                parts.environment().get().initiator());
+    }
+
+    /** A run writes the ownership record before anything else. So all that was read until now is of one instant. */
+    private void requireOff() throws IOException {
+        round.instant();
+        if (parts.localRuns().find(order.getVmId()).isPresent()) {
+            throw new IOException("the VM is not off");
+        }
+        long offset = LeaseAreaLayout.ownershipOffset(order.getOwnershipIndex());
+        for (String datastore : order.getDisksList().stream()
+                .map(Disk::getDatastoreId)
+                .distinct()
+                .toList()) {
+            DatastoreLease lease = parts.leases()
+                    .find(datastore)
+                    .filter(DatastoreLease::storageHeld)
+                    .orElseThrow(() -> new IOException("a datastore of the VM does not answer"));
+            Decoded<OwnershipRecord> found =
+                    OwnershipRecord.decode(lease.use(area -> area.read(offset, LeaseAreaLayout.OWNERSHIP_BYTES)));
+            if (found instanceof Decoded.Unreadable<OwnershipRecord>(String why)) {
+                throw new IOException("the VM's ownership record is unreadable: " + why);
+            }
+            if (found instanceof Decoded.Present<OwnershipRecord>(OwnershipRecord owner)
+                    && owner.vmId().equals(order.getVmId())
+                    && owner.startedRun() > order.getRun()) {
+                throw new IOException("run " + owner.startedRun() + " of the VM has been started since");
+            }
+        }
+    }
+}

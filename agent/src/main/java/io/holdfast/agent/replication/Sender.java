@@ -1,0 +1,204 @@
+package io.holdfast.agent.replication;
+
+import io.holdfast.agent.tracking.ChangeTracking;
+import io.holdfast.agent.vm.VmCommands;
+import io.holdfast.protocol.agent.SenderStatus;
+import io.holdfast.protocol.agent.Sending;
+import io.holdfast.protocol.agent.SiteLink;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** Replicates one VM, on a thread of its own. It needs no memory: each round begins with what the replica has. */
+final class Sender implements Runnable {
+    private static final int USUAL_INTERVAL_MILLIS = 5000;
+    private static final int RETRY_MILLIS = 500;
+    /** A new leader may leave a VM out for a moment. So its bitmaps stay for so many intervals. */
+    private static final int LINGER_INTERVALS = 12;
+    /** So long without a turn is worth telling. */
+    private static final int BUSY_MILLIS = 30_000;
+
+    /** A Sending with its link. */
+    record Order(Sending sending, SiteLink link, Bandwidth bandwidth) {
+        /** Whether a transfer that was begun under this order may go on under the next. */
+        boolean goesOnAs(Order next) {
+            String receiver = next.sending.getReceiver();
+            return essence().equals(next.essence()) && (receiver.isEmpty() || receiver.equals(sending.getReceiver()));
+        }
+
+        private List<Object> essence() {
+            return List.of(
+                    sending.toBuilder()
+                            .clearReceiver()
+                            .clearDefinition()
+                            .clearIntervalMillis()
+                            .build(),
+                    link.getCertificate(),
+                    link.getPeerCertificate());
+        }
+
+        int intervalMillis() {
+            return sending.getIntervalMillis() > 0 ? sending.getIntervalMillis() : USUAL_INTERVAL_MILLIS;
+        }
+    }
+
+    private record Connection(SiteLine line, Order order) {}
+
+    private final VmCommands.Parts parts;
+    private final ChangeTracking tracking;
+    private final GuestQemu qemu;
+    private final RunningSource running;
+    private final SenderFigures figures;
+    private final Problem problem;
+    private final Semaphore wake = new Semaphore(0);
+    private volatile Order order;
+    private volatile OptionalLong withdrawnMillis = OptionalLong.empty();
+    private volatile @Nullable Connection connection;
+    private boolean ended;
+    private boolean caughtUp;
+    private int failures;
+    private long turnMillis = Waits.nowMillis();
+
+    Sender(VmCommands.Parts parts, ChangeTracking tracking, Order order, boolean inherited) {
+        this.parts = parts;
+        this.tracking = tracking;
+        this.order = order;
+        qemu = new GuestQemu(parts, order.sending().getVmId(), inherited);
+        running = new RunningSource(parts, qemu);
+        problem = new Problem("the replication of VM " + order.sending().getVmId());
+        figures = new SenderFigures(problem);
+    }
+
+    /** False: its thread has ended. */
+    synchronized boolean follow(Order next) {
+        boolean news = withdrawnMillis.isPresent() || !order.sending().equals(next.sending()) || !order.goesOnAs(next);
+        order = next;
+        withdrawnMillis = OptionalLong.empty();
+        if (connection instanceof Connection open && !open.order().goesOnAs(next)) {
+            open.line().cut();
+        }
+        wake.release(news ? 1 : 0);
+        return !ended;
+    }
+
+    synchronized void withdraw() {
+        if (withdrawnMillis.isEmpty()) {
+            withdrawnMillis = OptionalLong.of(Waits.nowMillis());
+        }
+        if (connection instanceof Connection open) {
+            open.line().cut();
+        }
+    }
+
+    /** Before other work on the VM's disks. A catch-up goes on afterwards. */
+    void giveWay() {
+        try {
+            qemu.tidy();
+        } catch (IOException e) {
+            problem.is(e);
+        }
+    }
+
+    SenderStatus status() {
+        return figures.status(order.sending());
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (withdrawnMillis.isEmpty() || !retire()) {
+                long begun = Waits.nowMillis();
+                long pause = withdrawnMillis.isEmpty() ? round(order) : order.intervalMillis();
+                Waits.acquire(wake, begun + pause - Waits.nowMillis());
+                wake.drainPermits();
+            }
+        } catch (InterruptedIOException e) {
+            problem.is(e);
+        }
+    }
+
+    private boolean retire() {
+        hangUp();
+        long now = Waits.nowMillis();
+        try {
+            if (now - withdrawnMillis.orElse(now) < (long) LINGER_INTERVALS * order.intervalMillis()
+                    || !running.forget(order.sending().getVmId())) {
+                return false;
+            }
+        } catch (IOException | RuntimeException e) {
+            problem.is(e);
+            return false;
+        }
+        synchronized (this) {
+            ended = withdrawnMillis.isPresent();
+            return ended;
+        }
+    }
+
+    /** Gives the time from its beginning until the next one. */
+    private long round(Order now) {
+        RunningSource.Result result = RunningSource.Result.POINT;
+        try (Round round = new Round(line(now), now.sending(), now.bandwidth(), figures)) {
+            if (now.sending().getOff()) {
+                new RestingSource(parts, tracking, round).send();
+            } else {
+                result = running.send(round, caughtUp);
+            }
+        } catch (IOException | RuntimeException e) {
+            return failed(now, e);
+        }
+        failures = 0;
+        caughtUp = result == RunningSource.Result.CAUGHT_UP;
+        if (result != RunningSource.Result.NO_TURN) {
+            turnMillis = Waits.nowMillis();
+        } else if (Waits.nowMillis() - turnMillis > BUSY_MILLIS) {
+            problem.is(new IOException("the VM starts, moves or shuts down, or other work has its disks"));
+        }
+        return result == RunningSource.Result.POINT ? now.intervalMillis() : RETRY_MILLIS;
+    }
+
+    private long failed(Order now, Exception failure) {
+        hangUp();
+        caughtUp = false;
+        // A catch-up that has given way, or whose order has changed, is no trouble.
+        if (failure instanceof ClosedChannelException || !now.goesOnAs(order) || withdrawnMillis.isPresent()) {
+            return RETRY_MILLIS;
+        }
+        problem.is(failure);
+        figures.stage(SenderStatus.Stage.WAITING, 0);
+        try {
+            running.backlogBytes(now.sending(), status().getPoint().getId()).ifPresent(figures::backlog);
+        } catch (IOException | RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+        return Math.min((long) ++failures * RETRY_MILLIS, Math.max(RETRY_MILLIS, now.intervalMillis()));
+    }
+
+    private SiteLine line(Order now) throws IOException {
+        if (connection instanceof Connection open && open.order().goesOnAs(now)) {
+            return open.line();
+        }
+        hangUp();
+        if (now.sending().getReceiver().isEmpty() || now.link().getKey().isEmpty()) {
+            throw new IOException("no host of the peer site is known to receive it");
+        }
+        SiteLine line = SiteLine.unconnected();
+        connection = new Connection(line, now);
+        line.dial(now.sending().getReceiver(), now.link());
+        if (!now.goesOnAs(order) || withdrawnMillis.isPresent()) {
+            throw new ClosedChannelException();
+        }
+        return line;
+    }
+
+    private void hangUp() {
+        if (connection instanceof Connection open) {
+            connection = null;
+            open.line().close();
+        }
+    }
+}

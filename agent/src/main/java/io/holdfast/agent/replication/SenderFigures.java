@@ -1,0 +1,65 @@
+package io.holdfast.agent.replication;
+
+import io.holdfast.protocol.agent.ReplicaPoint;
+import io.holdfast.protocol.agent.SenderStatus;
+import io.holdfast.protocol.agent.Sending;
+import io.holdfast.protocol.replica.ReplicaState;
+
+/** How the replication of one VM stands. */
+final class SenderFigures {
+    private final SenderStatus.Builder status = SenderStatus.newBuilder();
+    private final Problem problem;
+    private long cutMillis;
+
+    SenderFigures(Problem problem) {
+        this.problem = problem;
+    }
+
+    /** @param atMillis of its cut, by {@link Waits#nowMillis} */
+    synchronized void point(ReplicaPoint point, long atMillis) {
+        status.setPoint(point);
+        cutMillis = atMillis;
+    }
+
+    /** The replica may have been made anew, or have got its point from another host. */
+    synchronized void heard(ReplicaState state) {
+        if (!state.hasPoint()) {
+            status.clearPoint();
+        } else if (!state.getPoint().getId().equals(status.getPoint().getId())) {
+            point(state.getPoint(), Waits.nowMillis() - state.getAgeMillis());
+        }
+    }
+
+    synchronized void stage(SenderStatus.Stage stage, int percent) {
+        status.setStage(stage).setPercent(percent);
+        if (stage != SenderStatus.Stage.WAITING) {
+            problem.over();
+        }
+    }
+
+    synchronized void backlog(long bytes) {
+        status.setBacklogBytes(bytes);
+    }
+
+    synchronized void sent(long bytes) {
+        status.setSentBytes(status.getSentBytes() + bytes)
+                .setBacklogBytes(Math.max(0, status.getBacklogBytes() - bytes));
+    }
+
+    synchronized void compared(long bytes) {
+        status.setComparedBytes(status.getComparedBytes() + bytes);
+    }
+
+    synchronized SenderStatus status(Sending order) {
+        ReplicaPoint point = status.getPoint();
+        boolean last = order.getOff()
+                && point.getOff()
+                && point.getRun() == order.getRun()
+                && point.getHome() == order.getHome();
+        long age = last || !status.hasPoint() ? 0 : Waits.nowMillis() - cutMillis;
+        return status.setVmId(order.getVmId())
+                .setAgeMillis(age)
+                .setProblem(problem.text())
+                .build();
+    }
+}

@@ -1,0 +1,323 @@
+package io.holdfast.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.agent.state.FirmwareContent;
+import io.holdfast.agent.state.FirmwareImage;
+import io.holdfast.agent.testing.TestAuthority;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.ReceiveReplica;
+import io.holdfast.protocol.agent.ReceiverStatus;
+import io.holdfast.protocol.agent.ReplicaPoint;
+import io.holdfast.protocol.agent.ReplicaWork;
+import io.holdfast.protocol.agent.Replicate;
+import io.holdfast.protocol.agent.ReplicationStatus;
+import io.holdfast.protocol.agent.SenderStatus;
+import io.holdfast.protocol.agent.Sending;
+import io.holdfast.protocol.agent.ShutDownVm;
+import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.agent.StopVm;
+import io.holdfast.protocol.agent.VirtualMachine;
+import io.holdfast.protocol.agent.VmState;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One real agent plays both sites: it sends a VM of real QEMU to a replica, by way of its own port. */
+class ReplicationTest extends BackupRig {
+    private static final String REPLICA = "6f9619ff-8b86-4d01-b42d-00c04fc964cc";
+    private static final String SPOOLS = "/var/lib/libvirt/qemu/domain-*";
+    private static final int BLOCKS = 2000;
+
+    private final Replicate.Builder order = Replicate.newBuilder();
+    private long replicaRun;
+
+    @BeforeEach
+    void aBlankReplica() throws Exception {
+        shell("for v in disk0:10G disk1:9M journal:16M firmware:8M; do qemu-img create -q -f qcow2 new-${v/:/ }; done");
+        TestAuthority keys = new TestAuthority(directory.resolve("sites"), "127.0.0.1", "site");
+        order.clear().addLinks(keys.link("agent", "manager")).addLinks(keys.link("manager", "agent"));
+        order.addReceivingsBuilder().setVmId(REPLICA).setPeer("agent");
+        receive(ReplicaWork.newBuilder().setHome(1));
+    }
+
+    @AfterEach
+    void replicationEnds() {
+        order.clear();
+        status();
+        stop(REPLICA, replicaRun, false);
+    }
+
+    @Test
+    void eachPointIsOneInstantOfAllDisksAlsoWhenItsProcessesAreKilled() throws Exception {
+        guestRuns();
+        send(DISKS);
+        long compared = fresh().getComparedBytes();
+        FutureTask<String> writer = writeInTurn();
+        Set<Integer> seen = new HashSet<>();
+        for (int i = 0; i < 3; i++) {
+            fresh();
+            seen.add(writesIn(hold("drill-" + i).getTag()));
+        }
+        assertThat(fresh().getComparedBytes()).isEqualTo(compared);
+
+        agent.agent()
+                .children()
+                .filter(child -> child.info().command().orElse("").endsWith("daemon"))
+                .forEach(ProcessHandle::destroyForcibly);
+        assertThat(ended().getEndCause()).isEqualTo(EndCause.END_CAUSE_CRASHED);
+        receive(ReplicaWork.newBuilder().setHome(1));
+        shell("timeout 120 bash -c 'until compgen -G \"" + SPOOLS + "/cut-spool1\"; do sleep 0.01; done' >/dev/null");
+        agent.kill();
+        manager.forgetReport();
+        agent.start();
+        ended();
+        receive(ReplicaWork.newBuilder().setHome(1));
+        assertThat(fresh().getComparedBytes()).isZero();
+        seen.add(writesIn(hold("later").getTag()));
+        shell("touch new-enough");
+        writer.get();
+        assertThat(seen).hasSizeGreaterThan(1);
+        fresh();
+        equal();
+
+        ReplicaPoint old = hold("drill-1");
+        int writes = writesIn(old.getTag());
+        assertThat(settle(old.getId()))
+                .startsWith("settled: " + old.getId())
+                .contains(" abc disk0,disk1 ", old.getTag());
+        assertThat(writesIn("")).isEqualTo(writes);
+        order.clear();
+        status();
+        await().atMost(SOON).until(() -> !qemu("query-named-block-nodes").contains("holdfast-replica"));
+        assertThat(qemu("query-named-block-nodes") + qemu("query-jobs")).doesNotContain("cut-");
+        assertThat(host.run("ss", "-ltn")).doesNotContain(":7423");
+    }
+
+    @Test
+    void onlyWhatHasChangedCrossesTheLink() throws Exception {
+        shell(
+                "qemu-io -c 'write -P 1 9G 2M' disk0 >/dev/null; qemu-io -c 'write -P 1 9G 1M' -c 'write 5G 4k' new-disk0 >/dev/null");
+        guestRuns();
+        long sent = send(DISKS).getSentBytes();
+        SenderStatus first = fresh();
+        assertThat(first.getSentBytes() - sent).isBetween(1L * MIB, MIB + 4096L);
+        FileTime written = Files.getLastModifiedTime(store.resolve("new-journal"));
+        assertThat(fresh().getPoint().getId()).isEqualTo(first.getPoint().getId());
+        assertThat(Files.getLastModifiedTime(store.resolve("new-journal"))).isEqualTo(written);
+
+        write("-P 2 8M 4k");
+        String backup = held("a");
+        write("-P 3 60k 8k");
+        assertThat(fresh().getSentBytes() - first.getSentBytes()).isBetween(24L << 10, 36L << 10);
+        release();
+        done(backup);
+        equal();
+
+        // More than the journal takes, on a slow link, and a backup that needs QEMU's only NBD server.
+        order.getLinksBuilder(0).setBytesPerSecond(MIB / 4);
+        status();
+        write(0, "-P 4 1G 20M");
+        write(0, "-z 9G 64M");
+        await().atMost(SOON).until(() -> status().getSenders(0).getStage() == SenderStatus.Stage.CATCHING_UP);
+        ReceiverStatus behind = status().getReceivers(0);
+        assertThat(behind.getKept(0).getId()).isEqualTo(behind.getPoint().getId());
+        backUp("b");
+        order.getLinksBuilder(0).clearBytesPerSecond();
+        assertThat(fresh().getComparedBytes()).isEqualTo(first.getComparedBytes());
+        equal();
+    }
+
+    @Test
+    void aVmThatIsOffSendsItsLastWritesAndItsFirmware() throws Exception {
+        FirmwareContent keys = new FirmwareContent(ByteString.copyFromUtf8("uefi"), ByteString.copyFromUtf8("tpm"));
+        FirmwareImage.create(store.resolve("new.raw"), keys);
+        shell("qemu-img convert -O qcow2 new.raw firmware");
+        guestRuns();
+        send(DISKS);
+        long compared = fresh().getComparedBytes();
+        manager.ask(
+                Command.newBuilder()
+                        .setShutDownVm(ShutDownVm.newBuilder().setVmId(VM).setRun(run)),
+                SOON);
+        write("-P 5 1M 12k");
+        host.run("virsh", "destroy", "--graceful", VM);
+        order.getSendingsBuilder(0).setOff(true).addDisks(disk("firmware", DiskFormat.DISK_FIRMWARE));
+        SenderStatus last = fresh();
+        assertThat(last.getPoint().getOff()).isTrue();
+        assertThat(last.getComparedBytes()).isEqualTo(compared);
+        equal();
+        shell("qemu-img convert -U -O raw new-firmware new.raw");
+        assertThat(FirmwareImage.newest(store.resolve("new.raw")).content()).isEqualTo(keys);
+
+        guestRuns();
+        write("-P 6 2M 4k");
+        stop(VM, run, true);
+        await().atMost(SOON).until(() -> status().getSenders(0).getProblem().contains("has been started since"));
+        order.getSendingsBuilder(0).setRun(run);
+        assertThat(fresh().getComparedBytes()).isGreaterThan(compared);
+        equal();
+        order.getReceivingsBuilder(0).setPeer("manager");
+        await().atMost(SOON)
+                .until(() -> status().getSenders(0).getProblem().contains("not receive this VM from this site"));
+    }
+
+    private SenderStatus send(List<Disk> disks) {
+        Sending.Builder sending = order.addSendingsBuilder()
+                .setVmId(VM)
+                .setRun(run)
+                .addAllDisks(disks)
+                .setPeer("manager")
+                .setHome(1);
+        sending.setReplicaId(REPLICA).setIntervalMillis(200).setDefinition("abc");
+        SenderStatus before = status().getSenders(0);
+        sending.setReceiver("127.0.0.1:7423");
+        return before;
+    }
+
+    private ReplicationStatus status() {
+        return manager.ask(Command.newBuilder().setReplicate(order), SOON).getReplication();
+    }
+
+    /** Waits until the replica has applied a point that was cut after now. It has, when it takes the next one. */
+    private SenderStatus fresh() {
+        return after(after(System.currentTimeMillis()).getPoint().getCutWallMillis());
+    }
+
+    private SenderStatus after(long wallMillis) {
+        return await().atMost(SOON)
+                .until(() -> status().getSenders(0), sender -> sender.getPoint().getCutWallMillis() > wallMillis);
+    }
+
+    private ReplicaPoint hold(String holder) {
+        order.getReceivingsBuilder(0).putHolds(holder, "");
+        return await().atMost(SOON)
+                .until(
+                        () -> status().getReceivers(0).getKeptList().stream()
+                                .filter(point -> point.getHoldersList().contains(holder))
+                                .findAny(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private void receive(ReplicaWork.Builder work) {
+        StartVm.Builder vm = StartVm.newBuilder()
+                .setVmId(REPLICA)
+                .setVmName("replica")
+                .setRun(++replicaRun)
+                .setOwnershipIndex(1);
+        vm.setCpuCores(1)
+                .setMemoryBytes(32L << 20)
+                .addGenerationsBuilder()
+                .setDatastoreId("nfs-1")
+                .setGeneration(generation());
+        for (String id : List.of("disk0", "disk1", "firmware", "journal")) {
+            vm.addDisks(disk(id, id.equals("firmware") ? DiskFormat.DISK_FIRMWARE : DiskFormat.DISK_QCOW2).toBuilder()
+                    .setVolume("new-" + id));
+        }
+        assertThat(manager.ask(
+                                Command.newBuilder()
+                                        .setReceiveReplica(ReceiveReplica.newBuilder()
+                                                .setVm(vm)
+                                                .setWork(work)),
+                                SOON)
+                        .getMessage())
+                .isEmpty();
+        reported(work.getSettle() ? VmState.VM_ENDED : VmState.VM_RUNNING);
+    }
+
+    private String settle(String point) {
+        stop(REPLICA, replicaRun, false);
+        receive(ReplicaWork.newBuilder().setHome(2).setSettle(true).setPoint(point));
+        return ended().getDetail();
+    }
+
+    private void stop(String vm, long itsRun, boolean force) {
+        StopVm.Builder stop =
+                StopVm.newBuilder().setVmId(vm).setRun(itsRun).setForce(force).setGraceMillis(3_600_000);
+        assertThat(manager.ask(Command.newBuilder().setStopVm(stop), SOON).getNothingRunning())
+                .isTrue();
+    }
+
+    private VirtualMachine ended() {
+        return reported(VmState.VM_ENDED);
+    }
+
+    private VirtualMachine reported(VmState state) {
+        Predicate<VirtualMachine> fits =
+                vm -> vm.getVmId().equals(REPLICA) && vm.getRun() == replicaRun && vm.getState() == state;
+        return manager
+                .awaitReport(
+                        state.name(),
+                        SOON,
+                        report -> report.getVmsList().stream().anyMatch(fits))
+                .getVmsList()
+                .stream()
+                .filter(fits)
+                .findAny()
+                .orElseThrow();
+    }
+
+    private String qemu(String question) throws Exception {
+        return host.run("virsh", "qemu-monitor-command", VM, question);
+    }
+
+    private void equal() throws Exception {
+        shell("qemu-img compare -qU disk0 new-disk0 && qemu-img compare -qU disk1 new-disk1");
+    }
+
+    /** Write n goes to disk n % 2, and follows the end of the one before. Each lap over the blocks has its number. */
+    private FutureTask<String> writeInTurn() {
+        String script = """
+                for ((n = 0; ; n++)); do
+                  [ -e %s/new-enough ] && break
+                  for disk in %s %s; do
+                    echo "qemu-monitor-command %s --hmp 'qemu-io -d $disk \\"write -q -P $((n / %5$d + 1)) $((n * 17 %% %5$d * 4))k 4k\\"'"
+                  done
+                  sleep 0.02
+                done | virsh >/dev/null
+                """.formatted(store, device(0), device(1), VM, BLOCKS);
+        FutureTask<String> writer = new FutureTask<>(() -> {
+            String said = host.run("bash", "-c", script);
+            write("-z 8M 4k");
+            return said;
+        });
+        Thread.ofPlatform().daemon().start(writer);
+        return writer;
+    }
+
+    /** How many writes a kept point has, or the replica itself. It must have none after one that it lacks. */
+    private int writesIn(String tag) throws Exception {
+        List<byte[]> disks = new ArrayList<>();
+        for (Disk disk : DISKS) {
+            shell("qemu-img convert -U " + (tag.isEmpty() ? "" : "-l " + tag) + " new-" + disk.getDiskId()
+                    + " new.raw");
+            try (InputStream in = Files.newInputStream(store.resolve("new.raw"))) {
+                disks.add(in.readNBytes(BLOCKS * 4096));
+            }
+        }
+        int[] laps = IntStream.range(0, 2 * BLOCKS)
+                .map(n -> disks.get(n % 2)[n / 2 * 17 % BLOCKS * 4096])
+                .toArray();
+        assertThat(IntStream.range(1, laps.length).filter(n -> laps[n] > laps[n - 1]))
+                .as("writes out of order")
+                .isEmpty();
+        return IntStream.of(laps).sum();
+    }
+}

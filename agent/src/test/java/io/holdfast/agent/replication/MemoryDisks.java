@@ -1,0 +1,145 @@
+package io.holdfast.agent.replication;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/** Volumes in memory. At a power cut, any of the pages that were not flushed may be lost. */
+final class MemoryDisks implements ReplicaDisks {
+    static final int PAGE = 4096;
+
+    final Map<String, String> names = new TreeMap<>(Map.of("a", "volume-a", "b", "volume-b"));
+    /** The power fails at this change from now. */
+    int changesLeft = Integer.MAX_VALUE;
+
+    private final Map<String, Device> devices = new TreeMap<>();
+
+    /** It takes whole pages only. */
+    final class Device implements BlockDevice {
+        final NavigableMap<Long, byte[]> pages = new TreeMap<>();
+        final Map<String, Map<Long, byte[]>> snapshots = new HashMap<>();
+        long readBytes;
+        private Map<Long, byte[]> flushed = Map.of();
+
+        @Override
+        public long sizeBytes() {
+            return 1L << 30;
+        }
+
+        @Override
+        public void each(long from, long to, Taker taker) throws IOException {
+            for (long page : pages.subMap(from, to).keySet()) {
+                taker.take(page, PAGE);
+            }
+        }
+
+        @Override
+        public void read(ByteBuffer into, long offset) {
+            readBytes += into.remaining();
+            for (int at = 0; at < into.remaining(); at += PAGE) {
+                into.put(at, pages.getOrDefault(offset + at, new byte[PAGE]));
+            }
+        }
+
+        @Override
+        public void write(ByteBuffer from, long offset) throws IOException {
+            for (int at = 0; at < from.remaining(); at += PAGE) {
+                byte[] page = new byte[PAGE];
+                pages.put(offset + at, page);
+                from.get(at, page, 0, 24);
+                count();
+                from.get(at, page);
+            }
+        }
+
+        @Override
+        public void zero(long offset, int length) throws IOException {
+            write(ByteBuffer.allocate(length), offset);
+        }
+
+        @Override
+        public void finish() {}
+
+        @Override
+        public void flush() throws IOException {
+            count();
+            flushed = Map.copyOf(pages);
+        }
+    }
+
+    static ByteBuffer page(int value) {
+        byte[] page = new byte[PAGE];
+        Arrays.fill(page, (byte) value);
+        return ByteBuffer.wrap(page);
+    }
+
+    private void count() throws IOException {
+        if (--changesLeft < 0) {
+            throw new IOException("the power has failed");
+        }
+    }
+
+    void powerReturns(BooleanSupplier lost) {
+        changesLeft = Integer.MAX_VALUE;
+        for (Device device : devices.values()) {
+            device.pages.replaceAll(
+                    (at, page) -> lost.getAsBoolean() ? device.flushed.getOrDefault(at, new byte[PAGE]) : page);
+        }
+    }
+
+    @Override
+    public Map<String, String> volumes() {
+        return names;
+    }
+
+    @Override
+    public boolean writable(String disk) {
+        return true;
+    }
+
+    @Override
+    public Device device(String disk) {
+        return devices.computeIfAbsent(disk, _ -> new Device());
+    }
+
+    @Override
+    public void change(String disk, Change change) throws IOException {
+        if (changesLeft < 0) {
+            count();
+        }
+        change.make(device(disk));
+    }
+
+    @Override
+    public void takeSnapshot(String disk, String tag) throws IOException {
+        count();
+        device(disk).snapshots.put(tag, Map.copyOf(device(disk).pages));
+    }
+
+    @Override
+    public void deleteSnapshot(String disk, String tag) throws IOException {
+        count();
+        device(disk).snapshots.remove(tag);
+    }
+
+    @Override
+    public void revert(List<String> disks, String tag) throws IOException {
+        for (String disk : disks) {
+            device(disk).pages.clear();
+            device(disk)
+                    .pages
+                    .putAll(Objects.requireNonNull(device(disk).snapshots.get(tag)));
+            device(disk).flush();
+        }
+    }
+
+    @Override
+    public void giveUp(IOException why) {}
+}

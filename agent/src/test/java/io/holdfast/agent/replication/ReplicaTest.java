@@ -1,0 +1,202 @@
+package io.holdfast.agent.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.protocol.agent.Receiving;
+import io.holdfast.protocol.agent.ReplicaPoint;
+import io.holdfast.protocol.agent.ReplicaWork;
+import io.holdfast.protocol.replica.DiskState;
+import io.holdfast.protocol.replica.Offer;
+import io.holdfast.protocol.replica.Opening;
+import io.holdfast.protocol.replica.PointMade;
+import io.holdfast.protocol.replica.ReplicaState;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Point n has the id n, and n in the first page of both disks. */
+class ReplicaTest {
+    private static final long HOUR = 3_600_000;
+    private static final Offer OFFER =
+            Offer.newBuilder().setHome(2).setRun(5).setSourceId("vm").build();
+    private static final Receiving TWO_HOURS =
+            Receiving.newBuilder().setKeepEverySeconds(3600).setKeep(2).build();
+
+    private MemoryDisks disks = new MemoryDisks();
+    private long now = HOUR;
+    private int acknowledged;
+
+    @Test
+    void afterAPowerCutAtAnyStepItStartsFromAWholePointThatIsNoOlderThanTheAcknowledgedOne() throws IOException {
+        Random random = new Random(1);
+        boolean through = false;
+        for (int trial = 0; !through; trial++) {
+            disks = new MemoryDisks();
+            Replica replica = open();
+            send(replica, 1, true);
+            disks.changesLeft = trial / 3;
+            try {
+                send(replica, 2, false);
+                replica.keep(TWO_HOURS);
+                send(replica, 3, false);
+                send(replica, 4, true);
+                replica.keep(TWO_HOURS);
+                through = true;
+            } catch (IOException e) {
+                assertThat(e).hasMessage("the power has failed");
+            }
+            int losses = trial % 3;
+            disks.powerReturns(() -> random.nextInt(2) < losses);
+            assertThat(settle("")).as("trial " + trial).isBetween(acknowledged, acknowledged + 1);
+        }
+    }
+
+    @Test
+    void aSettleOnAnOlderPointThatBreaksOffLosesNeitherPoint() throws IOException {
+        for (int step = 0; step < 22; step++) {
+            disks = new MemoryDisks();
+            Replica replica = open();
+            send(replica, 1, false);
+            replica.keep(TWO_HOURS);
+            send(replica, 2, false);
+            replica.applyPending();
+            disks.changesLeft = step;
+            try {
+                settle("1");
+            } catch (IOException e) {
+                assertThat(e).hasMessage("the power has failed");
+            }
+            disks.powerReturns(() -> false);
+            assertThat(List.of(settle("2"), settle("1"))).containsExactly(2, 1);
+        }
+        disks.changesLeft = 0;
+        assertThat(settle("1")).isOne();
+    }
+
+    @Test
+    void anotherHomeAnOlderRunAnotherBaseAndANewerLinkAreRefused() throws IOException {
+        send(open(), 1, false);
+        Replica replica = open();
+        assertThatThrownBy(() -> replica.offered(OFFER.toBuilder().setHome(1).build()))
+                .hasMessageContaining("home");
+        assertThatThrownBy(() -> replica.offered(OFFER.toBuilder().setHome(3).build()))
+                .hasMessageContaining("home");
+        assertThatThrownBy(() -> replica.offered(OFFER.toBuilder().setRun(4).build()))
+                .hasMessageContaining("is over");
+        assertThatThrownBy(() ->
+                        replica.offered(OFFER.toBuilder().setLowestVersion(2).build()))
+                .hasMessageContaining("upgrade");
+        replica.offered(OFFER.toBuilder().setRun(1).setSourceId("restored").build());
+        assertThatThrownBy(() -> replica.open(
+                        Opening.newBuilder().addAllDisks(states("0")).build()))
+                .hasMessageContaining("another base");
+        replica.open(Opening.newBuilder().addAllDisks(states("1")).build());
+        try (Batch batch = new Batch()) {
+            batch.add(new Batch.Entry(0, 1L << 30, 512, null));
+            assertThatThrownBy(() -> replica.take(batch)).hasMessageContaining("outside");
+        }
+        assertThatThrownBy(() -> settle("9")).hasMessageContaining("no whole point");
+        open();
+        settle("");
+        assertThatThrownBy(this::open).hasMessageContaining("belongs to home 3");
+    }
+
+    @Test
+    void onePointOfEachHourIsKeptAndAHeldOneOutlivesThem() throws IOException {
+        Receiving held = TWO_HOURS.toBuilder().putHolds("drill", "").build();
+        for (int point = 1; point <= 8; point++, now += HOUR / 2) {
+            Replica replica = open();
+            send(replica, point, false);
+            replica.keep(point < 2 ? TWO_HOURS : held);
+        }
+        assertThat(open().record().getKeptList())
+                .extracting(kept -> kept.getPoint().getId())
+                .containsExactly("2", "5", "7");
+        now += 100 * HOUR;
+        open().keep(TWO_HOURS);
+        assertThat(open().record().getKeptList())
+                .extracting(kept -> kept.getPoint().getId())
+                .containsExactly("7", "8");
+    }
+
+    @Test
+    void aDamagedJournalIsNeverApplied() throws IOException {
+        Replica replica = open();
+        send(replica, 1, false);
+        replica.keep(TWO_HOURS);
+        send(replica, 2, false);
+        BlockDevice journal = disks.device(ReplicaDisks.JOURNAL);
+        journal.write(MemoryDisks.page(9), 0);
+        journal.write(MemoryDisks.page(9), Journal.BLOCKS_AT + MemoryDisks.PAGE);
+        assertThat(settle("")).isOne();
+        journal.write(Journal.encode(replica.record(), Journal.VERSION + 1), 0);
+        assertThatThrownBy(this::open).hasMessageContaining("newer release");
+        journal.write(MemoryDisks.page(9), 0);
+        journal.write(MemoryDisks.page(9), Journal.COPY_BYTES);
+        assertThatThrownBy(this::open).hasMessageContaining("damaged");
+    }
+
+    @Test
+    void aBaseCountsOnlyForABlankJournalAndForTheVolumesOfThatTime() throws IOException {
+        ReplicaWork based = ReplicaWork.newBuilder().setHome(2).setBase("0").build();
+        Replica replica = new Replica(disks, based, () -> now);
+        assertThat(replica.offered(OFFER).getDisksList()).isEqualTo(states("0"));
+        send(replica, 1, false);
+        disks.names.put("b", "a new volume");
+        ReplicaState state = new Replica(disks, based, () -> now).offered(OFFER);
+        assertThat(state.getDisksList()).containsExactly(states("1").getFirst());
+        assertThat(state.getPoint().getDiskIdsList()).containsExactly("a");
+        assertThat(disks.device("b").pages).isEmpty();
+    }
+
+    private Replica open() throws IOException {
+        return new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> now);
+    }
+
+    private static List<DiskState> states(String... bases) {
+        return List.of(Round.based("a", List.of(bases)), Round.based("b", List.of(bases)));
+    }
+
+    private void send(Replica replica, int point, boolean direct) throws IOException {
+        replica.offered(OFFER);
+        replica.open(
+                Opening.newBuilder().addAllDisks(states()).setDirect(direct).build());
+        try (Batch batch = new Batch()) {
+            for (int disk = 0; disk < 2; disk++) {
+                batch.clear();
+                batch.add(new Batch.Entry(disk, 0, MemoryDisks.PAGE, MemoryDisks.page(point)));
+                replica.take(batch);
+            }
+        }
+        String id = Integer.toString(point);
+        replica.commit(PointMade.newBuilder()
+                .setPoint(ReplicaPoint.newBuilder().setId(id))
+                .addAllDisks(states(id))
+                .build());
+        acknowledged = point;
+    }
+
+    /** Gives the point, which the disks must hold. They must have the snapshots that are told, and no others. */
+    private int settle(String wanted) throws IOException {
+        ReplicaWork work = ReplicaWork.newBuilder()
+                .setHome(3)
+                .setSettle(true)
+                .setPoint(wanted)
+                .build();
+        List<String> words =
+                List.of(new Replica(disks, work, () -> now).settle(work).split(" "));
+        int point = Integer.parseInt(words.get(1));
+        for (String disk : disks.names.keySet()) {
+            assertThat(disks.device(disk).pages.get(0L))
+                    .isEqualTo(MemoryDisks.page(point).array());
+            assertThat(disks.device(disk).snapshots)
+                    .containsOnlyKeys(words.stream()
+                            .skip(5)
+                            .map(kept -> kept.replaceFirst("@.*", ""))
+                            .toList());
+        }
+        return point;
+    }
+}
