@@ -43,7 +43,8 @@ final class LateKvm implements Runnable {
     }
 
     void look() {
-        if (usable.getAsBoolean() && localRuns.all().stream().allMatch(LateKvm::settled)) {
+        if (usable.getAsBoolean()
+                && localRuns.all().stream().allMatch(run -> settled(run) || localRuns.receives(run))) {
             LOG.warn("KVM has become usable: the agent ends, so that a new one uses it; VMs go on");
             restartAgent.run();
         }

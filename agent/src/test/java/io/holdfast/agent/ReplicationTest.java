@@ -112,8 +112,10 @@ class ReplicationTest extends BackupRig {
 
     @Test
     void onlyWhatHasChangedCrossesTheLink() throws Exception {
+        stop(REPLICA, replicaRun, false);
         shell(
                 "qemu-io -c 'write -P 1 9G 2M' disk0 >/dev/null; qemu-io -c 'write -P 1 9G 1M' -c 'write 5G 4k' new-disk0 >/dev/null");
+        receive(ReplicaWork.newBuilder().setHome(1));
         guestRuns();
         long sent = send(DISKS).getSentBytes();
         SenderStatus first = fresh();

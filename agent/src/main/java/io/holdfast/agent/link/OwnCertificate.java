@@ -80,6 +80,12 @@ public final class OwnCertificate {
     }
 
     /** Java writes an EC key without its curve and its public half, and GnuTLS needs both: see RFC 5915. */
+    public static byte[] wholeKey(ECPrivateKey key, byte[] certificate) throws GeneralSecurityException {
+        byte[] open = read(certificate).getPublicKey().getEncoded();
+        String point = HexFormat.of().formatHex(open, open.length - POINT_BYTES, open.length);
+        return HexFormat.of().parseHex(P256_KEY.formatted(key.getS(), point));
+    }
+
     synchronized GnuTls.Keys forGnuTls() throws IOException {
         String own = SavedText.pem(certificate);
         String secret = SavedText.pem(key);
@@ -87,11 +93,7 @@ public final class OwnCertificate {
             if (CertificateUtils.getPrivateKey(new ByteArrayInputStream(secret.getBytes(StandardCharsets.US_ASCII)))
                             instanceof ECPrivateKey ec
                     && ec.getParams().getOrder().bitLength() == 256) {
-                byte[] open = read(own.getBytes(StandardCharsets.US_ASCII))
-                        .getPublicKey()
-                        .getEncoded();
-                String point = HexFormat.of().formatHex(open, open.length - POINT_BYTES, open.length);
-                byte[] whole = HexFormat.of().parseHex(P256_KEY.formatted(ec.getS(), point));
+                byte[] whole = wholeKey(ec, own.getBytes(StandardCharsets.US_ASCII));
                 secret = "-----BEGIN EC PRIVATE KEY-----\n"
                         + Base64.getMimeEncoder().encodeToString(whole) + "\n-----END EC PRIVATE KEY-----\n";
             }

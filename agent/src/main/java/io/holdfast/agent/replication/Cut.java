@@ -11,12 +11,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /** The changed blocks of all disks of a running VM at one instant, in local spools. */
 final class Cut implements AutoCloseable {
-    /** The index of the spools lies in the heap. */
     private static final long MOST_BYTES = 2L << 30;
+    /** Of all cuts of this host, since their index lies in the heap. */
+    private static final long HOST_BYTES = 8L << 30;
+
+    private static final AtomicLong SPOOLED = new AtomicLong();
     /** So little is not worth a measurement, nor a catch-up. */
     private static final long SMALL_BYTES = 16L << 20;
     /** For what the guest changes between the measurement and the cut. */
@@ -32,6 +36,7 @@ final class Cut implements AutoCloseable {
     private final GuestQemu qemu;
     private final List<LiveDisk> disks;
     private final List<SpoolFile> spools = new ArrayList<>();
+    private long spooledBytes;
 
     Cut(GuestQemu qemu, List<LiveDisk> disks) {
         this.qemu = qemu;
@@ -50,12 +55,15 @@ final class Cut implements AutoCloseable {
         ToLongFunction<LiveDisk> clusters = measure(backlog);
         long all = disks.stream().mapToLong(clusters).sum();
         synchronized (Cut.class) {
-            if (all > MOST_BYTES || roomBytes(clusters) > freeBytes()) {
+            if (all > Math.clamp(HOST_BYTES - SPOOLED.get(), SMALL_BYTES, MOST_BYTES)
+                    || roomBytes(clusters) > freeBytes()) {
                 if (all <= SMALL_BYTES) {
                     throw full();
                 }
                 return false;
             }
+            spooledBytes = all;
+            SPOOLED.addAndGet(all);
             for (LiveDisk disk : disks) {
                 Path file = qemu.folder().resolve(name(spools.size()));
                 qemu.later(() -> Files.deleteIfExists(file));
@@ -172,5 +180,6 @@ final class Cut implements AutoCloseable {
     @Override
     public void close() {
         spools.forEach(SpoolFile::close);
+        SPOOLED.addAndGet(-spooledBytes);
     }
 }

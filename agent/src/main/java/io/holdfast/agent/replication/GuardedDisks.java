@@ -21,11 +21,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A replica's volumes in a {@link StorageDaemon}. That is the process of the run, so each proof of its end covers it.
  */
 final class GuardedDisks implements ReplicaDisks, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedDisks.class);
+
     private final VmCommands.Parts parts;
     private final LocalRun run;
     private final Map<String, Disk> disks = new LinkedHashMap<>();
@@ -136,6 +140,19 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
         }
     }
 
+    /** A guest may start from here on, and needs the headroom of a thin volume. */
+    @Override
+    public void flush(String disk) throws IOException {
+        change(disk, BlockDevice::flush);
+        try {
+            if (driver(disk(disk)).abilities().allocation() == Abilities.Allocation.AHEAD) {
+                extend(disk, written(disk));
+            }
+        } catch (IOException e) {
+            LOG.debug("volume {} is not extended", disk(disk).getVolume(), e);
+        }
+    }
+
     /** The end of this process's highest write. One that has failed counts too. */
     private long written(String disk) throws IOException {
         JsonPrimitive name = new JsonPrimitive(StorageDaemon.file(node(disk)));
@@ -170,7 +187,7 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
             keepThick(disk);
         }
         change(disk, _ -> daemon.ask("blockdev-snapshot-internal-sync", Map.of("device", node(disk), "name", tag)));
-        change(disk, BlockDevice::flush);
+        flush(disk);
     }
 
     /**
@@ -202,7 +219,7 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
                     disk,
                     _ -> daemon.ask(
                             "blockdev-snapshot-delete-internal-sync", Map.of("device", node(disk), "name", tag)));
-            change(disk, BlockDevice::flush);
+            flush(disk);
         }
     }
 

@@ -254,6 +254,7 @@ final class GuestQemu {
                 client.close();
             }
             if (!unsure) {
+                // A server is then its own: to borrow one follows a refusal.
                 undo();
             }
             if (unsure

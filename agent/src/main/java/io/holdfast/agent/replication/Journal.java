@@ -160,7 +160,7 @@ final class Journal {
 
     /** Makes the staged blocks safe. They count once a record names them. */
     PendingBlocks.Builder seal() throws IOException {
-        disks.change(ReplicaDisks.JOURNAL, BlockDevice::flush);
+        disks.flush(ReplicaDisks.JOURNAL);
         return PendingBlocks.newBuilder().setSizeBytes(stagedBytes).setCrc32C((int) stagedSum.getValue());
     }
 

@@ -260,7 +260,7 @@ final class Replica {
     private void flush(List<String> ids) throws IOException {
         for (String disk : ids) {
             if (!disk.isEmpty() && disks.writable(disk)) {
-                disks.change(disk, BlockDevice::flush);
+                disks.flush(disk);
             }
         }
     }

@@ -25,6 +25,10 @@ interface ReplicaDisks {
     /** Returns when the writes have ended. */
     void change(String disk, Change change) throws IOException;
 
+    default void flush(String disk) throws IOException {
+        change(disk, BlockDevice::flush);
+    }
+
     void takeSnapshot(String disk, String tag) throws IOException;
 
     /** It need not exist. */

@@ -5,6 +5,7 @@ import com.google.protobuf.MessageLite;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.unix.Socket;
+import io.holdfast.agent.link.OwnCertificate;
 import io.holdfast.agent.system.GnuTls;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.protocol.agent.SiteLink;
@@ -18,6 +19,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.NotYetConnectedException;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.interfaces.ECPrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 
 /**
@@ -124,12 +129,19 @@ final class SiteLine implements AutoCloseable {
     }
 
     private void shakeHands(boolean server, SiteLink link) throws IOException {
-        tls.shakeHandsPinned(
-                server,
-                link.getCertificate().toByteArray(),
-                link.getKey().toByteArray(),
-                link.getPeerCertificate().toByteArray(),
-                OPEN_MILLIS);
+        byte[] certificate = link.getCertificate().toByteArray();
+        try {
+            var key = (ECPrivateKey) KeyFactory.getInstance("EC")
+                    .generatePrivate(new PKCS8EncodedKeySpec(link.getKey().toByteArray()));
+            tls.shakeHandsPinned(
+                    server,
+                    certificate,
+                    OwnCertificate.wholeKey(key, certificate),
+                    link.getPeerCertificate().toByteArray(),
+                    OPEN_MILLIS);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("this site's key can't be used: " + e.getMessage(), e);
+        }
     }
 
     void send(MessageLite message) throws IOException {
