@@ -3,6 +3,7 @@ package io.holdfast.core.backup;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.recovery.GroupStart;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +20,6 @@ import java.util.stream.Stream;
  */
 public record RecoveryRules(RecoveryPlan plan, Collection<Vm> living) {
     private static final int START_SECONDS = 300;
-
-    /** How the wait for a started VM stands. */
-    public enum Wait {
-        GO_ON,
-        OVER,
-        GUEST_SILENT,
-        NOT_STARTED
-    }
 
     /** The groups of VMs in the order of their start. An entry that was not restored is left out. */
     public List<List<VmId>> startOrder(Map<String, VmId> restored) {
@@ -73,16 +66,13 @@ public record RecoveryRules(RecoveryPlan plan, Collection<Vm> living) {
                 .findFirst();
     }
 
-    /** How long a VM that runs, or does not run yet, may take. */
-    public static int waitSeconds(RecoveryPlan plan, boolean runs) {
-        return runs ? plan.waitSeconds() : Math.max(plan.waitSeconds(), START_SECONDS);
+    /** How long the VMs of a group are waited for. */
+    public static GroupStart groups(RecoveryPlan plan) {
+        return new GroupStart(1000L * Math.max(plan.waitSeconds(), START_SECONDS), 1000L * plan.waitSeconds(), 0);
     }
 
-    /** For a VM whose guest agent has not answered. In a real run it must not keep the rest of the site down. */
-    public static Wait waiting(RecoveryPlan plan, boolean drill, boolean runs, long waitedMillis) {
-        if (waitedMillis <= 1000L * waitSeconds(plan, runs)) {
-            return Wait.GO_ON;
-        }
-        return !runs ? Wait.NOT_STARTED : drill ? Wait.GUEST_SILENT : Wait.OVER;
+    /** A silent guest fails a drill. After a disaster it is enough that it runs. */
+    public static boolean fails(GroupStart.Stand stand, boolean drill) {
+        return stand == GroupStart.Stand.NOT_STARTED || (drill && stand == GroupStart.Stand.SILENT);
     }
 }

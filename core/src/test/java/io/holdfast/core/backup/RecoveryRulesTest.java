@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.recovery.GroupStart;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -74,10 +75,9 @@ class RecoveryRulesTest {
 
     @Test
     void aSilentGuestFailsADrillButHoldsUpNoRealRun() {
-        assertThat(RecoveryRules.waiting(plan(""), false, true, 60_000)).isEqualTo(RecoveryRules.Wait.GO_ON);
-        assertThat(RecoveryRules.waiting(plan(""), false, true, 60_001)).isEqualTo(RecoveryRules.Wait.OVER);
-        assertThat(RecoveryRules.waiting(plan(""), true, true, 60_001)).isEqualTo(RecoveryRules.Wait.GUEST_SILENT);
-        assertThat(RecoveryRules.waiting(plan(""), false, false, 300_000)).isEqualTo(RecoveryRules.Wait.GO_ON);
-        assertThat(RecoveryRules.waiting(plan(""), false, false, 300_001)).isEqualTo(RecoveryRules.Wait.NOT_STARTED);
+        assertThat(RecoveryRules.groups(plan(""))).isEqualTo(new GroupStart(300_000, 60_000, 0));
+        assertThat(RecoveryRules.fails(GroupStart.Stand.SILENT, true)).isTrue();
+        assertThat(RecoveryRules.fails(GroupStart.Stand.SILENT, false)).isFalse();
+        assertThat(RecoveryRules.fails(GroupStart.Stand.NOT_STARTED, false)).isTrue();
     }
 }

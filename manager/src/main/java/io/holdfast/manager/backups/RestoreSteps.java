@@ -86,7 +86,8 @@ public record RestoreSteps(VolumeMaker volumes, HostCalls hosts, ReadinessDesk r
         }
     }
 
-    boolean answers(State state, VmId vm) {
+    /** Whether its guest agent answers now. */
+    public static boolean answers(HostCalls hosts, State state, VmId vm) {
         Placement placement = state.placements().get(vm);
         Host host =
                 placement == null || !placement.live() ? null : state.hosts().get(placement.servingHost());

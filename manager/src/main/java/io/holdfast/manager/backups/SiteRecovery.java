@@ -1,6 +1,5 @@
 package io.holdfast.manager.backups;
 
-import io.holdfast.core.Now;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.BackupHistory;
@@ -15,6 +14,7 @@ import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.recovery.GroupStart;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
@@ -23,6 +23,8 @@ import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.VmView;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -67,13 +71,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             if (job.warning != null) {
                 tasks.queue().keep(job);
             }
-            int group = 0;
-            for (List<VmId> made : rules(plan).startOrder(vms)) {
-                job.step = BackupText.GROUP.of(++group, plan.groups().size());
-                List<VmId> started = forEach(job, made, failures, id -> start(job, loop, id));
-                Now begun = steps.workers().now();
-                forEach(job, started, failures, id -> awaitGuest(job, loop, plan, id, begun));
-            }
+            startGroups(job, loop, plan, rules(plan).startOrder(vms), failures);
             if (!failures.isEmpty()) {
                 // A repetition keeps the VMs, and would not tell what they lack.
                 Optional.ofNullable(job.warning).ifPresent(failures::add);
@@ -328,27 +326,63 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
         }
     }
 
-    private void awaitGuest(BackupJob job, ClusterLoop loop, RecoveryPlan plan, VmId id, Now begun)
+    private void startGroups(
+            BackupJob job, ClusterLoop loop, RecoveryPlan plan, List<List<VmId>> groups, List<Words> failures)
             throws IOException, InterruptedException {
-        while (!runs(loop.state(), id) || !steps.answers(loop.state(), id)) {
+        GroupStart rule = RecoveryRules.groups(plan);
+        Map<VmId, Integer> left = new LinkedHashMap<>();
+        IntStream.range(0, groups.size()).forEach(index -> groups.get(index).forEach(id -> left.put(id, index + 1)));
+        Map<VmId, Long> asked = new HashMap<>();
+        long begun = steps.workers().nanos();
+        LongSupplier clock = () -> 1 + steps.workers().now().millisSince(begun);
+        while (!left.isEmpty()) {
             job.check();
-            boolean runs = runs(loop.state(), id);
-            String name = vm(loop.state(), id).name();
-            int limit = RecoveryRules.waitSeconds(plan, runs);
-            switch (RecoveryRules.waiting(
-                    plan, drill(job), runs, steps.workers().now().millisSince(begun.monotonicNanos()))) {
-                case GO_ON -> steps.workers().sleep(RestoreSteps.LOOK_MILLIS);
-                case GUEST_SILENT -> throw BackupText.GUEST_SILENT.failure(name, limit);
-                case NOT_STARTED -> throw BackupText.NOT_STARTED.failure(name, limit);
-                case OVER -> {
-                    return;
-                }
+            job.step = BackupText.GROUP.of(Collections.min(left.values()), groups.size());
+            Map<VmId, GroupStart.Stand> stands = rule.of(
+                    left.keySet(),
+                    id -> {
+                        State state = loop.state();
+                        boolean runs =
+                                asked.containsKey(id) && state.vms().get(id) instanceof Vm vm && VmView.runs(state, vm);
+                        return new GroupStart.Member(
+                                left.getOrDefault(id, 0),
+                                asked.getOrDefault(id, GroupStart.NEVER),
+                                runs,
+                                runs && RestoreSteps.answers(steps.hosts(), state, id)
+                                        ? clock.getAsLong()
+                                        : GroupStart.NEVER);
+                    },
+                    clock.getAsLong());
+            var well = forEach(
+                    job,
+                    List.copyOf(stands.entrySet()),
+                    failures,
+                    each -> follow(job, loop, rule, each.getKey(), each.getValue()));
+            // A restore may take hours, so the wait begins when the whole group has been asked.
+            well.stream()
+                    .filter(each -> each.getValue() == GroupStart.Stand.DUE)
+                    .forEach(each -> asked.put(each.getKey(), clock.getAsLong()));
+            left.keySet()
+                    .retainAll(well.stream()
+                            .filter(each -> each.getValue().holdsUp())
+                            .map(Map.Entry::getKey)
+                            .toList());
+            if (stands.containsValue(GroupStart.Stand.AWAITED)) {
+                steps.workers().sleep(RestoreSteps.LOOK_MILLIS);
             }
         }
     }
 
-    private static boolean runs(State state, VmId id) throws IOException {
-        return VmView.runs(state, vm(state, id));
+    private void follow(BackupJob job, ClusterLoop loop, GroupStart rule, VmId id, GroupStart.Stand stand)
+            throws IOException, InterruptedException {
+        String name = vm(loop.state(), id).name();
+        if (stand == GroupStart.Stand.DUE) {
+            start(job, loop, id);
+        } else if (RecoveryRules.fails(stand, drill(job))) {
+            throw stand == GroupStart.Stand.SILENT
+                    ? BackupText.GUEST_SILENT.failure(name, rule.answerMillis() / 1000)
+                    : BackupText.NOT_STARTED.failure(name, rule.startMillis() / 1000);
+        }
     }
 
     private static Vm vm(State state, VmId id) throws IOException {

@@ -5,6 +5,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.recovery.GroupStart;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -197,42 +199,43 @@ final class WaveRun {
     }
 
     private void startNext(Wave.Stage end) {
-        OptionalInt number = groupsLacking(Wave.Step.RUNS).min();
-        if (number.isEmpty()) {
+        GroupStart rule = new GroupStart(
+                START.toMillis(),
+                START.toMillis(),
+                TimeUnit.SECONDS.toMillis(wave.plan().pauseSeconds()));
+        Map<Wave.Move, GroupStart.Stand> stands = rule.of(
+                wave.moves(),
+                move -> new GroupStart.Member(
+                        move.group(), move.at(Wave.Step.STARTED), move.has(Wave.Step.RUNS), move.at(Wave.Step.RUNS)),
+                frame.wallMillis());
+        stands.values().removeIf(GroupStart.Stand.UP::equals);
+        if (stands.isEmpty()) {
             enter(end, null);
-            return;
         }
-        long before = group(number.getAsInt() - 1).stream()
-                .mapToLong(move -> move.at(Wave.Step.RUNS))
-                .max()
-                .orElse(0);
-        if (frame.wallMillis() - before < TimeUnit.SECONDS.toMillis(wave.plan().pauseSeconds())) {
-            return;
-        }
-        for (Wave.Move move : group(number.getAsInt())) {
-            if (!move.has(Wave.Step.RUNS) && !start(move)) {
-                enter(end, VsphereText.WAVE_NOT_STARTED.of(move.name()));
+        for (var each : stands.entrySet()) {
+            if (each.getValue() != GroupStart.Stand.QUEUED && !start(each.getKey(), each.getValue())) {
+                enter(end, VsphereText.WAVE_NOT_STARTED.of(each.getKey().name()));
                 return;
             }
         }
     }
 
     /** False: it does not come up. */
-    private boolean start(Wave.Move move) {
+    private boolean start(Wave.Move move, GroupStart.Stand stand) {
         State state = loop.state();
         if (!(state.vms().get(move.id()) instanceof Vm vm)) {
             return false;
         }
         if (VmView.runs(state, vm)) {
             boolean _ = note(move, Wave.Step.RUNS);
-        } else if (!move.has(Wave.Step.STARTED)) {
+        } else if (stand == GroupStart.Stand.DUE) {
             if (RequestPreview.refusal(state, new Request.StartVm(vm.id())) != null) {
                 return false;
             }
             commit(move, List.of(new Request.StartVm(vm.id())));
             boolean _ = note(move, Wave.Step.STARTED);
         } else {
-            return frame.wallMillis() - move.at(Wave.Step.STARTED) < START.toMillis();
+            return stand.holdsUp();
         }
         return true;
     }
