@@ -24,6 +24,7 @@ export const readinessEn = {
       "vm-backup": "VM backups",
       "secure-boot": "Secure Boot",
       "recovery-plan": "Recovery plans",
+      replication: "Replication",
       cpu: "CPU model",
       disk: "Disk",
       certificate: "Certificate",

@@ -24,6 +24,7 @@ export const readinessZh = {
       "vm-backup": "虚拟机备份",
       "secure-boot": "安全启动",
       "recovery-plan": "恢复计划",
+      replication: "复制",
       cpu: "CPU 型号",
       disk: "磁盘",
       certificate: "证书",

@@ -3235,6 +3235,18 @@ paths:
       responses:
         '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
+  /site-link:
+    get:
+      operationId: askSite
+      x-role: open
+      security: []
+      summary: For the manager of a peer site. Question and answer are sealed with the keys of the pairing.
+      parameters:
+        - {name: pairing, in: query, required: true, schema: {type: string}}
+        - {name: question, in: query, schema: {type: string}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/SealedMessage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /peer-sites:
     get:
       operationId: listPeerSites
@@ -3930,12 +3942,13 @@ components:
         takenAt: {type: [string, 'null'], format: date-time}
         sizeBytes: {type: integer, format: int64}
         thisSite: {type: boolean}
+    SealedMessage: {type: object, required: [sealed], properties: {sealed: {type: string}}}
     PeerSiteChange:
       type: object
       description: What is left out stays
       properties:
         address: {type: string, description: 'Of its console, such as https://10.2.0.10:7480. A new site needs it'}
-        code: {type: string, description: 'What the other site has given. Without it, a site that is not paired gets a new code'}
+        code: {type: string, description: 'What the other site has given. Without it, the answer tells one'}
         cluster: {type: string, description: 'Takes the replicas of new plans here. Default: the only one'}
         subnet: {type: string, description: 'In which the hosts here receive, such as 10.9.0.0/24. Empty: the management network'}
         bytesPerSecond: {type: integer, format: int64, description: 'For all that this site sends there. 0: no limit'}
@@ -3952,7 +3965,7 @@ components:
         version: {type: string, description: 'Of its Holdfast. Empty: not known'}
         heardAt: {type: [string, 'null'], format: date-time}
         problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
-        code: {type: string, description: 'Only in the answer that has made it. It is valid for a day'}
+        code: {type: string, description: 'Only in the answer to a change without a code, until the sites are paired. It is valid for a day'}
     ReplicaDrill:
       type: object
       properties:
@@ -4575,6 +4588,7 @@ components:
       required: [id, kind, title, subject, cluster, actor, state, step, percent, cancellable, failure, warning, startedAt, endedAt]
       properties:
         id: {type: string}
+        taskId: {type: string, description: 'Its id again, in the answer that begins a run of a recovery plan'}
         kind: {type: string, description: 'Later versions add kinds', examples: [backup, move, import]}
         title: {$ref: '#/components/schemas/Text'}
         subject: {$ref: '#/components/schemas/TaskSubject'}
@@ -6333,7 +6347,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:

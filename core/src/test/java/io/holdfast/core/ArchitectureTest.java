@@ -172,6 +172,8 @@ class ArchitectureTest {
                 "ALARM_BACKUP_PIN",
                 "ALARM_BACKUP_PRUNE",
                 "ALARM_RECOVERY_PLAN",
+                "ALARM_REPLICATION",
+                "ALARM_RPO",
                 "ALARM_BACKGROUND_WORK",
                 "ALARM_PERFORMANCE_HISTORY",
                 "ALARM_SITE_BACKUP",

@@ -12,6 +12,7 @@ import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupsFeature;
 import io.holdfast.manager.backups.DiskExportRoutes;
+import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.backups.RepositoryClient;
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.clusters.ClustersFeature;
@@ -50,6 +51,7 @@ import io.holdfast.manager.replay.RecordRoutes;
 import io.holdfast.manager.rules.RulesFeature;
 import io.holdfast.manager.search.SearchFeature;
 import io.holdfast.manager.services.ServicesFeature;
+import io.holdfast.manager.sites.SitesFeature;
 import io.holdfast.manager.snapshots.SnapshotsFeature;
 import io.holdfast.manager.status.ManagerIdentity;
 import io.holdfast.manager.status.Metrics;
@@ -111,8 +113,9 @@ record Features(
                 new RepositoryClient(frame.clusters(), frame.calls(), frame.box(), backupRecords, frame.workers());
         RemoteDisks remotes = new RemoteDisks(frame, imports);
         VolumesFeature volumes = VolumesFeature.add(frame, repositories, remotes);
-        BackupsFeature backups =
-                BackupsFeature.add(frame, backupRecords, repositories, volumes.maker(), readiness, settings.state());
+        ReplicaPlans replicas = SitesFeature.add(frame, volumes, readiness, backupRecords, identity.version());
+        BackupsFeature backups = BackupsFeature.add(
+                frame, backupRecords, repositories, volumes.maker(), readiness, replicas, settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);
         SnapshotsFeature.add(frame, volumes, admission);
         ScreenRoutes screens = VmsFeature.add(

@@ -126,6 +126,8 @@ final class TaskTrials {
             case SITE_BACKUP -> ofRepository("/site-backups");
             case RECOVERY_DRILL -> plan(false);
             case RECOVERY -> plan(true);
+            case SITE_SWITCH_OVER -> switchOver(variant == 0);
+            case SITE_FAILOVER -> siteFailover();
             case PAIR_SETUP ->
                 setup(
                         once(
@@ -147,7 +149,7 @@ final class TaskTrials {
         };
     }
 
-    /** The second variant is the cold one. */
+    /** The second variant is the cold one, or the standby's. */
     static int variants(TaskKind kind) {
         return List.of(
                                 TaskKind.CREATE,
@@ -156,6 +158,7 @@ final class TaskTrials {
                                 TaskKind.SNAPSHOT_DELETION,
                                 TaskKind.DISK_MOVE,
                                 TaskKind.REVERT,
+                                TaskKind.SITE_SWITCH_OVER,
                                 TaskKind.COPY)
                         .contains(kind)
                 ? 2
@@ -174,6 +177,23 @@ final class TaskTrials {
                 world.finish("POST", "/vms/" + vm.path("id").asText() + "/actions/stop", "{'force': true}");
             }
         }
+    }
+
+    private Trial switchOver(boolean primary) {
+        TwoSites sites = world.sites();
+        String name = sites.replicated(primary ? sites.a : sites.b);
+        return post("/recovery-plans/" + name + "/actions/switch-over", "{'confirm': '" + name + "'}")
+                .then(() -> sites.assertRunsOnlyAt(primary ? sites.b : sites.a, name));
+    }
+
+    private Trial siteFailover() {
+        TwoSites sites = world.sites();
+        String name = sites.replicated(sites.b);
+        sites.b.finish("POST", "/vms/" + name + "/actions/stop", "{}");
+        return post(
+                        "/recovery-plans/" + name + "/actions/failover",
+                        "{'confirm': '" + name + "', 'withoutProof': true}")
+                .then(() -> sites.assertRunsOnlyAt(sites.a, name));
     }
 
     private Trial power(String vm, String action, String state) {

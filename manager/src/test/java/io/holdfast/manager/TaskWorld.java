@@ -24,14 +24,21 @@ final class TaskWorld implements AutoCloseable {
     static final String NAS = "/backup-repositories/nas";
 
     final Path directory;
-    final TwinAgents agents = new TwinAgents();
+    final TwinAgents agents;
     private final TestManager.Panel panel = new TestManager.Panel();
     final SmallCluster cluster;
     TestManager manager;
     private Mortal mortal = new Mortal();
     private int names;
 
+    private @Nullable TwoSites sites;
+
     TaskWorld(Path directory) {
+        this(directory, new TwinAgents());
+    }
+
+    TaskWorld(Path directory, TwinAgents agents) {
+        this.agents = agents;
         this.directory = directory;
         agents.movesEnd = true;
         agents.guestsShutDown = true;
@@ -149,6 +156,20 @@ final class TaskWorld implements AutoCloseable {
         meanwhile.run();
         mortal = new Mortal();
         manager = start();
+        if (sites != null) {
+            sites.tellAddresses();
+        }
+    }
+
+    /** This world as site a, paired with a second one. */
+    TwoSites sites() {
+        if (sites == null) {
+            TaskWorld other = new TaskWorld(directory.resolve("b"), new TwinAgents(agents));
+            sites = new TwoSites(this, other);
+            other.sites = sites;
+            sites.pair();
+        }
+        return sites;
     }
 
     String name() {
@@ -242,6 +263,10 @@ final class TaskWorld implements AutoCloseable {
     @Override
     public void close() {
         manager.close();
+        if (sites != null) {
+            sites.b.manager.close();
+            sites.b.agents.close();
+        }
         agents.close();
     }
 }

@@ -105,8 +105,26 @@ final class TwinAgents implements AutoCloseable {
             Thread.ofPlatform().name("twin-agents").daemon().factory());
     private final Set<AgentListener> listeners = new LinkedHashSet<>();
 
-    /** Of these hosts, and of every manager that is started for them. The last field, for it calls them at once. */
-    final TestClock clock = new TestClock(this::beat);
+    private final List<TwinAgents> otherSites = new CopyOnWriteArrayList<>();
+
+    final TwinReplication replication;
+    /** Of these hosts, and of every manager that is started for them. It is made last, for it calls them at once. */
+    final TestClock clock;
+
+    TwinAgents() {
+        replication = new TwinReplication();
+        clock = new TestClock(() -> {
+            beat();
+            otherSites.forEach(TwinAgents::beat);
+        });
+    }
+
+    /** The hosts of a second site, with the clock of the first. */
+    TwinAgents(TwinAgents first) {
+        replication = first.replication;
+        clock = first.clock;
+        first.otherSites.add(this);
+    }
 
     /** See {@link TestClock#advance}. */
     void advance(Duration time) {

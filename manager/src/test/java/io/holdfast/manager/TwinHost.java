@@ -162,6 +162,7 @@ final class TwinHost {
                     .setKnowsHardware(true)
                     .setKnowsDiskWork(true)
                     .setKnowsMemory(true)
+                    .setKnowsReplication(true)
                     .setKnowsTuning(true)
                     .setKnowsLinksAndShares(true)
                     .setKnowsFirmwareVolumes(true)
@@ -340,6 +341,7 @@ final class TwinHost {
                 var vm = command.getStartVm();
                 vm.getGenerationsList().forEach(lease -> leased.add(vm.getVmId() + "/" + lease.getDatastoreId()));
                 if (runs.start(vm, result)) {
+                    world.replication.guests.add(vm);
                     world.repository.served = vm.getServedList();
                     world.started(id, vm.getVmId(), vm.getRun());
                 }
@@ -442,6 +444,13 @@ final class TwinHost {
                 String failure = world.findings.diskWorkFailure;
                 EndCause cause = failure.isEmpty() ? EndCause.END_CAUSE_DISKS_DONE : EndCause.END_CAUSE_DISKS_FAILED;
                 runs.end(vm.getVmId(), vm.getRun(), cause, failure);
+            }
+            case REPLICATE ->
+                result.setReplication(world.replication.order(command.getReplicate(), runs, world.clock.get()));
+            case RECEIVE_REPLICA -> {
+                if (runs.start(command.getReceiveReplica().getVm(), result)) {
+                    world.replication.begin(command.getReceiveReplica(), runs);
+                }
             }
             case DELETE_VOLUME -> world.files.remove(command.getDeleteVolume().getFile());
             case READ_VM_COPY ->

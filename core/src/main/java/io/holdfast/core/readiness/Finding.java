@@ -101,6 +101,10 @@ public enum Finding {
     VM_BACKUPS_OLD_RESTIC(
             "{0} has restic {1}. It restores slowly from a server, and can't repair repository {2}. Install restic 0.17 or later.",
             "{0} 上的 restic 版本为 {1}，从服务器恢复较慢，且无法修复备份仓库 {2}。请安装 restic 0.17 或更高版本。"),
+    RPO_MET("Every replicated VM meets its RPO.", "所有复制的虚拟机均满足 RPO。"),
+    REPLICATION_TROUBLE(
+            "Recovery plan {0}: {1} See \"holdfast recovery-plan show {0}\".",
+            "恢复计划 {0}：{1}请查看 \"holdfast recovery-plan show {0}\"。"),
     RECOVERY_PLANS_READY("Every VM of the recovery plans has a recent backup.", "恢复计划中的所有虚拟机都有近期备份。"),
     RECOVERY_PLAN_UNREAD(
             "The repository of recovery plan {0} has not been read. Look at \"holdfast recovery-plan list\".",

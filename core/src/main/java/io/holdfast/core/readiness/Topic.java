@@ -11,6 +11,7 @@ public enum Topic {
     BACKUP,
     VM_BACKUP,
     RECOVERY_PLAN,
+    REPLICATION,
     CPU,
     SECURE_BOOT,
     // Of the manager or of a host

@@ -114,10 +114,17 @@ public final class Permissions {
             administrator     POST   /backup-repositories/{repository}/site-backups/{backup}/actions/import  one
             viewer            GET    /recovery-plans
             administrator     PUT    /recovery-plans/{plan}                                   one
-            administrator     DELETE /recovery-plans/{plan}                                   one
+            administrator     DELETE /recovery-plans/{plan}                                   two-if
             operator          POST   /recovery-plans/{plan}/actions/drill                     one
             administrator     POST   /recovery-plans/{plan}/actions/recover                   two
 
+            administrator     POST   /recovery-plans/{plan}/actions/switch-over               one
+            administrator     POST   /recovery-plans/{plan}/actions/failover                  two
+            administrator     POST   /recovery-plans/{plan}/actions/confirm-home              two
+            viewer            GET    /peer-sites
+            administrator     PUT    /peer-sites/{site}                                       one
+            administrator     DELETE /peer-sites/{site}                                       one
+            open              GET    /site-link
             viewer            GET    /receivers
             viewer            GET    /receivers/{receiver}
             administrator     PUT    /receivers/{receiver}                                    one

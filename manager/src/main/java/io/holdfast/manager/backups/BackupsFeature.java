@@ -14,6 +14,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
             RepositoryClient client,
             VolumeMaker volumes,
             ReadinessDesk readiness,
+            ReplicaPlans replicas,
             Path state) {
         BackupQueue queue = new BackupQueue(frame.clusters(), frame.workers(), frame.tasks());
         BackupTasks tasks = new BackupTasks(
@@ -28,7 +29,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
                 new RestoreTests(tasks, new RestoreSteps(volumes, frame.calls(), readiness, frame.workers()));
         SiteBackups site = new SiteBackups(tasks, state);
         BackupScheduler scheduler = new BackupScheduler(tests, site, frame.alarms()::tell);
-        readiness.judgeBackupsBy(scheduler::readiness);
+        readiness.judgeBy(scheduler::readiness);
         scheduler.start(frame.workers());
         frame.alarms().add(scheduler::alarms);
         FileBrowser browser = new FileBrowser(tasks);
@@ -40,7 +41,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
         BackupSettingsRoutes settings = new BackupSettingsRoutes(tasks, scheduler, frame.box());
         frame.serve(routes.routes());
         frame.serve(new BackupFileRoutes(routes, browser).routes());
-        frame.serve(new SecondSiteRoutes(routes, site, scheduler.plans()).routes());
+        frame.serve(new SecondSiteRoutes(routes, site, scheduler.plans(), replicas).routes());
         frame.serve(settings.routes());
         return new BackupsFeature(settings, queue);
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** What a restored VM takes over beside its own fields, and what it must be told that it lacks. */
-final class Inheritance {
+public final class Inheritance {
     static final String BELONGINGS = "belongings";
     static final String FILTERS = "filters";
 
@@ -30,7 +30,7 @@ final class Inheritance {
      * @param heir the VM as it is to be stored
      * @param trusted the backup's signature was checked. Otherwise anybody may have written its firewall rules
      */
-    Inheritance(State state, VmDefinition definition, Vm heir, boolean trusted) {
+    public Inheritance(State state, VmDefinition definition, Vm heir, boolean trusted) {
         this.heir = heir;
         Fields fields = definition.fields();
         boolean succeeds = Lineage.of(definition.vmId()).equals(Lineage.of(heir));
@@ -56,16 +56,22 @@ final class Inheritance {
     }
 
     /** To be stored with the VM. */
-    List<Request> requests() {
+    public List<Request> requests() {
         return filters.requests();
     }
 
     /** @param state after the VM and the requests were stored */
-    List<Words> warnings(State state) {
+    public List<Words> lacking(State state) {
         List<Words> all = new ArrayList<>(Belonging.lacking(had, state, heir, true));
+        warn(all, BackupText.UNKNOWN, unknown);
+        return all;
+    }
+
+    /** The same, and what has to be said of a backup. */
+    List<Words> warnings(State state) {
+        List<Words> all = lacking(state);
         warn(all, BackupText.FILTERS_BACK, filters.fromBackup());
         warn(all, BackupText.FILTERS_DIFFER, filters.changedSince());
-        warn(all, BackupText.UNKNOWN, unknown);
         if (!recorded) {
             all.add(BackupText.UNRECORDED.of(heir.name()));
         }

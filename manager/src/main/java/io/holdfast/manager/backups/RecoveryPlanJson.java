@@ -2,7 +2,6 @@ package io.holdfast.manager.backups;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.backup.RecoveryPlan;
-import io.holdfast.core.backup.Repository;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.Fields;
@@ -14,7 +13,7 @@ import java.util.TreeMap;
 
 /** A recovery plan as the REST interface and a site backup show it. */
 public final class RecoveryPlanJson {
-    private static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,62}";
+    public static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,62}";
     /** Unicast only. */
     private static final String MAC = "[0-9a-f][02468ace](:[0-9a-f]{2}){5}";
 
@@ -23,7 +22,7 @@ public final class RecoveryPlanJson {
     private RecoveryPlanJson() {}
 
     /** Checks the form only, because the names are those of another site. Throws {@link ProblemException}. */
-    public static RecoveryPlan read(String name, Repository repository, Fields fields) {
+    public static RecoveryPlan read(String name, String repository, Fields fields) {
         List<List<String>> groups = new ArrayList<>();
         for (Fields group : fields.objects("groups")) {
             groups.add(group.texts("vms"));
@@ -31,7 +30,7 @@ public final class RecoveryPlanJson {
         }
         RecoveryPlan plan = new RecoveryPlan(
                 name,
-                repository.name(),
+                repository,
                 groups,
                 fields.text("datastore", ""),
                 pairs(fields, "networks", NAME, "business=standby"),
@@ -56,8 +55,8 @@ public final class RecoveryPlanJson {
         return plan;
     }
 
-    /** The same for a plan in a site backup, which also knows the lineages. */
-    static RecoveryPlan readStored(Repository repository, Fields fields) {
+    /** The same for a plan in a site backup or of a peer site, which also knows the lineages. */
+    public static RecoveryPlan readStored(String repository, Fields fields) {
         return read(fields.text("name"), repository, fields).knowing(pairs(fields, "lineages", NAME, "web=lineage"));
     }
 
@@ -71,7 +70,8 @@ public final class RecoveryPlanJson {
         return pairs;
     }
 
-    private static void require(boolean right, String field, String example) {
+    /** Refuses a field, with an example of a right one. */
+    public static void require(boolean right, String field, String example) {
         if (!right) {
             throw ProblemException.about(field, ProblemText.FIELD_FORM, field, example);
         }

@@ -15,13 +15,15 @@ import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.javalin.http.Context;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Site backups and recovery plans. */
-public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch watch) {
+public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch watch, ReplicaPlans replicas) {
     private static final String SITE = "/backup-repositories/{repository}/site-backups";
     private static final String PLAN = "/recovery-plans/{plan}";
 
@@ -36,12 +38,7 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch
                 Route.post(SITE, this::create),
                 Route.get(SITE + "/{backup}/content", this::download),
                 Route.post(SITE + "/{backup}/actions/import", this::importPlans),
-                Route.get(
-                        "/recovery-plans",
-                        context -> BackupSettingsRoutes.items(
-                                context,
-                                records().all(BackupRecords.PLAN).values().stream()
-                                        .map(plan -> view(context, plan)))),
+                Route.get("/recovery-plans", this::list),
                 Route.put(PLAN, this::put),
                 Route.delete(PLAN, this::remove),
                 Route.post(PLAN + "/actions/drill", this::drill),
@@ -50,6 +47,16 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch
 
     private BackupRecords records() {
         return backups.tasks().records().current();
+    }
+
+    private void list(Context context) {
+        BackupSettingsRoutes.items(
+                context,
+                Stream.concat(
+                                records().all(BackupRecords.PLAN).values().stream()
+                                        .map(plan -> view(context, plan)),
+                                replicas.all().stream())
+                        .sorted(Comparator.comparing(plan -> plan.name())));
     }
 
     private void create(Context context) {
@@ -84,7 +91,8 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch
             throw ProblemException.of(ProblemText.NOT_FOUND, "configuration", backup.getBackupId());
         }
         List<RecoveryPlan> added = site.plans(backups.repository(context), backup).stream()
-                .filter(plan -> !records().all(BackupRecords.PLAN).containsKey(plan.name()))
+                .filter(plan ->
+                        !records().all(BackupRecords.PLAN).containsKey(plan.name()) && !replicas.has(plan.name()))
                 .toList();
         added.forEach(plan -> records().putFirst(BackupRecords.PLAN, plan.name(), plan));
         BackupSettingsRoutes.items(context, added.stream().map(plan -> view(context, plan)));
@@ -92,14 +100,23 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch
 
     private RecoveryPlan plan(Context context) {
         String name = context.pathParam("plan");
+        if (replicas.has(name)) {
+            throw replicas.refusal(name);
+        }
         return Optional.ofNullable(records().all(BackupRecords.PLAN).get(name))
                 .orElseThrow(() -> ProblemException.of(ProblemText.NOT_FOUND, "recovery plan", name));
     }
 
     private void put(Context context) {
         Fields fields = Fields.of(context.body());
+        if (!fields.text("site", "").isEmpty() || replicas.has(context.pathParam("plan"))) {
+            replicas.put(context, fields);
+            return;
+        }
         RecoveryPlan asked = RecoveryPlanJson.read(
-                context.pathParam("plan"), records().repository(fields.text("repository")), fields);
+                context.pathParam("plan"),
+                records().repository(fields.text("repository")).name(),
+                fields);
         fields.end();
         RecoveryPlan before = records().all(BackupRecords.PLAN).get(asked.name());
         RecoveryPlan plan =
@@ -111,6 +128,10 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch
     }
 
     private void remove(Context context) {
+        if (replicas.has(context.pathParam("plan"))) {
+            replicas.remove(context);
+            return;
+        }
         String name = plan(context).name();
         records().putFirst(BackupRecords.PLAN_RUN, name, null);
         records().put(BackupRecords.PLAN, name, null);

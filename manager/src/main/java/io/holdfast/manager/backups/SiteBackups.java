@@ -249,7 +249,7 @@ public final class SiteBackups {
             throw ProblemException.of(ProblemText.BACKUP_UNVERIFIED, configuration.getBackupId());
         }
         return Fields.of(output.bytes().toStringUtf8()).objects("recoveryPlans").stream()
-                .map(plan -> RecoveryPlanJson.readStored(repository, plan))
+                .map(plan -> RecoveryPlanJson.readStored(repository.name(), plan))
                 .toList();
     }
 

@@ -50,6 +50,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A VM as a backup describes it. Backups outlive versions and clusters. So the description has the fields of the REST
@@ -59,7 +60,9 @@ public final class VmDefinition {
     /** Leaves room for a disk's id and a few digits in the 63 characters of a volume's name. */
     private static final int LONGEST_STEM = 44;
 
-    private final Repository repository;
+    /** Null: it describes a replica, whose volumes begin empty. */
+    private final @Nullable Repository repository;
+
     private final StoredBackup backup;
     private final String text;
     private final Fields fields;
@@ -79,6 +82,18 @@ public final class VmDefinition {
         }
     }
 
+    private VmDefinition(StoredBackup vm, String text) {
+        repository = null;
+        backup = vm;
+        this.text = text;
+        fields = Fields.of(text);
+    }
+
+    /** Of a VM at a peer site: its id, name and disks, and what {@link #of} has given there. */
+    public static VmDefinition ofReplica(StoredBackup vm, String text) {
+        return new VmDefinition(vm, text);
+    }
+
     /** What its disks hold together; 0: unknown, for it has read only changes, or disks that tell no holes. */
     public long dataBytes() {
         long whole = backup.getDisksList().stream()
@@ -87,7 +102,7 @@ public final class VmDefinition {
         return backup.getIncremental() || backup.getReadBytes() >= whole ? 0 : backup.getReadBytes();
     }
 
-    static String of(State state, Vm present) {
+    public static String of(State state, Vm present) {
         ObjectNode json = described(state, present.atNextStart());
         ObjectNode belongings = json.putObject(Inheritance.BELONGINGS);
         Belonging.of(state, present).forEach((kind, all) -> all.forEach(belongings.putArray(Texts.code(kind))::add));
@@ -340,6 +355,15 @@ public final class VmDefinition {
     }
 
     private Volume volume(String seed, String name, String diskId, long size, Datastore target) {
+        Volume empty = emptyVolume(seed, name, diskId, size, target);
+        return repository == null
+                ? empty
+                : empty.madeOf(
+                        new Volume.Source.Restore(repository.name(), BackupSignatures.reference(backup), diskId, null));
+    }
+
+    /** For this disk of the VM with this name. The same seed gives the same volume id. */
+    public static Volume emptyVolume(String seed, String name, String diskId, long size, Datastore target) {
         String id = UUID.nameUUIDFromBytes((seed + "/" + diskId).getBytes(StandardCharsets.UTF_8))
                 .toString();
         // The digits let the volumes of a deleted VM stay beside the restored ones.
@@ -355,7 +379,7 @@ public final class VmDefinition {
                 size,
                 Volume.Stage.CREATING,
                 "",
-                new Volume.Source.Restore(repository.name(), BackupSignatures.reference(backup), diskId, null));
+                null);
     }
 
     private Fields part(String name) {

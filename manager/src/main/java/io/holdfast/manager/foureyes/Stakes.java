@@ -56,6 +56,9 @@ public final class Stakes {
                     "vm-backup delete {backup} --repository {repository}"),
             entry("DELETE /backup-policies/{policy}", "vm-backup-policy remove {policy}"),
             entry("POST /clusters/{cluster}/actions/release-brake", "cluster release-brake {cluster}"),
+            entry(
+                    "POST /recovery-plans/{plan}/actions/confirm-home",
+                    "recovery-plan confirm-home {plan} --confirm {plan}"),
             entry("DELETE /hosts/{host}", "host remove {host}"),
             entry("DELETE /datastores/{datastore}", "datastore remove {datastore}"),
             entry("DELETE /vms/{vm}", "vm delete {vm}"),
@@ -72,6 +75,8 @@ public final class Stakes {
             entry("PUT /backup-repositories/{repository}", Stakes::repository),
             entry("PUT /backup-policies/{policy}", Stakes::policy),
             entry("POST /recovery-plans/{plan}/actions/recover", Stakes::recovery),
+            entry("POST /recovery-plans/{plan}/actions/failover", Stakes::failover),
+            entry("DELETE /recovery-plans/{plan}", Stakes::planRemoval),
             entry("POST /clusters", Stakes::newCluster),
             entry("PATCH /clusters/{cluster}", Stakes::cluster),
             entry("POST /clusters/{cluster}/actions/adopt", Stakes::adoption),
@@ -266,6 +271,21 @@ public final class Stakes {
                                 .value());
         String words = named(context, "holdfast recovery-plan recover {plan} --confirm {plan}");
         return new Stake(cluster.isEmpty() ? words : words + " --cluster " + quoted(cluster), asked);
+    }
+
+    private Stake failover(Context context) {
+        Fields fields = Fields.of(context.body());
+        return typed(
+                context,
+                "recovery-plan failover {plan} --confirm {plan}",
+                (fields.flag("withoutProof", false) ? " --without-proof" : "")
+                        + (fields.has("before") ? " --before " + quoted(fields.text("before")) : ""));
+    }
+
+    private @Nullable Stake planRemoval(Context context) {
+        return "true".equals(context.queryParam("force"))
+                ? typed(context, "recovery-plan remove {plan}", " --force")
+                : null;
     }
 
     private @Nullable Stake newCluster(Context context) {

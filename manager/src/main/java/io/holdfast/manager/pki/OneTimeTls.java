@@ -23,6 +23,13 @@ public record OneTimeTls(String authority, IssuedCertificate server, IssuedCerti
                 withPublicKey(authority.issue("client", List.of(), KeyPurposeId.id_kp_clientAuth)));
     }
 
+    /** For either end of a link whose other end pins this very certificate. */
+    public static IssuedCertificate pinned(String name, InstantSource clock)
+            throws IOException, GeneralSecurityException {
+        return CertificateAuthority.create(name, clock)
+                .issue("link", List.of(), KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
+    }
+
     /** Java leaves the public half out of a private key, and GnuTLS, which NBD's clients use, then refuses it. */
     private static IssuedCertificate withPublicKey(IssuedCertificate issued) throws IOException {
         PrivateKeyInfo bare = PrivateKeyInfo.getInstance(der(issued.key()));

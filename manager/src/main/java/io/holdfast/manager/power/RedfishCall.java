@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.manager.pki.PinnedTrust;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

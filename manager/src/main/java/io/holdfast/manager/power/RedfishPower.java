@@ -3,6 +3,7 @@ package io.holdfast.manager.power;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.manager.pki.PinnedTrust;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -80,7 +81,7 @@ public final class ReadinessDesk {
     private final ReserveWatch reserves = new ReserveWatch();
     private final RecoveryWatch recoveryTimes;
     private final Map<ClusterId, Readiness> latest = new ConcurrentHashMap<>();
-    private volatile Function<State, List<Check>> backups = state -> List.of();
+    private final List<Function<State, List<Check>>> sources = new CopyOnWriteArrayList<>();
     private volatile ToLongFunction<DatastoreId> poolPauseMillis = datastore -> 0;
 
     /**
@@ -118,9 +119,9 @@ public final class ReadinessDesk {
         return recoveryTimes;
     }
 
-    /** Names the source of the lines about the backups of VMs. */
-    public void judgeBackupsBy(Function<State, List<Check>> lines) {
-        backups = lines;
+    /** Adds a source of lines about a cluster, such as the backups of its VMs. */
+    public void judgeBy(Function<State, List<Check>> lines) {
+        sources.add(lines);
     }
 
     /** Names the source of the longest pause of each Ceph pool; 0: it is none, or has not told. */
@@ -195,7 +196,7 @@ public final class ReadinessDesk {
         }
         checks.addAll(ofCluster, CpuModelCheck.of(state));
         SecureBootCheck.of(state, parts.hosts()::oldSecureBoot).ifPresent(line -> checks.add(ofCluster, line));
-        checks.addAll(ofCluster, backups.apply(state));
+        sources.forEach(source -> checks.addAll(ofCluster, source.apply(state)));
         checks.addAll(
                 ofCluster, recoveryTimes.of(state).stream().map(Outlook::line).toList());
         Readiness readiness = new Readiness(checks, judged.vms());

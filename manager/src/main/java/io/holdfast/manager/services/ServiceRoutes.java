@@ -33,6 +33,7 @@ import io.holdfast.manager.view.References;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The services of a cluster. The core checks what is written. */
 record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness) {
@@ -72,7 +73,11 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
 
     private void put(Context context) {
         ClusterLoop loop = loop(context);
-        Service service = read(context.pathParam("service"), Fields.of(context.body()), loop.state());
+        Service service = read(
+                context.pathParam("service"),
+                Fields.of(context.body()),
+                member -> Directory.vmIn(loop.state(), member.path("vm"), member.text("vm"))
+                        .id());
         writes.submit(
                 context,
                 loop,
@@ -107,12 +112,11 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                 Rejected.reject(Rejected.Code.NOT_FOUND, "service", Refusal.REJECT_UNKNOWN_SERVICE, name));
     }
 
-    private static Service read(String name, Fields fields, State state) {
+    static Service read(String name, Fields fields, Function<Fields, VmId> vms) {
         List<Service.Member> members = new ArrayList<>();
         for (Fields member : fields.objects("vms")) {
-            VmId vm =
-                    Directory.vmIn(state, member.path("vm"), member.text("vm")).id();
-            members.add(new Service.Member(vm, member.text("address", "").strip(), List.of()));
+            members.add(new Service.Member(
+                    vms.apply(member), member.text("address", "").strip(), List.of()));
             member.end();
         }
         Fields probe = fields.object("probe");
@@ -151,7 +155,6 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
 
     private Api.Service view(State state, Service service, List<Outlook> outlooks, boolean whole) {
         Now now = readiness.now();
-        Probe probe = service.probe();
         Service.Status status = service.status();
         boolean unseen = status.stage() == Service.Stage.UP
                 && Services.standing(state, now, service) == Services.Standing.UNKNOWN;
@@ -161,13 +164,7 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                 .vms(service.members().stream()
                         .map(member -> view(state, now, service, member))
                         .toList())
-                .probe(new Api.Probe()
-                        .kind(Texts.code(probe.kind()))
-                        .port(probe.port())
-                        .path(whole || probe.path().isEmpty() ? probe.path() : WITHHELD)
-                        .command(whole || probe.command().isEmpty() ? probe.command() : List.of(WITHHELD))
-                        .from(Texts.code(probe.from()))
-                        .timeoutMillis(probe.timeoutMillis()))
+                .probe(view(service.probe(), whole))
                 .needs(Texts.code(service.needs()))
                 .recoveryMillis(service.recoveryMillis())
                 .resetAfterMillis(service.resetAfterMillis())
@@ -178,6 +175,16 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                 .forEach(outlook -> view.prediction(ReadinessView.check(state, outlook.line()))
                         .predictedMillis(outlook.millis() < 0 ? null : outlook.millis()));
         return view;
+    }
+
+    static Api.Probe view(Probe probe, boolean whole) {
+        return new Api.Probe()
+                .kind(Texts.code(probe.kind()))
+                .port(probe.port())
+                .path(whole || probe.path().isEmpty() ? probe.path() : WITHHELD)
+                .command(whole || probe.command().isEmpty() ? probe.command() : List.of(WITHHELD))
+                .from(Texts.code(probe.from()))
+                .timeoutMillis(probe.timeoutMillis());
     }
 
     private static Api.Service.VmsItem view(State state, Now now, Service service, Service.Member member) {

@@ -24,7 +24,8 @@ public final class SecretBox {
     private final SecretKeySpec key;
     private final SecureRandom random = new SecureRandom();
 
-    private SecretBox(byte[] key) {
+    /** @param key 32 bytes */
+    public SecretBox(byte[] key) {
         this.key = new SecretKeySpec(key, "AES");
     }
 

@@ -42,6 +42,16 @@ public enum TaskKind {
     SITE_BACKUP(Scope.GLOBAL, TaskKind.JOB, "Back up the site to {0}", "将站点备份到 {0}"),
     RECOVERY_DRILL(Scope.GLOBAL, TaskKind.JOB, "Drill recovery plan {0}", "演练恢复计划 {0}"),
     RECOVERY(Scope.GLOBAL, TaskKind.JOB, "Run recovery plan {0}", "执行恢复计划 {0}"),
+    SITE_SWITCH_OVER(
+            Scope.GLOBAL,
+            "POST /recovery-plans/{plan}/actions/switch-over",
+            "Switch recovery plan {0} over",
+            "计划切换恢复计划 {0}"),
+    SITE_FAILOVER(
+            Scope.GLOBAL,
+            "POST /recovery-plans/{plan}/actions/failover",
+            "Fail recovery plan {0} over",
+            "故障切换恢复计划 {0}"),
     PAIR_SETUP(Scope.GLOBAL, null, "Make a management pair", "组建管理双机"),
     PAIR_REMOVAL(Scope.GLOBAL, null, "Go back to one management node", "恢复为单个管理节点"),
     PAIR_UPGRADE(Scope.GLOBAL, null, "Upgrade the management pair", "升级管理双机"),

@@ -5,6 +5,7 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.SharedVolumes;
+import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -151,7 +152,9 @@ final class DiskValidation {
             if (identity.volume().startsWith(VolumeIdentity.OWN_FILES)) {
                 return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VOLUME_RESERVED, disk.volume());
             }
-            Rejected unusable = VolumeRequests.usable(turn, identity, disk.readOnly(), !runs);
+            Rejected unusable = awaitedByReplica(turn, vm, disk)
+                    ? null
+                    : VolumeRequests.usable(turn, identity, disk.readOnly(), !runs);
             if (unusable != null) {
                 return unusable;
             }
@@ -196,6 +199,13 @@ final class DiskValidation {
             }
         }
         return null;
+    }
+
+    /** A replica is stored together with its empty volumes, and its receiver waits until they are made. */
+    private static boolean awaitedByReplica(StepDraft turn, Vm vm, Disk disk) {
+        return vm.onStandby()
+                && UnfinishedDisks.volumes(turn).stream()
+                        .anyMatch(volume -> volume.is(disk) && volume.source() == null && !volume.image());
     }
 
     /** It has in its drive what somebody would write to. */

@@ -1,4 +1,4 @@
-package io.holdfast.manager.power;
+package io.holdfast.manager.pki;
 
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -16,9 +16,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Believes the one certificate that a BMC showed when it was set. Its names and dates are the factory's, and say
  * nothing.
  */
-final class PinnedTrust extends X509ExtendedTrustManager {
+public final class PinnedTrust extends X509ExtendedTrustManager {
     /** A server has shown another certificate. */
-    static final class Changed extends CertificateException {
+    public static final class Changed extends CertificateException {
         private static final long serialVersionUID = 1;
 
         Changed(String shown) {
@@ -33,7 +33,7 @@ final class PinnedTrust extends X509ExtendedTrustManager {
     }
 
     /** @param believed is asked with the SHA-256 of what a server shows, in small hexadecimal digits */
-    static SSLContext context(Predicate<String> believed) {
+    public static SSLContext context(Predicate<String> believed) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new PinnedTrust(believed)}, null);

@@ -1,0 +1,23 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.api.Api;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.view.Fields;
+import io.javalin.http.Context;
+import java.util.List;
+
+/** The recovery plans that name a peer site. They share their routes and their names with those on backups. */
+public interface ReplicaPlans {
+    List<Api.RecoveryPlan> all();
+
+    boolean has(String name);
+
+    /** Answers the PUT on such a plan. */
+    void put(Context context, Fields fields);
+
+    /** Answers the DELETE on such a plan. */
+    void remove(Context context);
+
+    /** The answer to what only a plan on backups can do. */
+    ProblemException refusal(String name);
+}

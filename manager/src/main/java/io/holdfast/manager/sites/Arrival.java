@@ -1,0 +1,176 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.backup.RecoveryRules;
+import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.Replica;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.sites.SiteRequest;
+import io.holdfast.manager.backups.Inheritance;
+import io.holdfast.manager.backups.VmDefinition;
+import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.services.CarriedServices;
+import io.holdfast.manager.tasks.Progress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The end of a switch-over and of a failover, once the proof is stored: takes the home, and starts the VMs. */
+final class Arrival implements PlanRuns.Course {
+    private final Sites sites;
+    private final PlanStart start;
+    /** The VMs that this process has given the settings of their points. */
+    private final Set<VmId> equipped = new HashSet<>();
+
+    private long sinceMillis;
+
+    Arrival(Sites sites) {
+        this.sites = sites;
+        start = new PlanStart(sites.frame());
+    }
+
+    /** @throws ProblemException the core would not take the home now */
+    static void requirePossible(Plan plan, String actor) {
+        if (RequestPreview.refusal(
+                        plan.state(),
+                        new Request.Site(new SiteRequest.TakeHome(
+                                plan.id(), plan.home().number() + 1, Home.Got.PERSON, actor, Map.of())))
+                instanceof Rejected refused) {
+            throw ProblemException.of(refused);
+        }
+    }
+
+    static Map<VmId, String> points(PlanRun run) {
+        Map<VmId, String> points = new HashMap<>();
+        for (PlanRun.Line line : run.lines()) {
+            if (line.vm() instanceof VmId vm && line.point() instanceof PlanRun.Point point) {
+                points.put(vm, point.id());
+            }
+        }
+        return points;
+    }
+
+    @Override
+    public PlanRun step(Plan plan, PlanRun run, Consumer<Progress> show) {
+        show.accept(Progress.running(SiteText.SETTLING.of()));
+        sinceMillis = sinceMillis == 0 || !plan.home().here() ? sites.frame().wallMillis() : sinceMillis;
+        if (!plan.home().here() && plan.home().number() == run.home()) {
+            plan.store(new SiteRequest.TakeHome(plan.id(), run.home() + 1, run.proof(), run.actor(), points(run)));
+            return run;
+        }
+        if (!plan.home().here() || plan.home().number() > run.home() + 1) {
+            return run.ended(SiteText.OVERTAKEN.of());
+        }
+        PlanRun next = start.step(
+                plan,
+                run.withEach(line -> settled(plan, line)),
+                (line, vm) -> {
+                    if (vm.onStandby()) {
+                        return null;
+                    }
+                    PlanStart.request(plan, run, vm);
+                    return line;
+                },
+                show);
+        boolean settling = next.lines().stream()
+                .anyMatch(
+                        line -> !line.failed() && PlanStart.vm(plan.state(), line) instanceof Vm vm && vm.onStandby());
+        return PlanStart.done(next) && !settling ? next.ended(next.problems(PlanRun.Line::failed)) : next;
+    }
+
+    private PlanRun.Line settled(Plan plan, PlanRun.Line line) {
+        if (line.failed() || line.askedMillis() != 0) {
+            return line;
+        }
+        if (!(PlanStart.vm(plan.state(), line) instanceof Vm vm)
+                || vm.replica() == null
+                || !(line.point() instanceof PlanRun.Point chosen)) {
+            return line.givenUp(SiteText.NO_POINT.of(line.name()));
+        }
+        if (vm.part().role() == Replica.Role.UNSETTLED) {
+            return line.givenUp(Words.ofArgument(vm.part().problem()));
+        }
+        if (!(vm.part().settled() instanceof Replica.Point point)) {
+            long limitMillis = RecoveryRules.groups(plan.settings()).startMillis();
+            return sites.frame().wallMillis() - sinceMillis > limitMillis
+                    ? line.givenUp(SiteText.NOT_STARTED.of(limitMillis / 1000))
+                    : line;
+        }
+        if (equipped.contains(vm.id()) || plan.live(vm.id())) {
+            return line;
+        }
+        Words warning = SiteText.some(equip(plan, vm, point));
+        equipped.add(vm.id());
+        return line.warned(warning)
+                .from(new PlanRun.Point(
+                        point.id(),
+                        Math.max(chosen.wallMillis(), point.cutWallMillis()),
+                        chosen.lostMillis(),
+                        chosen.kept()));
+    }
+
+    /** Gives a VM the settings of its point, its firewall rules and its services. What fails is only a warning. */
+    private List<Words> equip(Plan plan, Vm vm, Replica.Point point) {
+        List<Words> warnings = new ArrayList<>();
+        if (sites.definitions().find(plan, Lineage.of(vm), point.definition()) instanceof VmDefinition definition) {
+            store(plan, warnings, () -> {
+                Vm then = ReplicaShape.of(plan, plan.home().number() - 1, definition, vm.id(), vm)
+                        .vm();
+                List<Disk> disks = vm.disks().stream()
+                        .map(disk -> ReplicaShape.readOnly(
+                                disk,
+                                disk.readOnly()
+                                        || ReplicaShape.disk(then.disks(), disk.id())
+                                                .filter(Disk::readOnly)
+                                                .isPresent()))
+                        .toList();
+                Vm wanted = then.but()
+                        .name(vm.name())
+                        .disks(disks)
+                        .requested(vm.requested())
+                        .ownershipIndex(vm.ownershipIndex())
+                        .replica(vm.replica())
+                        .build();
+                return wanted.equals(vm) ? List.of() : List.of(new Request.ChangeVm(wanted));
+            });
+            plan.stored().services().forEach((name, body) -> {
+                if (!plan.loop().state().services().containsKey(name) && body.contains(Lineage.of(vm))) {
+                    store(
+                            plan,
+                            warnings,
+                            () -> List.of(new Request.PutService(CarriedServices.read(name, body, plan.members()))));
+                }
+            });
+            Inheritance inheritance = new Inheritance(plan.loop().state(), definition, vm, true);
+            store(plan, warnings, inheritance::requests);
+            warnings.addAll(inheritance.lacking(plan.loop().state()));
+        }
+        return warnings;
+    }
+
+    private static void store(Plan plan, List<Words> warnings, Supplier<List<Request>> wanted) {
+        try {
+            List<Request> requests = wanted.get();
+            if (!requests.isEmpty()) {
+                Commits.store(plan.loop(), "Replication", requests);
+            }
+        } catch (ProblemException refused) {
+            if (PlanStart.passes(refused)) {
+                throw refused;
+            }
+            warnings.add(Words.of(refused));
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.manager.pki.IssuedCertificate;
+import io.holdfast.manager.pki.OneTimeTls;
+import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.store.StorageException;
+import io.holdfast.protocol.peersite.SiteHello;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import javax.crypto.KeyAgreement;
+
+/**
+ * The keys of two sites. A code that a person carries vouches for the first exchange of public keys, and opens nothing
+ * afterwards. Consoles change their certificates, so the managers seal their messages themselves.
+ *
+ * @param id the same at both sites; it tells nothing about the code
+ * @param peerKey empty: the peer has not answered yet
+ */
+public record Pairing(
+        String id,
+        long madeMillis,
+        String sealedCode,
+        String sealedKey,
+        String publicKey,
+        String sealedLinkKey,
+        String linkCertificate,
+        String peerKey,
+        String peerCertificate) {
+    static final String CODE_FORM = "[0-9a-f]{8}(-[0-9a-f]{8}){3}";
+    private static final String CURVE = "X25519";
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    static String newCode() {
+        return RANDOM.ints(4).mapToObj(HexFormat.of()::toHexDigits).collect(Collectors.joining("-"));
+    }
+
+    static String idOf(String code) {
+        return HexFormat.of().formatHex(derived(code, "id"), 0, 16);
+    }
+
+    static Pairing of(String code, SecretBox box, long wallMillis) {
+        try {
+            KeyPair pair = KeyPairGenerator.getInstance(CURVE).generateKeyPair();
+            IssuedCertificate link = OneTimeTls.pinned("Holdfast replication", () -> Instant.ofEpochMilli(wallMillis));
+            return new Pairing(
+                    idOf(code),
+                    wallMillis,
+                    box.seal(code),
+                    box.seal(text(pair.getPrivate().getEncoded())),
+                    text(pair.getPublic().getEncoded()),
+                    box.seal(link.key()),
+                    link.certificate(),
+                    "",
+                    "");
+        } catch (GeneralSecurityException | IOException impossible) {
+            throw new IllegalStateException("This Java runtime makes no keys", impossible);
+        }
+    }
+
+    boolean paired() {
+        return !peerKey.isEmpty();
+    }
+
+    boolean expired(long wallMillis) {
+        return !paired() && wallMillis - madeMillis > TimeUnit.DAYS.toMillis(1);
+    }
+
+    SiteHello hello() {
+        return SiteHello.newBuilder()
+                .setPublicKey(publicKey)
+                .setLinkCertificate(linkCertificate)
+                .build();
+    }
+
+    Pairing greetedBy(SiteHello peer) {
+        return new Pairing(
+                id,
+                madeMillis,
+                sealedCode,
+                sealedKey,
+                publicKey,
+                sealedLinkKey,
+                linkCertificate,
+                peer.getPublicKey(),
+                peer.getLinkCertificate());
+    }
+
+    SecretBox ofHello(SecretBox box) {
+        return new SecretBox(derived(box.open(sealedCode), "hello"));
+    }
+
+    /** Each direction has its own key, so that no site takes its own message for the peer's. */
+    SecretBox outgoing(SecretBox box, String purpose) {
+        return new SecretBox(shared(box, purpose + " from " + publicKey));
+    }
+
+    SecretBox incoming(SecretBox box, String purpose) {
+        return new SecretBox(shared(box, purpose + " from " + peerKey));
+    }
+
+    /** 32 bytes that only the managers of the two sites know. */
+    byte[] shared(SecretBox box, String purpose) {
+        try {
+            KeyFactory keys = KeyFactory.getInstance(CURVE);
+            KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
+            agreement.init(keys.generatePrivate(new PKCS8EncodedKeySpec(bytes(box.open(sealedKey)))));
+            agreement.doPhase(keys.generatePublic(new X509EncodedKeySpec(bytes(peerKey))), true);
+            return SecretBox.hmac(agreement.generateSecret(), purpose);
+        } catch (GeneralSecurityException broken) {
+            throw new StorageException("The keys of a peer site are broken. Pair the sites anew", broken);
+        }
+    }
+
+    private static byte[] derived(String code, String purpose) {
+        return SecretBox.hmac(code.getBytes(StandardCharsets.UTF_8), purpose);
+    }
+
+    static String text(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    static byte[] bytes(String text) {
+        return Base64.getDecoder().decode(text);
+    }
+}

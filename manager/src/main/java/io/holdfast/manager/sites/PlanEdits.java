@@ -1,0 +1,193 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.api.Api;
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.backup.RecoveryPlan;
+import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.sites.SiteRequest;
+import io.holdfast.manager.backups.RecoveryPlanJson;
+import io.holdfast.manager.backups.ReplicaPlans;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.http.Answers;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.store.AuditedRequest;
+import io.holdfast.manager.view.Fields;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Sets and removes plans on replicas. That is done at the primary, and the standby follows. */
+record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) implements ReplicaPlans {
+    private static final int USUAL_RPO_SECONDS = 60;
+    private static final Duration CONSENT = Duration.ofSeconds(10);
+
+    @Override
+    public List<Api.RecoveryPlan> all() {
+        sites.records().current();
+        return sites.plans().stream().map(view::of).toList();
+    }
+
+    @Override
+    public boolean has(String name) {
+        sites.records().current();
+        return sites.named(name) != null;
+    }
+
+    @Override
+    public ProblemException refusal(String name) {
+        return SiteText.ON_REPLICAS.refusal(name);
+    }
+
+    @Override
+    public void put(Context context, Fields fields) {
+        RecoveryPlan asked = RecoveryPlanJson.read(context.pathParam("plan"), fields.text("repository", ""), fields);
+        String site = fields.text("site");
+        int rpoSeconds = fields.has("rpoSeconds") ? fields.within("rpoSeconds", 15, 86_400) : USUAL_RPO_SECONDS;
+        boolean witness = fields.flag("witness", false);
+        fields.end();
+        RecoveryPlanJson.require(asked.repository().isEmpty(), "repository", "\"\"");
+        if (isBackupPlan.test(asked.name())) {
+            throw SiteText.NAME_TAKEN.refusal(asked.name());
+        }
+        sites.records().alone(() -> {
+            PeerSite peer = sites.records().peer(site);
+            Plan before = sites.named(asked.name());
+            if (before != null) {
+                requireChangeable(before);
+            }
+            ClusterLoop loop = before == null
+                    ? sites.frame().directory().vm(asked.vms().getFirst()).loop()
+                    : before.loop();
+            if (before != null && !before.peer().equals(peer.name())) {
+                throw SiteText.FIXED.refusal(before.name(), before.peer());
+            }
+            Map<String, Vm> vms = vms(asked, loop, before);
+            RecoveryPlan way = asked.knowing(vms.keySet().stream()
+                    .collect(
+                            Collectors.toMap(name -> name, name -> Lineage.of(Objects.requireNonNull(vms.get(name))))));
+            long home = before == null ? 1 : before.home().number();
+            RecoveryPlan back = SitePlan.wayBack(
+                    way, before == null ? null : before.stored().settings(home + 1));
+            boolean odd = home % 2 == 1;
+            store(
+                    context,
+                    loop,
+                    vms.values(),
+                    new SitePlan(
+                            before == null ? UUID.randomUUID().toString() : before.id(),
+                            peer.name(),
+                            loop.cluster(),
+                            odd ? way : back,
+                            odd ? back : way,
+                            rpoSeconds,
+                            witness,
+                            false,
+                            Map.of(),
+                            Map.of()));
+        });
+        Answers.json(context, view.of(PlanRoutes.plan(sites, context)));
+    }
+
+    private void requireChangeable(Plan plan) {
+        if (!plan.home().here()) {
+            throw SiteText.AT_PRIMARY.refusal(plan.name(), plan.peer());
+        }
+        if (plan.stored().ending()) {
+            throw SiteText.ENDING.refusal(plan.name(), plan.peer());
+        }
+        if (sites.records().moving(plan.id()) != null) {
+            throw SiteText.BUSY.refusal(plan.name());
+        }
+    }
+
+    /** By their names in the plan. A name that no VM has now keeps its meaning. */
+    private Map<String, Vm> vms(RecoveryPlan asked, ClusterLoop loop, @Nullable Plan before) {
+        Map<String, Vm> vms = new LinkedHashMap<>();
+        for (String name : asked.vms()) {
+            Vm renamed = before == null
+                            || before.state().vms().values().stream()
+                                    .anyMatch(vm -> vm.name().equals(name))
+                    ? null
+                    : Lineage.member(before.settings().lineages().getOrDefault(name, ""), before.members())
+                            .orElse(null);
+            Vm vm = renamed == null ? sites.frame().directory().vm(name).thing() : renamed;
+            if (!loop.state().vms().containsKey(vm.id())) {
+                throw SiteText.ONE_CLUSTER.refusal(name);
+            }
+            if (vm.hardware().firmware().uefi() && vm.firmwareDisk() == null) {
+                throw SiteText.OLD_FIRMWARE.refusal(name);
+            }
+            RecoveryPlanJson.require(!vms.containsValue(vm) && !vm.disks().isEmpty(), "groups", "db1; web1, web2");
+            vms.put(name, vm);
+        }
+        return vms;
+    }
+
+    /** The record comes first. {@link PlanKeeper} finishes or drops what a leader has left between the two steps. */
+    private void store(Context context, ClusterLoop loop, Collection<Vm> vms, SitePlan plan) {
+        List<SiteRequest> requests = new ArrayList<>(
+                List.of(new SiteRequest.OpenHome(plan.id(), plan.odd().name(), 1, true)));
+        vms.forEach(vm -> requests.add(new SiteRequest.Join(plan.id(), vm.id())));
+        State state = loop.state();
+        for (SiteRequest request : requests) {
+            if (RequestPreview.refusal(state, new Request.Site(request)) instanceof Rejected refused) {
+                throw ProblemException.of(refused);
+            }
+            state = RequestPreview.after(state, new Request.Site(request));
+        }
+        AuditedRequest.firstStep(() -> {
+            sites.records().put(SiteRecords.PLAN, plan.id(), plan);
+            return true;
+        });
+        sites.frame()
+                .writes()
+                .carryOut(
+                        context,
+                        loop,
+                        "PutRecoveryPlan",
+                        _ -> requests.stream().<Request>map(Request.Site::new).toList());
+    }
+
+    @Override
+    public void remove(Context context) {
+        Plan plan = PlanRoutes.plan(sites, context);
+        boolean force = "true".equals(context.queryParam("force"));
+        boolean forgotten = !plan.home().here()
+                && sites.sights().hears(plan)
+                && sites.sights().word(plan).getHome() == 0;
+        if (force || forgotten) {
+            // The primary would only bring the plan back.
+            if (sites.sights().hears(plan) && sites.sights().word(plan).getPrimary()) {
+                throw SiteText.AT_PRIMARY.refusal(plan.name(), plan.peer());
+            }
+            sites.remove(plan);
+        } else {
+            sites.records().alone(() -> askConsent(PlanRoutes.plan(sites, context)));
+            if (!sites.frame().calls().awaitThat(() -> sites.plan(plan.id()) == null, CONSENT)) {
+                throw SiteText.ENDING.refusal(plan.name(), plan.peer());
+            }
+        }
+        context.status(204);
+    }
+
+    private void askConsent(Plan plan) {
+        if (!sites.sights().hears(plan)) {
+            throw SiteText.NEEDS_CONSENT.refusal(plan.peer());
+        }
+        requireChangeable(plan);
+        sites.records().put(SiteRecords.PLAN, plan.id(), plan.stored().ended());
+    }
+}

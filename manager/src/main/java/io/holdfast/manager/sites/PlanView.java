@@ -1,0 +1,172 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.api.Api;
+import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.manager.backups.RecoveryPlanJson;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.protocol.agent.SenderStatus;
+import io.holdfast.protocol.peersite.SiteWord;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** How a plan on replicas stands, for people and programs. */
+record PlanView(Sites sites, SiteLeases leases) {
+    Api.RecoveryPlan of(Plan plan) {
+        Home home = plan.home();
+        List<Plan.Entry> entries = plan.entries();
+        List<Long> ages = entries.stream()
+                .map(entry -> point(sites, plan, entry) instanceof Sights.Point point ? point.ageMillis() : -1L)
+                .toList();
+        return RecoveryPlanJson.write(plan.settings())
+                .site(plan.peer())
+                .rpoSeconds(plan.stored().rpoSeconds())
+                .witness(plan.stored().witness())
+                .lastRun(null)
+                .replication(new Api.PlanReplication()
+                        .role(home.here() ? "primary" : "standby")
+                        .home(home.number())
+                        .homeProof(code(home.got()))
+                        .failoverProof(leases.canProve(plan) ? "witness" : "none")
+                        .startsHeld(home.startsHeld() || HandOver.awaitsWord(sites, plan))
+                        .rpoMet(entries.stream().allMatch(entry -> behind(sites, plan, entry) == null))
+                        .ageMillis(highest(ages))
+                        .problems(
+                                problems(sites, plan).stream().map(Words::text).toList())
+                        .vms(entries.stream().map(entry -> of(plan, entry)).toList())
+                        .runs(sites.records().runs(plan.id()).stream()
+                                .map(PlanView::of)
+                                .toList()));
+    }
+
+    private static Sights.@Nullable Point point(Sites sites, Plan plan, Plan.Entry entry) {
+        return entry.vm() instanceof Vm vm ? sites.sights().point(plan, vm) : null;
+    }
+
+    /** Why this VM misses the RPO; null: it meets it. */
+    static @Nullable Words behind(Sites sites, Plan plan, Plan.Entry entry) {
+        if (!(point(sites, plan, entry) instanceof Sights.Point point)) {
+            return SiteText.FIRST_COPY.of(entry.name());
+        }
+        return point.ageMillis() > 1000L * plan.stored().rpoSeconds()
+                ? SiteText.BEHIND.of(entry.name(), plan.stored().rpoSeconds())
+                : null;
+    }
+
+    /** Of this VM. The standby's goes first, for the sender only sees that nobody takes its points. */
+    static @Nullable Words problem(Sites sites, Plan plan, Plan.Entry entry) {
+        Words own = sites.sights().problem(plan, entry);
+        return sites.sights().hears(plan)
+                        && (own == null || plan.home().here())
+                        && SiteText.heard(sites.sights()
+                                        .word(plan, entry.lineage())
+                                        .getProblem())
+                                instanceof Words theirs
+                ? SiteText.PEER_SAYS.of(plan.peer(), theirs)
+                : own;
+    }
+
+    /** Of the plan as a whole. */
+    static List<Words> problems(Sites sites, Plan plan) {
+        Sights sights = sites.sights();
+        return Stream.of(
+                        ofPeer(sights, plan),
+                        sights.trouble(plan.id()),
+                        plan.home().here()
+                                ? SiteText.heard(sights.word(plan).getNoRoom())
+                                : sights.trouble(Sights.aboutRoom(plan)),
+                        plan.stored().ending() ? SiteText.ENDING.of(plan.name(), plan.peer()) : null)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static @Nullable Words ofPeer(Sights sights, Plan plan) {
+        if (!(sights.word(plan.peer()) instanceof Sights.Seen<SiteWord> heard && sights.fresh(heard))) {
+            return sights.silence(plan.peer());
+        }
+        if (SiteText.heard(heard.value().getRefusalsOrDefault(plan.id(), "")) instanceof Words why) {
+            return SiteText.PEER_SAYS.of(plan.peer(), why);
+        }
+        return sights.word(plan).getHome() == 0 && !plan.home().here() ? SiteText.PLAN_UNKNOWN.of(plan.peer()) : null;
+    }
+
+    private Api.ReplicatedVm of(Plan plan, Plan.Entry entry) {
+        Vm vm = entry.vm();
+        SenderStatus sender = vm != null && plan.home().here()
+                ? sites.sights().sender(vm)
+                : sites.sights().hears(plan)
+                        ? sites.sights().word(plan, entry.lineage()).getSender()
+                        : SenderStatus.getDefaultInstance();
+        Sights.Point point = point(sites, plan, entry);
+        return new Api.ReplicatedVm()
+                .name(entry.name())
+                .id(vm == null ? "" : vm.id().value())
+                .stage(Texts.code(sender.getStage()))
+                .percent(sender.getPercent())
+                .pointAt(point == null ? null : Texts.instant(point.wallMillis()))
+                .ageMillis(point == null ? null : point.ageMillis())
+                .backlogBytes(sender.getBacklogBytes())
+                .sentBytes(sender.getSentBytes())
+                .comparedBytes(sender.getComparedBytes())
+                .points(
+                        vm == null
+                                ? List.of()
+                                : sites.sights().receiver(vm).getKeptList().stream()
+                                        .flatMap(kept -> Stream.ofNullable(Texts.instant(kept.getCutWallMillis())))
+                                        .toList())
+                .problem(problem(sites, plan, entry) instanceof Words why ? why.text() : null);
+    }
+
+    private static Api.PlanRun of(PlanRun run) {
+        return new Api.PlanRun()
+                .kind(Texts.code(run.kind()))
+                .task(run.id())
+                .state(run.over() ? Texts.code(run.end().stage()) : "running")
+                .startedAt(Texts.instant(run.orderedMillis()))
+                .proof(code(run.proof()))
+                .lostMillis(highest(run.lines().stream().map(PlanView::lost).toList()))
+                .rtoMillis(
+                        run.failure() != null
+                                ? null
+                                : highest(run.lines().stream()
+                                        .filter(line -> line.wanted() || line.startedMillis() != 0)
+                                        .map(line -> span(run, line.answeredMillis()))
+                                        .toList()))
+                .failure(run.failure() instanceof Words why ? why.text() : null)
+                .vms(run.lines().stream()
+                        .map(line -> new Api.PlanRun.VmsItem()
+                                .name(line.name())
+                                .pointAt(
+                                        line.point() instanceof PlanRun.Point point
+                                                ? Texts.instant(point.wallMillis())
+                                                : null)
+                                .lostMillis(known(lost(line)))
+                                .startedMillis(known(span(run, line.startedMillis())))
+                                .answeredMillis(known(span(run, line.answeredMillis()))))
+                        .toList());
+    }
+
+    private static long lost(PlanRun.Line line) {
+        return line.point() instanceof PlanRun.Point point ? point.lostMillis() : -1;
+    }
+
+    private static long span(PlanRun run, long wallMillis) {
+        return wallMillis == 0 ? -1 : run.sinceOrder(wallMillis);
+    }
+
+    private static @Nullable Long known(long millis) {
+        return millis < 0 ? null : millis;
+    }
+
+    private static @Nullable Long highest(List<Long> millis) {
+        return millis.isEmpty() || millis.contains(-1L) ? null : Collections.max(millis);
+    }
+
+    private static String code(Home.Got proof) {
+        return proof == Home.Got.NONE ? "" : Texts.code(proof);
+    }
+}

@@ -1,0 +1,172 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Replica;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.sites.SiteRequest;
+import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.SnapshotId;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.backups.VmDefinition;
+import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.volumes.SnapshotWorks;
+import io.holdfast.manager.volumes.VolumeWorks;
+import io.holdfast.protocol.agent.ReceiverStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Gives a standby the replica of one VM, and keeps it like its original. It never deletes a disk. */
+record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
+    /** Takes the next step. True: the replica is like this definition. */
+    boolean follow(Plan.Entry entry, VmDefinition definition) {
+        if (!(entry.vm() instanceof Vm vm)) {
+            add(entry, definition);
+            return false;
+        }
+        if (vm.part().role() == Replica.Role.RECEIVING) {
+            reshape(vm, definition);
+            return true;
+        }
+        if (!plan.live(vm.id()) && unsentIsSafe(vm)) {
+            Volume journal = journalVolume(vm);
+            store(
+                    vm.disks().stream().anyMatch(Replica::isJournal) ? Stream.empty() : Stream.of(journal),
+                    new SiteRequest.BeginReceiving(vm.id(), asJournal(journal)));
+        }
+        return false;
+    }
+
+    private void add(Plan.Entry entry, VmDefinition definition) {
+        // After a deletion the former volumes may be there still, and belong to a person.
+        VmId id = Lineage.ofRestored(UUID.randomUUID().toString(), definition.vmId(), true, List.of());
+        if (!Lineage.of(id.value()).equals(entry.lineage())) {
+            throw SiteText.VM_GONE.refusal();
+        }
+        VmDefinition.Restored shape = ReplicaShape.of(plan, plan.home().number(), definition, id, null);
+        List<Disk> disks = new ArrayList<>(shape.vm().disks().stream()
+                .map(disk -> ReplicaShape.readOnly(disk, false))
+                .toList());
+        Volume journal = journalVolume(shape.vm().withDisks(disks));
+        disks.add(asJournal(journal));
+        // In one transaction, so that a replica that is refused leaves no volumes.
+        store(
+                Stream.concat(shape.volumes().stream(), Stream.of(journal)),
+                new SiteRequest.AddReplica(plan.id(), shape.vm().withDisks(disks)));
+    }
+
+    private void reshape(Vm vm, VmDefinition definition) {
+        VmDefinition.Restored shape = ReplicaShape.of(plan, plan.home().number(), definition, vm.id(), vm);
+        Set<String> needed = disksOfPoints(sites, vm);
+        List<Disk> present =
+                vm.part().nextDisks().isEmpty() ? vm.disks() : vm.part().nextDisks();
+        List<Disk> disks = new ArrayList<>();
+        for (Disk own : present) {
+            Optional<Disk> theirs = ReplicaShape.disk(shape.vm().disks(), own.id());
+            if (theirs.isPresent() && !own.readOnly()) {
+                disks.add(own.resized(Math.max(own.sizeBytes(), theirs.get().sizeBytes())));
+            } else if (theirs.isPresent() || needed.contains(own.id())) {
+                disks.add(own);
+            }
+        }
+        List<Volume> added = new ArrayList<>();
+        for (Disk theirs : shape.vm().disks()) {
+            if (ReplicaShape.disk(present, theirs.id()).isEmpty()) {
+                added.add(volume(vm, theirs.id(), theirs.datastore(), theirs.sizeBytes()));
+                disks.add(ReplicaShape.readOnly(theirs, false)
+                        .withVolume(added.getLast().file()));
+            }
+        }
+        store(added.stream(), new SiteRequest.Reshape(shape.vm().withDisks(disks)));
+        disks.addAll(vm.disks());
+        plan.loop().state().volumes().values().stream()
+                .filter(volume -> volume.stage() == Volume.Stage.CREATING
+                        && volume.source() == null
+                        && disks.stream().anyMatch(volume::is))
+                .forEach(this::make);
+    }
+
+    /** A disk that the original has lost stays while a point has it, or while the points are not known. */
+    static Set<String> disksOfPoints(Sites sites, Vm vm) {
+        ReceiverStatus status = sites.sights().receiver(vm);
+        Stream<String> ids = status.getPort() == 0
+                ? vm.disks().stream().map(Disk::id)
+                : Stream.concat(Stream.of(status.getPoint()), status.getKeptList().stream())
+                        .flatMap(point -> point.getDiskIdsList().stream());
+        return ids.collect(Collectors.toSet());
+    }
+
+    /**
+     * After a failover, a former primary has writes that the peer lacks. They are kept before anything overwrites them.
+     */
+    private boolean unsentIsSafe(Vm vm) {
+        if (!vm.part().base().isEmpty() || vm.disks().stream().anyMatch(Replica::isJournal)) {
+            return true;
+        }
+        String seed = plan.id() + vm.id().value() + plan.home().number();
+        SnapshotId id = new SnapshotId(
+                UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).toString());
+        if (plan.state().snapshots().get(id) instanceof Snapshot taken) {
+            if (taken.stage() != Snapshot.Stage.READY && !taken.problem().isEmpty()) {
+                throw SiteText.UNSENT_UNSAFE.refusal(Words.ofArgument(taken.problem()));
+            }
+            return taken.stage() == Snapshot.Stage.READY;
+        }
+        Request take =
+                new Request.AddSnapshot(id, vm.id(), "unsent-" + id.value().substring(0, 6));
+        if (RequestPreview.refusal(plan.state(), take) instanceof Rejected refused) {
+            throw SiteText.UNSENT_UNSAFE.refusal(Words.of(ProblemException.of(refused)));
+        }
+        Commits.store(plan.loop(), "Replication", List.of(take));
+        return false;
+    }
+
+    private Volume journalVolume(Vm vm) {
+        Disk beside = vm.disks().stream()
+                .filter(disk -> !disk.readOnly())
+                .findFirst()
+                .orElse(vm.disks().getFirst());
+        return volume(vm, Replica.JOURNAL, beside.datastore(), Replica.journalBytes(vm.disks()));
+    }
+
+    private Volume volume(Vm vm, String disk, DatastoreId datastore, long sizeBytes) {
+        return VmDefinition.emptyVolume(
+                UUID.randomUUID().toString(),
+                vm.name(),
+                disk,
+                sizeBytes,
+                Objects.requireNonNull(plan.state().datastores().get(datastore)));
+    }
+
+    private static Disk asJournal(Volume volume) {
+        return new Disk(Replica.JOURNAL, volume.datastore(), volume.file(), volume.sizeBytes(), false, volume.format());
+    }
+
+    private void store(Stream<Volume> volumes, SiteRequest request) {
+        Commits.store(
+                plan.loop(),
+                "Replication",
+                Stream.<Request>concat(volumes.map(Request.AddVolume::new), Stream.of(new Request.Site(request)))
+                        .toList());
+    }
+
+    private void make(Volume volume) {
+        SnapshotWorks.Store store = SnapshotWorks.Store.unasked(plan.loop());
+        store.carryOut("FinishVolume", works.make(store, plan.loop(), volume, Map.of()));
+    }
+}

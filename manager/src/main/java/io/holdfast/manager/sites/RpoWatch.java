@@ -1,0 +1,104 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.readiness.Check;
+import io.holdfast.core.readiness.Finding;
+import io.holdfast.core.readiness.Mark;
+import io.holdfast.core.readiness.Topic;
+import io.holdfast.core.text.Message;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.work.StandingAlarms;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The alarms of plans on replicas, and their lines in the readiness check. Each site judges by its own clock. */
+final class RpoWatch {
+    /** A new leader, a new home and a receiver that moves know nothing for a moment. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Sites sites;
+    private final StandingAlarms missed;
+    private final StandingAlarms troubled;
+    private final Map<String, Long> troubledSince = new HashMap<>();
+
+    RpoWatch(Sites sites) {
+        this.sites = sites;
+        missed = sites.frame().alarms().standing();
+        troubled = sites.frame().alarms().standing();
+    }
+
+    void look(List<Plan> plans) {
+        List<String> names = plans.stream().map(Plan::name).toList();
+        missed.clearExcept(names);
+        troubled.clearExcept(names);
+        troubledSince.keySet().retainAll(names);
+        long now = sites.frame().workers().nanos();
+        for (Plan plan : plans) {
+            if (late(plan) instanceof Words why) {
+                missed.raise(Message.ALARM_RPO, plan.name(), List.of(plan.name(), why.asArgument()));
+            } else {
+                missed.clear(plan.name());
+            }
+            if (!(trouble(plan) instanceof Words why)) {
+                troubledSince.remove(plan.name());
+                troubled.clear(plan.name());
+            } else if (now - troubledSince.computeIfAbsent(plan.name(), _ -> now) >= PATIENCE_NANOS) {
+                troubled.raise(Message.ALARM_REPLICATION, plan.name(), List.of(plan.name(), why.asArgument()));
+            }
+        }
+    }
+
+    /** Of the first VM that has a point, but too old a one. */
+    private @Nullable Words late(Plan plan) {
+        return plan.entries().stream()
+                .filter(entry -> hasPoint(plan, entry))
+                .flatMap(entry -> Stream.ofNullable(PlanView.behind(sites, plan, entry)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean hasPoint(Plan plan, Plan.Entry entry) {
+        return entry.vm() instanceof Vm vm && sites.sights().point(plan, vm) != null;
+    }
+
+    private @Nullable Words trouble(Plan plan) {
+        return Stream.concat(
+                        PlanView.problems(sites, plan).stream(),
+                        plan.entries().stream()
+                                .flatMap(entry -> Stream.ofNullable(
+                                        PlanView.problem(sites, plan, entry) instanceof Words why
+                                                ? SiteText.OF_VM.of(entry.name(), why)
+                                                : hasPoint(plan, entry) ? null : SiteText.FIRST_COPY.of(entry.name()))))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** One line, about the worst plan of this cluster. There is none without a plan. */
+    List<Check> readiness(State state) {
+        return sites.plans().stream()
+                .filter(plan -> plan.stored().cluster().equals(state.cluster().id()))
+                .map(this::line)
+                .max(Comparator.comparing(Check::mark))
+                .stream()
+                .toList();
+    }
+
+    private Check line(Plan plan) {
+        Words late = late(plan);
+        Words why = late == null ? trouble(plan) : late;
+        return why == null
+                ? new Check(Topic.REPLICATION, null, Mark.OK, Finding.RPO_MET, List.of())
+                : new Check(
+                        Topic.REPLICATION,
+                        null,
+                        late == null ? Mark.WARNING : Mark.PROBLEM,
+                        Finding.REPLICATION_TROUBLE,
+                        List.of(plan.name(), why.asArgument()));
+    }
+}

@@ -1,0 +1,167 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.core.decision.placement.HomeGuard;
+import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.Replica;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.sites.SiteRequest;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.TaskText;
+import io.holdfast.protocol.agent.ReceiverStatus;
+import io.holdfast.protocol.peersite.SiteWord;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A failover that a person has ordered at the standby: gets its proof, and chooses the points. */
+final class SiteFailover implements PlanRuns.Course {
+    /** What a person has seen of the other site does not hold for long. */
+    private static final long LONGEST_WAIT_MILLIS = TimeUnit.MINUTES.toMillis(15);
+    /** For receivers to tell a new leader their points. */
+    private static final long RECEIVERS_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** For the peer's answer to a question that was asked after the order. */
+    private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Sites sites;
+    private final SiteLeases leases;
+    private final Arrival arrival;
+    private final long beforeMillis;
+    private final boolean withoutProof;
+    private final long sinceNanos;
+
+    /** @param options the latest instant for the points, or 0; and whether the person needs no proof */
+    SiteFailover(Sites sites, SiteLeases leases, List<String> options) {
+        this.sites = sites;
+        this.leases = leases;
+        arrival = new Arrival(sites);
+        beforeMillis = Long.parseLong(options.get(0));
+        withoutProof = Boolean.parseBoolean(options.get(1));
+        sinceNanos = sites.frame().workers().nanos();
+    }
+
+    /** Those that an earlier run has failed to make startable. Another failover tries them again. */
+    static List<Plan.Entry> unsettled(Plan plan) {
+        return plan.entries().stream()
+                .filter(entry -> entry.vm() instanceof Vm vm && vm.part().role() == Replica.Role.UNSETTLED)
+                .toList();
+    }
+
+    @Override
+    public PlanRun step(Plan plan, PlanRun run, Consumer<Progress> show) {
+        if (run.stage() == PlanRun.Stage.STARTING) {
+            return arrival.step(plan, run, show);
+        }
+        if (plan.home().number() != run.home()) {
+            return run.ended(SiteText.OVERTAKEN.of());
+        }
+        try {
+            return plan.home().here() ? again(plan, run) : prove(plan, run, show);
+        } catch (ProblemException refused) {
+            if (PlanStart.passes(refused)) {
+                throw refused;
+            }
+            leases.abandon(plan);
+            return run.ended(Words.of(refused));
+        }
+    }
+
+    /** On the points that were chosen then. */
+    private PlanRun again(Plan plan, PlanRun run) {
+        if (run.lines().isEmpty() && !unsettled(plan).isEmpty()) {
+            List<PlanRun.Line> former = sites.records().runs(plan.id()).stream()
+                    .filter(each -> each.home() == run.home() - 1 && each.proof() != Home.Got.NONE)
+                    .flatMap(each -> each.lines().stream())
+                    .toList();
+            return run.with(unsettled(plan).stream()
+                    .map(entry -> PlanRun.Line.of(
+                            entry,
+                            true,
+                            former.stream()
+                                    .filter(line -> line.lineage().equals(entry.lineage()))
+                                    .findFirst()
+                                    .map(PlanRun.Line::point)
+                                    .orElse(new PlanRun.Point("", 0, -1, List.of()))))
+                    .toList());
+        }
+        Arrival.points(run).forEach((vm, point) -> plan.store(new SiteRequest.Settle(vm, point)));
+        return run.by(plan.home().got()).to(PlanRun.Stage.STARTING);
+    }
+
+    private PlanRun prove(Plan plan, PlanRun run, Consumer<Progress> show) {
+        show.accept(Progress.running((withoutProof ? SiteText.AWAITS_PEER : SiteText.AWAITS_PROOF).of(plan.peer()))
+                .cancellableIf(true));
+        if (!run.cancelledBy().isEmpty()) {
+            throw TaskText.CANCELLED.refusal(run.cancelledBy());
+        }
+        if (sites.frame().wallMillis() - run.orderedMillis() > LONGEST_WAIT_MILLIS) {
+            throw SiteText.ORDER_OLD.refusal();
+        }
+        long waitedNanos = sites.frame().workers().nanos() - sinceNanos;
+        if (sites.sights().word(plan.peer()) instanceof Sights.Seen<SiteWord> heard
+                && heard.nanos() - sinceNanos >= 0) {
+            for (Plan.Entry entry : plan.entries()) {
+                if (sites.sights().word(plan, entry.lineage()).getRuns()) {
+                    throw SiteText.STILL_RUNS.refusal(entry.name(), plan.peer());
+                }
+            }
+        } else if (waitedNanos < PEER_NANOS) {
+            return run;
+        }
+        if (!HomeGuard.mayTell(plan.state())
+                || (waitedNanos < RECEIVERS_NANOS
+                        && plan.members().stream()
+                                .anyMatch(vm -> plan.live(vm.id())
+                                        && sites.sights().receiver(vm).getPort() == 0))) {
+            return run;
+        }
+        List<PlanRun.Line> lines = plan.entries().stream()
+                .map(entry -> PlanRun.Line.of(
+                        entry, true, entry.vm() instanceof Vm vm ? point(sites, plan, vm, beforeMillis) : null))
+                .toList();
+        // The higher home would end the originals, and nothing could take their place.
+        if (lines.stream().allMatch(line -> line.point() == null)) {
+            throw SiteText.NO_POINT.refusal(lines.getFirst().name());
+        }
+        Arrival.requirePossible(plan, run.actor());
+        return withoutProof || leases.seek(plan)
+                ? run.with(lines)
+                        .by(withoutProof ? Home.Got.PERSON : Home.Got.WITNESS)
+                        .to(PlanRun.Stage.STARTING)
+                : run;
+    }
+
+    /**
+     * The last point of a replica up to this instant, and what it lacks until the primary was last heard.
+     *
+     * @param beforeMillis 0: the newest
+     * @return null: it has none
+     */
+    static PlanRun.@Nullable Point point(Sites sites, Plan plan, Vm vm, long beforeMillis) {
+        ReceiverStatus status = sites.sights().receiver(vm);
+        if (!(sites.sights().point(plan, vm) instanceof Sights.Point newest)) {
+            // A receiver that has not answered may have one all the same.
+            return beforeMillis == 0 && status.getPort() == 0 && vm.part().role() == Replica.Role.RECEIVING
+                    ? new PlanRun.Point("", 0, -1, List.of())
+                    : null;
+        }
+        long silentMillis = sites.sights().word(plan.peer()) instanceof Sights.Seen<SiteWord> heard
+                ? sites.sights().ageMillis(heard)
+                : 0;
+        long lostMillis = Math.max(0, newest.ageMillis() - silentMillis);
+        if (beforeMillis == 0 || newest.wallMillis() <= beforeMillis) {
+            return new PlanRun.Point(beforeMillis == 0 ? "" : newest.id(), newest.wallMillis(), lostMillis, List.of());
+        }
+        return status.getKeptList().reversed().stream()
+                .filter(kept -> kept.getCutWallMillis() <= beforeMillis)
+                .findFirst()
+                .map(kept -> new PlanRun.Point(
+                        kept.getId(),
+                        kept.getCutWallMillis(),
+                        lostMillis + newest.wallMillis() - kept.getCutWallMillis(),
+                        List.of()))
+                .orElse(null);
+    }
+}

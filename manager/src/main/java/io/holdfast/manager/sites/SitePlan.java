@@ -1,0 +1,92 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.core.backup.RecoveryPlan;
+import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.manager.backups.RecoveryPlanJson;
+import io.holdfast.manager.view.Fields;
+import io.holdfast.protocol.peersite.PlanSettings;
+import io.holdfast.protocol.peersite.PlanWord;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A recovery plan on replicas, as both sites store it. Where it is at home, the core keeps.
+ *
+ * @param odd how its VMs come to the standby while the number of its home is odd; {@code even} is the way back
+ * @param ending the primary removes it, once the standby has
+ * @param services as {@link PlanSettings} has them; only the standby keeps them
+ * @param definitions the digest of each VM's settings, by its lineage; only the standby keeps them
+ */
+public record SitePlan(
+        String id,
+        String peer,
+        ClusterId cluster,
+        RecoveryPlan odd,
+        RecoveryPlan even,
+        int rpoSeconds,
+        boolean witness,
+        boolean ending,
+        Map<String, String> services,
+        Map<String, String> definitions) {
+
+    RecoveryPlan settings(long home) {
+        return home % 2 == 1 ? odd : even;
+    }
+
+    SitePlan ended() {
+        return new SitePlan(id, peer, cluster, odd, even, rpoSeconds, witness, true, services, definitions);
+    }
+
+    /** @param former the way back as it was, whose datastore and drill network stay; null: there was none */
+    static RecoveryPlan wayBack(RecoveryPlan plan, @Nullable RecoveryPlan former) {
+        return new RecoveryPlan(
+                plan.name(),
+                "",
+                plan.groups(),
+                former == null ? "" : former.datastore(),
+                former != null && reversed(former.networks()).equals(plan.networks())
+                        ? former.networks()
+                        : reversed(plan.networks()),
+                reversed(plan.addresses()),
+                former == null ? "" : former.drillNetwork(),
+                plan.waitSeconds(),
+                plan.maxAgeHours(),
+                plan.lineages());
+    }
+
+    private static Map<String, String> reversed(Map<String, String> pairs) {
+        Map<String, String> back = new TreeMap<>();
+        pairs.forEach((from, to) -> back.putIfAbsent(to, from));
+        return back;
+    }
+
+    PlanSettings.Builder told() {
+        return PlanSettings.newBuilder()
+                .setOdd(RecoveryPlanJson.write(odd).toString())
+                .setEven(RecoveryPlanJson.write(even).toString())
+                .setRpoSeconds(rpoSeconds)
+                .setWitness(witness)
+                .setEnding(ending);
+    }
+
+    /** @throws ProblemException the word holds no plan */
+    static SitePlan heard(PlanWord word, String peer, ClusterId cluster) {
+        PlanSettings its = word.getSettings();
+        Map<String, String> definitions = new TreeMap<>();
+        word.getVmsList().stream()
+                .filter(vm -> !vm.getDefinition().isEmpty())
+                .forEach(vm -> definitions.put(vm.getLineage(), vm.getDefinition()));
+        return new SitePlan(
+                word.getId(),
+                peer,
+                cluster,
+                RecoveryPlanJson.readStored("", Fields.of(its.getOdd())),
+                RecoveryPlanJson.readStored("", Fields.of(its.getEven())),
+                its.getRpoSeconds(),
+                its.getWitness(),
+                false,
+                new TreeMap<>(its.getServicesMap()),
+                definitions);
+    }
+}

@@ -1,0 +1,83 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.records.RecordKind;
+import io.holdfast.manager.records.Records;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What the manager stores about peer sites, beside the state of its clusters. */
+final class SiteRecords {
+    static final RecordKind<PeerSite> PEER = new RecordKind<>("peer-site", PeerSite.class);
+    static final RecordKind<SitePlan> PLAN = new RecordKind<>("site-plan", SitePlan.class);
+    static final RecordKind<PlanRun> RUN = new RecordKind<>("site-run", PlanRun.class);
+    static final RecordKind<Definitions.Kept> DEFINITION = new RecordKind<>("site-definition", Definitions.Kept.class);
+
+    private final Records records;
+
+    SiteRecords(Frame frame) {
+        records = new Records(frame.ledger(), frame.leadership()::epoch, List.of(PEER, PLAN, RUN, DEFINITION));
+    }
+
+    /** See {@link Records#current}. */
+    SiteRecords current() {
+        records.current();
+        return this;
+    }
+
+    /** For a change that reads first, or that stores a plan and its home in two steps. */
+    synchronized void alone(Runnable change) {
+        records.current();
+        change.run();
+    }
+
+    <T> Map<String, T> all(RecordKind<T> kind) {
+        return records.all(kind);
+    }
+
+    <T> @Nullable T find(RecordKind<T> kind, String id) {
+        return records.find(kind, id).orElse(null);
+    }
+
+    /** Stores a record that has changed, or removes it for null. */
+    <T> void put(RecordKind<T> kind, String id, @Nullable T record) {
+        if (!Objects.equals(current().find(kind, id), record)) {
+            records.store(List.of(kind.row(id, record)));
+        }
+    }
+
+    Collection<PeerSite> peers() {
+        return all(PEER).values();
+    }
+
+    PeerSite peer(String name) {
+        return records.find(PEER, name)
+                .orElseThrow(() -> ProblemException.of(ProblemText.NOT_FOUND, "peer site", name));
+    }
+
+    /** The newest first, also where a clock was set back. */
+    List<PlanRun> runs(String plan) {
+        return all(RUN).values().stream()
+                .filter(run -> run.plan().equals(plan))
+                .sorted(Comparator.comparing(PlanRun::over)
+                        .thenComparing(Comparator.comparingLong(PlanRun::home)
+                                .thenComparingLong(PlanRun::orderedMillis)
+                                .reversed()))
+                .toList();
+    }
+
+    /** The switch-over or failover of this plan that is not over; null: there is none. */
+    @Nullable
+    PlanRun moving(String plan) {
+        return runs(plan).stream()
+                .filter(run -> !run.over() && run.kind() != PlanRun.Kind.DRILL)
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,140 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What replication has to say, in English and Chinese. */
+enum SiteText {
+    UNREACHABLE(
+            "The peer site {0} does not answer: {1}. Check its address and the link.", "对端站点 {0} 没有应答：{1}。请检查其地址和链路。"),
+    UNHEARD(
+            "The peer site {0} has not been heard lately. Check the link, and try again.",
+            "最近没有收到对端站点 {0} 的消息。请检查链路后重试。"),
+    STRANGER("No peer site here has this key. Pair the sites anew.", "本站点没有使用此密钥的对端站点。请重新配对。"),
+    NOT_PAIRED(
+            "The peer site {0} does not know this one. Add this site there, with the same code.",
+            "对端站点 {0} 不认识本站点。请在对端使用同一配对码添加本站点。"),
+    ITSELF("The address of {0} leads to this very site. Correct it.", "{0} 的地址指向本站点自身。请更正。"),
+    CODE_OLD("The code for {0} has expired. Add the peer site again.", "{0} 的配对码已过期。请重新添加对端站点。"),
+    CODE_TAKEN("The peer site {0} has this code already. Type it at the other site.", "对端站点 {0} 已使用此配对码。请在另一个站点输入它。"),
+    TOO_NEW(
+            "The peer site {0} runs {1}, which this version can't follow. Upgrade this site.",
+            "对端站点 {0} 运行的是 {1}，本版本无法与其配合。请升级本站点。"),
+    PEER_IN_USE("The recovery plan {1} replicates with {0}. Remove that plan first.", "恢复计划 {1} 正在与 {0} 复制。请先移除该计划。"),
+    PEER_SAYS("At {0}: {1}", "在 {0}：{1}"),
+    OF_VM("{0}: {1}", "{0}：{1}"),
+    OLD_DATABASE(
+            "The database is older than its cluster. Put the newest one back, or adopt the cluster.",
+            "数据库比集群旧。请恢复最新的数据库，或接管集群。"),
+    NO_PLAN("No recovery plan with a peer site is named {0}. List the plans.", "没有名为 {0} 且带对端站点的恢复计划。请查看计划列表。"),
+    NAME_TAKEN(
+            "Another recovery plan is named {0}. Remove it, or choose another name.",
+            "已有另一个名为 {0} 的恢复计划。请移除它，或改用其他名称。"),
+    TWIN(
+            "{0} is an ordinary VM at this site, so it may run at both. Delete one of the two.",
+            "{0} 在本站点是普通虚拟机，可能在两个站点同时运行。请删除其中一台。"),
+    PLAN_UNKNOWN(
+            "The peer site {0} does not have this plan. If that lasts, remove it here.",
+            "对端站点 {0} 没有此计划。如果情况持续，请在本站点移除它。"),
+    AT_PRIMARY("This site is the standby of {0}. Do that at {1}.", "本站点是 {0} 的备站点。请在 {1} 执行此操作。"),
+    AT_STANDBY("This site is the primary of {0}. Do that at {1}.", "本站点是 {0} 的主站点。请在 {1} 执行此操作。"),
+    FIXED(
+            "The plan {0} keeps its peer site {1} and its cluster. Remove it to change those.",
+            "计划 {0} 的对端站点 {1} 和集群不能更改。如需更改，请先移除该计划。"),
+    ONE_CLUSTER("{0} lies in another cluster. Give each cluster a plan of its own.", "{0} 位于另一个集群。请为每个集群单独建立计划。"),
+    OLD_FIRMWARE(
+            "{0} has no firmware volume. Take a snapshot while it is off, which gives it one.",
+            "{0} 没有固件卷。请在其关机时创建一个快照以获得固件卷。"),
+    ON_REPLICAS(
+            "The plan {0} works on replicas. Use the actions test-failover and failover.",
+            "计划 {0} 基于容灾副本。请使用 test-failover 和 failover 操作。"),
+    BUSY("A run of {0} is under way. Wait for its task, or cancel it.", "{0} 正在执行。请等待其任务结束，或取消该任务。"),
+    ENDING(
+            "The plan {0} is being removed, and waits for {1}. If that site is lost for good, force the removal.",
+            "计划 {0} 正在移除，正在等待 {1}。如果该站点已永久丢失，请强制移除。"),
+    NEEDS_CONSENT(
+            "{0} does not answer, and may have taken the plan over. If it is lost for good, force the removal.",
+            "{0} 没有应答，它可能已接管该计划。如果它已永久丢失，请强制移除。"),
+    VM_GONE("The VM is gone. Restore it, or take it out of the plan.", "该虚拟机已不存在。请恢复它，或将其移出计划。"),
+    NO_DATASTORE("There is no datastore {0}. Name one in the plan.", "没有数据存储 {0}。请在计划中指定一个。"),
+    NO_HOST("No host with its disks answers, or its agent is too old to replicate.", "拥有其磁盘的主机没有应答，或其代理版本过旧，无法复制。"),
+    UNSENT_UNSAFE(
+            "Its unsent writes can't be kept as a snapshot, so its disks stay as they are: {0}",
+            "无法将其未发送的写入保存为快照，因此其磁盘保持不变：{0}"),
+    NO_ROOM("The standby site has too little for a failover: {0}", "备站点的资源不足以进行故障切换：{0}"),
+    NO_POINT(
+            "{0} has no such point at the standby site. Wait for its first copy, or choose a later instant.",
+            "{0} 在备站点没有这样的恢复点。请等待首次复制完成，或选择更晚的时刻。"),
+    BEHIND("The newest point of {0} is older than {1} s.", "{0} 的最新恢复点已超过 {1} 秒。"),
+    FIRST_COPY("{0} has no whole copy at the standby site yet.", "{0} 在备站点尚无完整副本。"),
+    STILL_RUNS(
+            "{0} still runs at {1}. Use a switch-over, or stop the VMs there first.",
+            "{0} 仍在 {1} 运行。请使用计划切换，或先在那里停止虚拟机。"),
+    NO_PROOF(
+            "Nothing proves that {0} has stopped. Make sure that its VMs are off and stay off, and order the failover without a proof.",
+            "没有任何证据表明 {0} 已停止。请确保其虚拟机已关闭且不会再启动，然后在无证据的情况下执行故障切换。"),
+    OVERTAKEN("A failover has come in between. Look where the VMs run.", "期间发生了故障切换。请查看虚拟机现在的运行位置。"),
+    ORDER_OLD("The order has waited too long. Give it again, if it still holds.", "该指令等待过久。如仍需执行，请重新下达。"),
+    NOT_DOWN(
+            "{0} has not shut down in time, so the VMs stay at this site. Stop it yourself, or raise its shutdown grace.",
+            "{0} 未能及时关机，虚拟机留在本站点。请手动停止它，或延长其关机宽限时间。"),
+    NOT_STARTED("It has not started within {0} s.", "未能在 {0} 秒内启动。"),
+    SILENT(
+            "It runs, but neither a service nor its guest agent has answered within {0} s.",
+            "已运行，但服务和客户机代理在 {0} 秒内均无应答。"),
+    MORE("{0} more", "另有 {0} 项"),
+    AWAITS_PEER("Waiting for the peer site {0}", "正在等待对端站点 {0}"),
+    AWAITS_WORD(
+            "Waiting for the word that {0} has not taken over. If that site is lost, confirm the home",
+            "正在等待 {0} 确认其未接管。如果该站点已丢失，请确认归属"),
+    AWAITS_COPY("Waiting until the replica of {0} has caught up", "正在等待 {0} 的容灾副本追平"),
+    AWAITS_PROOF("Waiting for the proof that {0} has stopped", "正在等待 {0} 已停止的证据"),
+    STOPPING("Shutting {0} down", "正在关闭 {0}"),
+    SENDING("Sending the last writes of {0}", "正在发送 {0} 最后的写入"),
+    SETTLING("Making the replicas startable", "正在使容灾副本可启动"),
+    GROUP("Starting group {0} of {1}", "正在启动第 {0} 组（共 {1} 组）");
+
+    private static final int MOST_NAMED = 5;
+
+    private final String english;
+    private final String chinese;
+
+    SiteText(String english, String chinese) {
+        this.english = english;
+        this.chinese = chinese;
+    }
+
+    Words of(Object... arguments) {
+        return Words.fill("site-" + Texts.code(this), english, chinese, arguments);
+    }
+
+    ProblemException refusal(Object... arguments) {
+        return refusalWith(409, of(arguments));
+    }
+
+    static ProblemException refusalWith(int status, Words words) {
+        return ProblemException.said(status, words.code(), null, words.english(), words.chinese());
+    }
+
+    /** The first few in one, for a plan may have hundreds of VMs. Null: there are none. */
+    static @Nullable Words some(List<Words> all) {
+        List<Words> named = new ArrayList<>(all.stream().limit(MOST_NAMED).toList());
+        if (all.size() > MOST_NAMED) {
+            named.add(MORE.of(all.size() - MOST_NAMED));
+        }
+        return named.isEmpty() ? null : Words.joined(named);
+    }
+
+    /** As words travel between sites: empty for none. */
+    static String told(@Nullable Words words) {
+        return words == null ? "" : words.asArgument();
+    }
+
+    static @Nullable Words heard(String told) {
+        return told.isEmpty() ? null : Words.ofArgument(told);
+    }
+}

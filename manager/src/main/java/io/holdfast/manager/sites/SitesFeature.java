@@ -1,0 +1,79 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.manager.backups.BackupRecords;
+import io.holdfast.manager.backups.ReplicaPlans;
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.http.Route;
+import io.holdfast.manager.readiness.ReadinessDesk;
+import io.holdfast.manager.tasks.TaskKind;
+import io.holdfast.manager.volumes.VolumesFeature;
+import io.holdfast.manager.work.Jobs;
+import io.holdfast.manager.work.Workers;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Replication to peer sites, and recovery plans on replicas. */
+public final class SitesFeature {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(300);
+    private static final Duration TIDY = Duration.ofMinutes(1);
+
+    private SitesFeature() {}
+
+    /** @return what the routes of all recovery plans need */
+    public static ReplicaPlans add(
+            Frame frame, VolumesFeature volumes, ReadinessDesk readiness, BackupRecords backups, String version) {
+        SiteRecords records = new SiteRecords(frame);
+        Sites sites = new Sites(frame, records, new Sights(frame.workers()), new Definitions(records));
+        Predicate<String> isBackupPlan =
+                name -> backups.current().all(BackupRecords.PLAN).containsKey(name);
+        SiteLeases leases = new SiteLeases(sites);
+        PlanRuns runs = new PlanRuns(sites);
+        runs.add(TaskKind.SITE_SWITCH_OVER, PlanRun.Kind.SWITCH_OVER, _ -> switchOver(sites));
+        runs.add(TaskKind.SITE_FAILOVER, PlanRun.Kind.FAILOVER, options -> new SiteFailover(sites, leases, options));
+        PeerLine line = new PeerLine(sites);
+        OwnWord word = new OwnWord(sites, version);
+        RpoWatch watch = new RpoWatch(sites);
+        readiness.judgeBy(watch::readiness);
+        start(
+                sites,
+                new PeerExchange(sites, line, runs, isBackupPlan),
+                new PlanKeeper(sites, volumes),
+                new HostOrders(sites),
+                watch);
+        frame.serve(new PeerRoutes(sites).routes());
+        frame.serve(new PlanRoutes(sites, runs, leases).routes());
+        frame.serve(List.of(Route.get(PeerLine.PATH, context -> line.answer(context, word))));
+        return new PlanEdits(sites, new PlanView(sites, leases), isBackupPlan);
+    }
+
+    private static PlanRuns.Course switchOver(Sites sites) {
+        PlanRuns.Course primary = new HandOver(sites);
+        PlanRuns.Course standby = new TakeOver(sites);
+        return (plan, run, show) -> (HandOver.concerns(plan, run) ? primary : standby).step(plan, run, show);
+    }
+
+    private static void start(
+            Sites sites, PeerExchange exchange, PlanKeeper keeper, HostOrders orders, RpoWatch watch) {
+        Workers workers = sites.frame().workers();
+        Jobs<String> questions = workers.jobs("peer-site");
+        Jobs<String> keepers = workers.jobs("replicas");
+        workers.every("replication", PAUSE, () -> exchange.runs().hurry() ? SHORT_PAUSE : PAUSE, () -> {
+            if (!sites.leads()) {
+                watch.look(List.of());
+                return;
+            }
+            sites.records().current().peers().forEach(peer -> questions.begin(peer.name(), () -> exchange.with(peer)));
+            List<Plan> plans = sites.plans();
+            plans.forEach(plan -> keepers.begin(plan.id(), () -> keeper.keep(plan.id())));
+            watch.look(plans);
+            orders.give();
+        });
+        workers.every("replication-records", TIDY, () -> {
+            if (sites.leads()) {
+                sites.records().alone(keeper::tidy);
+            }
+        });
+    }
+}

@@ -1,0 +1,161 @@
+package io.holdfast.manager;
+
+import io.holdfast.core.Now;
+import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.ReceiveReplica;
+import io.holdfast.protocol.agent.Receiving;
+import io.holdfast.protocol.agent.ReplicaPoint;
+import io.holdfast.protocol.agent.Replicate;
+import io.holdfast.protocol.agent.ReplicationStatus;
+import io.holdfast.protocol.agent.SenderStatus;
+import io.holdfast.protocol.agent.Sending;
+import io.holdfast.protocol.agent.SiteLink;
+import io.holdfast.protocol.agent.StartVm;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The senders and receivers of the played hosts of two sites. Each order makes a point, if both ends agree. */
+final class TwinReplication {
+    /** No point crosses. */
+    volatile boolean cut;
+    /** Why no replica can be settled; empty: all can. */
+    volatile String settleFailure = "";
+    /** The start of each guest. */
+    final List<StartVm> guests = new CopyOnWriteArrayList<>();
+    /** The start of each run of a replica. */
+    final List<ReceiveReplica> works = new CopyOnWriteArrayList<>();
+
+    /** By the replica's id. */
+    private final Map<String, Journal> journals = new HashMap<>();
+
+    private static final class Journal {
+        String volume = "";
+        ReceiveReplica run = ReceiveReplica.getDefaultInstance();
+        SiteLink link = SiteLink.getDefaultInstance();
+        ReplicaPoint point = ReplicaPoint.getDefaultInstance();
+        long cutNanos;
+        final List<ReplicaPoint> kept = new ArrayList<>();
+
+        List<String> disks() {
+            return ids(run.getVm().getDisksList());
+        }
+
+        ReplicaPoint.Builder toKeep() {
+            return point.toBuilder().setTag("holdfast-" + UUID.randomUUID());
+        }
+    }
+
+    private static List<String> ids(List<Disk> disks) {
+        return disks.stream()
+                .map(Disk::getDiskId)
+                .filter(id -> !id.equals("journal"))
+                .toList();
+    }
+
+    synchronized void begin(ReceiveReplica run, TwinRuns host) {
+        works.add(run);
+        String volume = run.getVm().getDisksList().stream()
+                .filter(disk -> disk.getDiskId().equals("journal"))
+                .findFirst()
+                .orElseThrow()
+                .getVolume();
+        Journal journal = journals.compute(
+                run.getVm().getVmId(),
+                (_, known) -> known != null && known.volume.equals(volume) ? known : new Journal());
+        journal.volume = volume;
+        journal.run = run;
+        if (run.getWork().getSettle()) {
+            String asked = run.getWork().getPoint();
+            ReplicaPoint point = Stream.concat(Stream.of(journal.point), journal.kept.stream())
+                    .filter(each -> !each.getId().isEmpty() && (asked.isEmpty() || asked.equals(each.getId())))
+                    .findFirst()
+                    .orElse(null);
+            if (point == null || !settleFailure.isEmpty()) {
+                host.end(
+                        run.getVm().getVmId(),
+                        run.getVm().getRun(),
+                        EndCause.END_CAUSE_DISKS_FAILED,
+                        point == null ? "no point" : settleFailure);
+                return;
+            }
+            host.end(
+                    run.getVm().getVmId(),
+                    run.getVm().getRun(),
+                    EndCause.END_CAUSE_DISKS_DONE,
+                    "settled: %s %d %s %s"
+                                    .formatted(
+                                            point.getId(),
+                                            point.getCutWallMillis(),
+                                            point.getDefinition(),
+                                            String.join(",", point.getDiskIdsList()))
+                            + journal.kept.stream()
+                                    .map(kept -> " %s@%d@%s"
+                                            .formatted(
+                                                    kept.getTag(),
+                                                    kept.getCutWallMillis(),
+                                                    String.join(",", kept.getDiskIdsList())))
+                                    .collect(Collectors.joining()));
+        }
+    }
+
+    /** An hour is over: each replica keeps its point. */
+    synchronized void keepPoints() {
+        journals.values().forEach(journal -> journal.kept.add(journal.toKeep().build()));
+    }
+
+    synchronized ReplicationStatus.Builder order(Replicate order, TwinRuns host, Now now) {
+        ReplicationStatus.Builder status = ReplicationStatus.newBuilder();
+        for (Receiving taking : order.getReceivingsList()) {
+            if (journals.get(taking.getVmId()) instanceof Journal journal
+                    && host.runs(taking.getVmId(), journal.run.getVm().getRun())) {
+                journal.link = order.getLinks(0);
+                var receiver = status.addReceiversBuilder()
+                        .setVmId(taking.getVmId())
+                        .setRun(journal.run.getVm().getRun())
+                        .setPort(7423)
+                        .addAllKept(journal.kept);
+                if (!journal.point.getId().isEmpty()) {
+                    receiver.setPoint(journal.point).setAgeMillis(now.millisSince(journal.cutNanos));
+                }
+            }
+        }
+        for (Sending sending : order.getSendingsList()) {
+            var sender = status.addSendersBuilder().setVmId(sending.getVmId());
+            if (!cut
+                    && sending.getReceiver().matches("10[.0-9]+:7423")
+                    && journals.get(sending.getReplicaId()) instanceof Journal journal
+                    && takes(journal, sending, order.getLinks(0))
+                    && sending.getOff() != host.runs(sending.getVmId(), sending.getRun())) {
+                if (!(sending.getOff() && journal.point.getOff() && journal.point.getRun() == sending.getRun())) {
+                    journal.cutNanos = now.monotonicNanos();
+                    journal.point = ReplicaPoint.newBuilder()
+                            .setId(UUID.randomUUID().toString().replace("-", ""))
+                            .setCutWallMillis(now.wallMillis())
+                            .setHome(sending.getHome())
+                            .setRun(sending.getRun())
+                            .setOff(sending.getOff())
+                            .setDefinition(sending.getDefinition())
+                            .addAllDiskIds(ids(sending.getDisksList()))
+                            .build();
+                }
+                sender.setStage(SenderStatus.Stage.STEADY).setPoint(journal.point);
+            }
+        }
+        return status;
+    }
+
+    private static boolean takes(Journal journal, Sending sending, SiteLink link) {
+        return !journal.run.getWork().getSettle()
+                && journal.run.getWork().getHome() == sending.getHome()
+                && journal.disks().containsAll(ids(sending.getDisksList()))
+                && journal.link.getPeerCertificate().equals(link.getCertificate())
+                && journal.link.getCertificate().equals(link.getPeerCertificate());
+    }
+}
