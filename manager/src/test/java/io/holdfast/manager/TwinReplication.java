@@ -132,7 +132,7 @@ final class TwinReplication {
                     && sending.getReceiver().matches("10[.0-9]+:7423")
                     && journals.get(sending.getReplicaId()) instanceof Journal journal
                     && takes(journal, sending, order.getLinks(0))
-                    && sending.getOff() != host.runs(sending.getVmId(), sending.getRun())) {
+                    && sending.getOff() != host.running.containsKey(sending.getVmId())) {
                 if (!(sending.getOff() && journal.point.getOff() && journal.point.getRun() == sending.getRun())) {
                     journal.cutNanos = now.monotonicNanos();
                     journal.point = ReplicaPoint.newBuilder()

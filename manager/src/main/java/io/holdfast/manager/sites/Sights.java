@@ -167,7 +167,10 @@ final class Sights {
             return own.ageMillis() <= theirs.ageMillis() ? own : theirs;
         }
         return plan.home().here()
-                        && (own == null || (hears(plan) && !told.getReceiver().isEmpty()))
+                        && (own == null
+                                || (theirs == null
+                                        && hears(plan)
+                                        && !told.getReceiver().isEmpty()))
                 ? theirs
                 : own;
     }
