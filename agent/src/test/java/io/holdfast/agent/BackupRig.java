@@ -23,7 +23,6 @@ import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
-import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.ListBackups;
@@ -254,7 +253,7 @@ abstract class BackupRig {
                 .setRun(run)
                 .setCpuCores(1)
                 .setMemoryBytes(32L << 20)
-                .setHardware(Hardware.newBuilder()
+                .setHardware(disks.getHardware().toBuilder()
                         .setDevices(GuestDevices.newBuilder().setDiskBus(bus())))
                 .addGenerations(lease());
     }

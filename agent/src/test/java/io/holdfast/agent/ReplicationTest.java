@@ -8,9 +8,18 @@ import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.GrowDisk;
+import io.holdfast.protocol.agent.GuestDevices.DiskBus;
+import io.holdfast.protocol.agent.Hardware;
+import io.holdfast.protocol.agent.Machine;
+import io.holdfast.protocol.agent.MirrorDisk;
+import io.holdfast.protocol.agent.MirrorStatus;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.ReceiveReplica;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.agent.ReplicaPoint;
@@ -22,6 +31,7 @@ import io.holdfast.protocol.agent.Sending;
 import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
+import io.holdfast.protocol.agent.UnplugDevice;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import java.io.InputStream;
@@ -165,8 +175,7 @@ class ReplicationTest extends BackupRig {
         assertThat(last.getPoint().getOff()).isTrue();
         assertThat(last.getComparedBytes()).isEqualTo(compared);
         equal();
-        shell("qemu-img convert -U -O raw new-firmware new.raw");
-        assertThat(FirmwareImage.newest(store.resolve("new.raw")).content()).isEqualTo(keys);
+        assertThat(firmware("new-firmware")).isEqualTo(keys);
 
         guestRuns();
         write("-P 6 2M 4k");
@@ -178,6 +187,84 @@ class ReplicationTest extends BackupRig {
         order.getReceivingsBuilder(0).setPeer("manager");
         await().atMost(SOON)
                 .until(() -> status().getSenders(0).getProblem().contains("not receive this VM from this site"));
+    }
+
+    @Test
+    void pointsFollowDisksThatComeGrowMoveAndGo() throws Exception {
+        // An odd run has SCSI disks, which leave without the guest's help.
+        run += run % 2;
+        shell("qemu-io -f raw -c 'write -P 1 8M 4k' disk1 >/dev/null");
+        assertThat(start(StartVm.newBuilder().addDisks(DISKS.getFirst()))).isEmpty();
+        Disk seed = DISKS.getLast().toBuilder().setReadOnly(true).build();
+        send(List.of(DISKS.getFirst(), seed));
+        assertThat(fresh().getPoint().getDiskIdsList()).containsExactly("disk0");
+        PlugDevice.Builder plug =
+                PlugDevice.newBuilder().setVmId(VM).setRun(run).setDisk(seed);
+        plug.getDevicesBuilder().setDiskBus(DiskBus.VIRTIO_SCSI);
+        obeys(Command.newBuilder().setPlugDevice(plug));
+        long compared = fresh().getComparedBytes();
+
+        Disk grown = DISKS.getFirst().toBuilder().setSizeBytes(1L << 40).build();
+        obeys(Command.newBuilder()
+                .setGrowDisk(GrowDisk.newBuilder().setVmId(VM).setRun(run).setDisk(grown)));
+        write(0, "-P 2 1000G 4k");
+        await().atMost(SOON).until(() -> status().getSenders(0).getProblem().contains("its replica so far"));
+        stop(REPLICA, replicaRun, false);
+        shell("qemu-img resize -q new-disk0 1T");
+        receive(ReplicaWork.newBuilder().setHome(1));
+        assertThat(fresh().getComparedBytes()).isEqualTo(compared);
+        equal();
+
+        obeys(Command.newBuilder()
+                .setUnplugDevice(
+                        UnplugDevice.newBuilder().setVmId(VM).setRun(run).setDisk(seed)));
+        assertThat(fresh().getPoint().getDiskIdsList()).containsExactly("disk0");
+        Disk moved = grown.toBuilder().setVolume("new-place").build();
+        MirrorDisk.Builder mirror =
+                MirrorDisk.newBuilder().setVmId(VM).setRun(run).setSource(grown).setTarget(moved);
+        move(mirror, MirrorStatus.Found.CAUGHT_UP);
+        write(0, "-P 3 0 4k");
+        move(mirror.setStep(MirrorDisk.Step.SWITCH), MirrorStatus.Found.SWITCHED);
+        move(mirror.setStep(MirrorDisk.Step.RESUME), MirrorStatus.Found.OVER);
+        await().atMost(SOON).until(() -> status().getSenders(0).getProblem().contains("has not named"));
+        order.getSendingsBuilder(0).clearDisks().addDisks(moved);
+        fresh();
+        shell("qemu-img compare -qU new-place new-disk0");
+    }
+
+    @Test
+    void aPointOfARunningVmHasItsUefiVariables() throws Exception {
+        shell("qemu-img create -q -f qcow2 firmware 8M");
+        List<Disk> disks = List.of(DISKS.getLast(), disk("firmware", DiskFormat.DISK_FIRMWARE));
+        Hardware.Builder uefi = Hardware.newBuilder().setUefi(true).setMachine(Machine.Q35);
+        assertThat(start(StartVm.newBuilder().addAllDisks(disks).setHardware(uefi)))
+                .isEmpty();
+        host.run("virsh", "suspend", VM);
+        send(disks);
+        await().atMost(SOON)
+                .until(() ->
+                        fresh().getPoint().getId().equals(fresh().getPoint().getId()));
+        await().atMost(SOON).until(() -> firmware("new-firmware").equals(firmware("firmware")));
+        assertThat(firmware("new-firmware")).isNotEqualTo(FirmwareContent.NEW);
+    }
+
+    private FirmwareContent firmware(String volume) throws Exception {
+        shell("qemu-img convert -U -O raw " + volume + " new.raw");
+        return FirmwareImage.newest(store.resolve("new.raw")).content();
+    }
+
+    private void move(MirrorDisk.Builder step, MirrorStatus.Found found) {
+        await().atMost(SOON)
+                .until(() -> obeys(Command.newBuilder().setMirrorDisk(step))
+                                .getMirror()
+                                .getFound()
+                        == found);
+    }
+
+    private CommandResult obeys(Command.Builder command) {
+        CommandResult result = manager.ask(command, SOON);
+        assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
+        return result;
     }
 
     private SenderStatus send(List<Disk> disks) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Finds by hashes the blocks in which a replica's volume differs from its source. Neither side reads its holes. */
 final class Comparison {
@@ -17,6 +18,7 @@ final class Comparison {
     private static final int BLOCKS = 512;
 
     private static final long STEP_BYTES = (long) BLOCKS * Batch.BLOCK;
+    private static final long HOLE_BYTES = 1L << 30;
     private static final long SPAN_BYTES = 8L << 30;
 
     /** Gets what is to be written, in ascending order. */
@@ -44,12 +46,19 @@ final class Comparison {
         })) {
             while (hashes.getEnd() < limit && read.get() < BLOCKS / 4) {
                 long end = Math.min(limit, hashes.getEnd() + STEP_BYTES);
+                int before = read.get();
                 volume.each(hashes.getEnd(), end, reader::addBlocks);
                 reader.finish();
-                hashes.setEnd(end);
+                hashes.setEnd(read.get() > before ? end : endOfHole(volume, end, Math.min(limit, end + HOLE_BYTES)));
             }
         }
         return hashes.build();
+    }
+
+    private static long endOfHole(BlockDevice volume, long from, long to) throws IOException {
+        AtomicLong end = new AtomicLong(to);
+        volume.each(from, to, (offset, _) -> end.accumulateAndGet(offset - offset % Batch.BLOCK, Math::min));
+        return end.get();
     }
 
     /** The sender's half. A source that is smaller than the volume counts as filled up with zeros. */

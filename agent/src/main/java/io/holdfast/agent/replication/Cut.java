@@ -46,7 +46,7 @@ final class Cut implements AutoCloseable {
     /** False: the changes are too many. */
     boolean reserve() throws IOException {
         long backlog = disks.stream().mapToLong(LiveDisk::backlogBytes).sum();
-        if (roomBytes(disk -> Math.min(disk.backlogBytes(), SMALL_BYTES)) > freeBytes()) {
+        if (roomBytes(disk -> Math.min(disk.backlogBytes(), SMALL_BYTES)) > freeBytes(0)) {
             throw full();
         }
         if (backlog > MOST_BYTES) {
@@ -56,7 +56,7 @@ final class Cut implements AutoCloseable {
         long all = disks.stream().mapToLong(clusters).sum();
         synchronized (Cut.class) {
             if (all > Math.clamp(HOST_BYTES - SPOOLED.get(), SMALL_BYTES, MOST_BYTES)
-                    || roomBytes(clusters) > freeBytes()) {
+                    || roomBytes(clusters) > freeBytes(all)) {
                 if (all <= SMALL_BYTES) {
                     throw full();
                 }
@@ -110,9 +110,11 @@ final class Cut implements AutoCloseable {
         return SpoolFile.roomBytes(disk.node().sizeBytes(), clusters.applyAsLong(disk) * 9 / 8 + MARGIN_BYTES);
     }
 
-    private long freeBytes() throws IOException {
+    /** A large cut leaves more, for backups and drills: a catch-up can do its work. */
+    private long freeBytes(long cutBytes) throws IOException {
         File folder = qemu.folder().toFile();
-        return folder.getUsableSpace() - Math.min(RESERVE_BYTES, folder.getTotalSpace() / 20);
+        return folder.getUsableSpace()
+                - (cutBytes > SMALL_BYTES ? 3 : 1) * Math.min(RESERVE_BYTES, folder.getTotalSpace() / 20);
     }
 
     private static String name(int disk) {
@@ -161,7 +163,6 @@ final class Cut implements AutoCloseable {
             spool.index(copiedBytes(jobs, name(i)));
             if (spool.changedBytes() > disk.backlogBytes() * 9 / 8) {
                 // The bitmap has recorded on since the instant. That only adds grains, and the spool has them right.
-                qemu.serve(disk.node());
                 spool.narrowTo(qemu.changes(disk.node(), disk.base()));
             }
         }

@@ -37,6 +37,7 @@ final class GuestQemu {
     static final String OURS = "cut-";
 
     private static final String SOCKET = OURS + "nbd";
+    private static final Pattern DISK = Pattern.compile("<disk [^>]*device='disk'");
     private static final int PATIENCE_MILLIS = 10_000;
     /** A call hangs while the storage pauses, and five calls block the agent's connection to libvirt. */
     private static final Semaphore CALLS = new Semaphore(2, true);
@@ -61,6 +62,7 @@ final class GuestQemu {
     /** QEMU may hold something that {@link #undos} does not name. */
     private volatile boolean unsure;
 
+    private volatile boolean givesWay;
     private @Nullable Path server;
     private @Nullable Path folder;
     /** Libvirt's name of each disk, as found for {@link #layout}. */
@@ -79,7 +81,8 @@ final class GuestQemu {
 
     /** Most commands wait for the disks, and the whole guest with them. So none is sent while a storage is away. */
     private <T> T call(Call<T> call) throws IOException {
-        if (!Waits.acquire(CALLS, PATIENCE_MILLIS)) {
+        boolean counted = !givesWay;
+        if (counted && !Waits.acquire(CALLS, PATIENCE_MILLIS)) {
             throw new IOException("other VMs of this host keep libvirt waiting");
         }
         try {
@@ -92,7 +95,7 @@ final class GuestQemu {
         } catch (Hypervisor.Failure e) {
             throw new IOException(e.getMessage(), e);
         } finally {
-            CALLS.release();
+            CALLS.release(counted ? 1 : 0);
         }
     }
 
@@ -155,24 +158,18 @@ final class GuestQemu {
     private Map<String, String> aliases(List<Disk> disks) throws IOException {
         String xml = call(() -> parts.hypervisor().liveXml(uuid));
         Map<String, String> found = new LinkedHashMap<>();
-        IOException missing = null;
         for (Disk disk : disks) {
             try {
                 found.put(
                         disk.getDiskId(),
                         Devices.names(xml, disk, parts.environment().get()).alias());
-            } catch (IOException e) {
-                missing = e;
+            } catch (IOException notPlugged) {
+                // It waits for the next start, or has left the guest.
             }
         }
-        // A disk may wait for the next start. But beside an unknown one, it may have moved there.
-        if (missing != null
-                && Pattern.compile("<disk [^>]*device='disk'")
-                                .matcher(xml)
-                                .results()
-                                .count()
-                        > found.size()) {
-            throw missing;
+        // A point without one of the guest's disks may be of no use.
+        if (DISK.matcher(xml).results().count() > found.size()) {
+            throw new IOException("the guest has a disk that the manager has not named");
         }
         return found;
     }
@@ -201,33 +198,27 @@ final class GuestQemu {
         ask("block-dirty-bitmap-remove", Map.of("node", node, "name", name));
     }
 
-    /** Serves a disk until {@link #tidy}. Meanwhile QEMU refuses to resize or to close it. */
-    synchronized void serve(DirtyBitmaps.Node disk) throws IOException {
-        export(OURS + "data-" + disk.name(), disk.name(), List.of());
-    }
-
-    /** The live content of a disk that is served. */
+    /** The live content of a disk, until {@link #tidy}. Meanwhile QEMU refuses to resize or to close the disk. */
     synchronized BlockDevice data(DirtyBitmaps.Node disk) throws IOException {
-        clients.add(NbdClient.ofDisk(server(), OURS + "data-" + disk.name()));
+        clients.add(NbdClient.ofDisk(server(), export(disk, List.of())));
         return clients.getLast();
     }
 
-    /**
-     * The dirty ranges of a disk that is served: QEMU aborts at a resize while it serves a bitmap. They come from an
-     * empty node, so no client comes and goes in the guest's I/O thread at each cut.
-     */
+    /** Its dirty ranges, likewise. To merge them into the spool would cost time for each TiB of the disk. */
     synchronized Extents changes(DirtyBitmaps.Node disk, String base) throws IOException {
-        String name = OURS + "bits" + clients.size();
         String bitmap = DirtyBitmaps.fine(base);
-        addNode(name, Map.of("driver", "null-co", "size", disk.sizeBytes(), "read-only", true));
-        export(name, name, List.of(Map.of("node", disk.name(), "name", bitmap)));
-        clients.add(NbdClient.ofBitmap(server(), name, bitmap));
+        // Only when it is named with its node does QEMU serve a bitmap that still records.
+        List<Map<String, String>> bitmaps = List.of(Map.of("node", disk.name(), "name", bitmap));
+        clients.add(NbdClient.ofBitmap(server(), export(disk, bitmaps), bitmap));
         return clients.getLast();
     }
 
-    private void export(String name, String node, List<Map<String, String>> bitmaps) throws IOException {
-        server();
-        ask("block-export-add", Map.of("type", "nbd", "id", name, "name", name, "node-name", node, "bitmaps", bitmaps));
+    private String export(DirtyBitmaps.Node disk, List<Map<String, String>> bitmaps) throws IOException {
+        String name = OURS + "export" + clients.size();
+        ask(
+                "block-export-add",
+                Map.of("type", "nbd", "id", name, "name", name, "node-name", disk.name(), "bitmaps", bitmaps));
+        return name;
     }
 
     /** QEMU has one NBD server at most. During a backup that is libvirt's. */
@@ -269,6 +260,16 @@ final class GuestQemu {
             clients.clear();
             undos.clear();
             server = null;
+        }
+    }
+
+    /** The same before other work, which must not wait for other VMs. */
+    synchronized void giveWay() throws IOException {
+        givesWay = true;
+        try {
+            tidy();
+        } finally {
+            givesWay = false;
         }
     }
 

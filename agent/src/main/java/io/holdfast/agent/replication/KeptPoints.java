@@ -53,21 +53,16 @@ final class KeptPoints {
         disks.revert(writable(kept.getDiskIdsList()), kept.getTag());
     }
 
-    /** Keeps and deletes points as ordered. By the receiver's own clock, so that no sender can push old ones out. */
+    /** Keeps points as ordered. By the receiver's own clock, so that no sender can push old ones out. */
     void follow(Receiving order, long wallMillis) throws IOException {
-        try {
-            for (Map.Entry<String, String> hold : order.getHoldsMap().entrySet()) {
-                if (journal.record().getKeptList().stream()
-                        .noneMatch(kept -> kept.getPoint().getHoldersList().contains(hold.getKey()))) {
-                    mark(hold.getValue(), kept -> kept.getPointBuilder().addHolders(hold.getKey()));
-                }
+        for (Map.Entry<String, String> hold : order.getHoldsMap().entrySet()) {
+            if (journal.record().getKeptList().stream()
+                    .noneMatch(kept -> kept.getPoint().getHoldersList().contains(hold.getKey()))) {
+                mark(hold.getValue(), kept -> kept.getPointBuilder().addHolders(hold.getKey()));
             }
-            if (due(order, wallMillis)) {
-                mark("", kept -> kept.setChosenWallMillis(wallMillis));
-            }
-        } finally {
-            // Also on a datastore that is too full for a new one.
-            expire(order);
+        }
+        if (due(order, wallMillis)) {
+            mark("", kept -> kept.setChosenWallMillis(wallMillis));
         }
     }
 
@@ -101,7 +96,7 @@ final class KeptPoints {
         journal.store(next);
     }
 
-    private void expire(Receiving order) throws IOException {
+    void expire(Receiving order) throws IOException {
         JournalRecord record = journal.record();
         List<KeptPoint> recent =
                 chosen().reversed().stream().limit(Math.max(0, order.getKeep())).toList();

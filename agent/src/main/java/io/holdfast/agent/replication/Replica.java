@@ -335,8 +335,13 @@ final class Replica {
     }
 
     void keep(Receiving order) throws IOException {
-        applyPending();
-        kept.follow(order, wallMillis.getAsLong());
+        try {
+            applyPending();
+            kept.follow(order, wallMillis.getAsLong());
+        } finally {
+            // That makes room on a full datastore.
+            kept.expire(order);
+        }
     }
 
     /** See ReplicaWork.settle in replication.proto. Gives the detail of the run's end. */

@@ -197,7 +197,6 @@ final class RunningSource {
                         Map.of("actions", DirtyBitmaps.beginPoint(disk.node().name(), name)));
                 state = state.toBuilder().setPass(name).build();
             }
-            qemu.serve(disk.node());
             Extents changes = disk.tracked() ? qemu.changes(disk.node(), disk.base()) : null;
             passes.add(new Pass(round, state, qemu.data(disk.node()), changes));
         }

@@ -26,17 +26,12 @@ final class Sender implements Runnable {
     record Order(Sending sending, SiteLink link, Bandwidth bandwidth) {
         /** Whether a transfer that was begun under this order may go on under the next. */
         boolean goesOnAs(Order next) {
-            String receiver = next.sending.getReceiver();
-            return essence().equals(next.essence()) && (receiver.isEmpty() || receiver.equals(sending.getReceiver()));
+            return essence().equals(next.essence());
         }
 
         private List<Object> essence() {
             return List.of(
-                    sending.toBuilder()
-                            .clearReceiver()
-                            .clearDefinition()
-                            .clearIntervalMillis()
-                            .build(),
+                    sending.toBuilder().clearDefinition().clearIntervalMillis().build(),
                     link.getCertificate(),
                     link.getPeerCertificate());
         }
@@ -97,7 +92,7 @@ final class Sender implements Runnable {
     /** Before other work on the VM's disks. A catch-up goes on afterwards. */
     void giveWay() {
         try {
-            qemu.tidy();
+            qemu.giveWay();
         } catch (IOException e) {
             problem.is(e);
         }
